@@ -15,6 +15,8 @@ const BROWSER: &str = "Host: intranet.example\r\nOrigin: https://intranet.exampl
 const EDITOR: &str = "Remote-User: m.müller\r\n";
 const APPROVER: &str = "Remote-User: k.meier\r\nRemote-Groups: IT|Leitung\r\n";
 const PROPOSAL: &str = "/edit/proposals/0123456789abcdef";
+const APPROVED: &str = "/edit/proposals/aaaaaaaaaaaaaaaa";
+const DISCARDED: &str = "/edit/proposals/dddddddddddddddd";
 const MIB: usize = 1024 * 1024;
 
 /// A multipart form with optional padding.
@@ -42,11 +44,15 @@ impl Form {
     }
 
     fn guide() -> Self {
+        Self::guide_titled("Termine")
+    }
+
+    fn guide_titled(title: &str) -> Self {
         let description = "Die Wartezeit sank von vierzig auf zwölf Minuten. ".repeat(4);
         let fields = [
             ("_action", r#"{"type":"new","kind":"asset"}"#),
             ("_kind", "asset"),
-            ("title.de", "Termine"),
+            ("title.de", title),
             ("summary.de", "Termine der Zulassungsstelle selbst buchen"),
             ("description.de", &description),
             ("tasks[0]", "terminvergabe"),
@@ -159,6 +165,26 @@ pub(crate) fn approve_guide(node: &Node) {
     assert!(preview.contains("leitfaden.pdf"), "{preview}");
     let approval = Form::decision("approve", digest(&preview));
     expect(node, APPROVER, PROPOSAL, Some(&approval), 303);
+}
+
+/// Approves one proposal and discards another, which leaves two lines in the log.
+pub(crate) fn close_proposals(node: &Node) {
+    for (path, operation) in [(DISCARDED, "discard"), (APPROVED, "approve")] {
+        let guide = Form::guide_titled("Wartemarken").with_file("marken.pdf", "%PDF-1");
+        expect(node, EDITOR, &format!("{path}/form"), Some(&guide), 303);
+        let preview = expect(node, APPROVER, path, None, 200);
+        let decision = Form::decision(operation, digest(&preview));
+        expect(node, APPROVER, path, Some(&decision), 303);
+    }
+}
+
+/// Checks that the node understands the lines that [`close_proposals`] has left in the log.
+pub(crate) fn assert_proposals_stay_closed(node: &Node) {
+    for path in [DISCARDED, APPROVED] {
+        let form = format!("{path}/form?lang=en");
+        let page = expect(node, EDITOR, &form, Some(&Form::guide()), 422);
+        assert!(page.contains("published or discarded"), "{page}");
+    }
 }
 
 #[test]

@@ -11,10 +11,14 @@ use std::io::{BufRead, BufReader, Write};
 use std::net::TcpListener;
 use std::path::PathBuf;
 
-use self::fixtures::{ADOPTED, ENTRIES, Fixture, OWN_ASSET, UNREACHABLE_RELAY, USE};
-use crate::proposals::{approve_guide, propose_guide};
-use crate::software::{self, assert_says, sh};
+use self::fixtures::{ADOPTED, ENTRIES, Fixture, OWN_ASSET, RECALLED, UNREACHABLE_RELAY, USE};
+use crate::charter::data;
+use crate::proposals::{approve_guide, assert_proposals_stay_closed, propose_guide};
+use crate::release_names::{RECALLED_FILES, recall, share};
+use crate::software::{self, assert_refused, assert_says, sh};
 use crate::town::{Node, wait_for};
+
+const BEFORE_0_12: &[&str] = &["0.10.0.tar.gz", "0.11.0.tar.gz"];
 
 #[test]
 fn stopped_home_of_each_release_is_read() {
@@ -75,6 +79,46 @@ fn software_documents_and_services_of_each_release_stay_whole() {
 }
 
 #[test]
+#[ignore = "there is no fixture of 0.12.0 yet"]
+fn warnings_and_proposals_of_each_release_keep_their_state() {
+    for fixture in Fixture::except(BEFORE_0_12) {
+        let mut home = fixture.home();
+        home.start();
+        home.wait_ready();
+        assert_eq!(warned_versions(&home), ["5.0.0"]);
+        assert_eq!(home.status()["proposals"], 1);
+        assert_proposals_stay_closed(&home);
+        home.stop();
+
+        // The recall arrives anew after a restore, so it may warn of the kept 4.0.0 too.
+        let restored = fixture.restored();
+        assert!(warned_versions(&restored).contains(&"5.0.0".to_owned()));
+        assert_eq!(restored.status()["proposals"], 1);
+        assert_proposals_stay_closed(&restored);
+    }
+}
+
+#[test]
+#[ignore = "there is no fixture of 0.12.0 yet"]
+fn digests_of_each_release_still_identify_recalled_files() {
+    for fixture in Fixture::except(BEFORE_0_12) {
+        let mut node = fixture.home();
+        node.start();
+        node.wait_ready();
+
+        // These recalls take their digests from the asset. That of 1.0 is in the fixture.
+        recall(&node, &["--versions", "=1.1"]).ok();
+        recall(&node, &["--versions", "=1.2"]).ok();
+        // Without the asset, only the recalls can identify the files.
+        node.withdraw("leitfaden", "mistake");
+        for text in ["1.0", "1.1", "1.2"] {
+            assert_refused(&share(&node, text, "--version 2.0"), RECALLED_FILES);
+        }
+        share(&node, "2.0", "--version 2.0").ok();
+    }
+}
+
+#[test]
 fn alarm_of_each_release_still_reverts_a_theft() {
     for fixture in Fixture::all() {
         let node = fixture.home();
@@ -89,16 +133,7 @@ fn alarm_of_each_release_still_reverts_a_theft() {
 #[test]
 fn backup_of_each_release_is_restored() {
     for fixture in Fixture::all() {
-        let mut node = fixture.node("restored");
-        node.run(&["backup", "restore", &fixture.path("backup.tar"), "--yes"])
-            .ok();
-        fixture.recover(&node, &["--offline"]);
-        node.listen();
-        node.start();
-        node.wait_ready();
-        node.run(&["import", &fixture.path("catalogs.bundle"), "--yes"])
-            .ok();
-
+        let node = fixture.restored();
         assert_has_entries(&node);
         assert_keeps_own_work(&node);
     }
@@ -151,6 +186,13 @@ fn assert_has_entries(node: &Node) {
     for (reference, title) in ENTRIES {
         assert_eq!(node.title(reference).as_deref(), Some(title), "{reference}");
     }
+}
+
+/// Returns the versions of [`RECALLED`] that have an open warning.
+fn warned_versions(node: &Node) -> Vec<String> {
+    let shown = data(node, &format!("show {RECALLED}"));
+    let versions = &shown["unresolved"][0]["unresolved"]["versions"];
+    serde_json::from_value(versions.clone()).unwrap()
 }
 
 /// Checks what both a home and its backup hold, and that the running node can sign.

@@ -7,9 +7,11 @@ use std::process::Command;
 use jiff::Timestamp;
 use regex::Regex;
 
+use crate::charter::data;
 use crate::compromised_keys::{publish_asset, wait_version};
 use crate::kinds::publish_every_kind;
-use crate::proposals::{enable_editors_and_approvers, propose_guide};
+use crate::proposals::{close_proposals, enable_editors_and_approvers, propose_guide};
+use crate::release_names;
 use crate::software::{FIRST_RELEASE, checkout, run, sh};
 use crate::town::{Node, Town, wait_for};
 
@@ -19,6 +21,7 @@ const PORTS: [u16; 2] = [14_480, 14_490];
 
 pub(super) const UNREACHABLE_RELAY: &str = "127.0.0.1:1";
 pub(super) const ADOPTED: &str = "luechow-dannenberg/karte";
+pub(super) const RECALLED: &str = "luechow-dannenberg/pegel";
 pub(super) const OWN_ASSET: &str = "uelzen/daten";
 pub(super) const USE: &str = "nutzung-deichbuch";
 /// An entry of each kind that users write, with its title.
@@ -81,6 +84,20 @@ impl Fixture {
         node
     }
 
+    /// Returns a running node that has been restored from the backup.
+    pub(super) fn restored(&self) -> Node {
+        let mut node = self.node("restored");
+        node.run(&["backup", "restore", &self.path("backup.tar"), "--yes"])
+            .ok();
+        self.recover(&node, &["--offline"]);
+        node.listen();
+        node.start();
+        node.wait_ready();
+        node.run(&["import", &self.path("catalogs.bundle"), "--yes"])
+            .ok();
+        node
+    }
+
     pub(super) fn recover(&self, node: &Node, flags: &[&str]) {
         let recover = ["recover", "--sheet", &self.path("sheet.txt"), "--yes"];
         node.run(&[&recover, flags].concat()).ok();
@@ -108,6 +125,10 @@ fn write_fixture_of_this_release() {
     let folder = town.folder().join("fixture");
     fs::create_dir(&folder).unwrap();
     share(&town);
+    release_guide(&town.nodes[0]);
+    hold_recalled_releases(&town.nodes[0], &town.nodes[1]);
+    close_proposals(&town.nodes[0]);
+    // This comes last, because the tests expect `undo` to revert its last change.
     work(&town.nodes[0], &town.nodes[1]);
     export(&town.nodes[0], &folder);
     raise_alarm(&mut town);
@@ -162,6 +183,30 @@ fn share(town: &Town) {
     let service = include_str!("../../../../../config/service.toml");
     fs::write(folder.join("raeume.toml"), service).unwrap();
     run(uelzen, folder, "publish raeume.toml --yes").ok();
+}
+
+/// Publishes three releases with digests, and recalls the first. A file's text is its version.
+fn release_guide(node: &Node) {
+    for version in ["1.0", "1.1", "1.2"] {
+        release_names::share(node, version, &format!("--version {version}")).ok();
+    }
+    release_names::recall(node, &["--versions", "=1.0"]).ok();
+}
+
+/// Leaves Uelzen with two recalled downloads. It has resolved the warning about 4.0.0, but not
+/// the one about 5.0.0.
+fn hold_recalled_releases(uelzen: &Node, luechow: &Node) {
+    for version in ["4.0.0", "5.0.0"] {
+        publish_asset(luechow, "pegel", version);
+        wait_version(uelzen, RECALLED, version);
+        data(uelzen, &format!("download {RECALLED} --to pegel-{version}"));
+    }
+
+    data(luechow, "recall pegel --reason Ungenau");
+    wait_for("the warning", || {
+        uelzen.failing_checks().contains(&"recalled".to_owned())
+    });
+    data(uelzen, &format!("resolve {RECALLED}@4.0.0 --keep"));
 }
 
 /// Gives Uelzen entries of every kind, a pinned version, a proposal and a bought product.
