@@ -49,8 +49,8 @@ const PEER: Shape = Shape::Table(&[
     Field::optional(
         "proof",
         Shape::Signature,
-        "Nachweis des Knotens, dass er zu diesem Herausgeber gehört",
-        "proof that the node belongs to this publisher",
+        "Signatur des Knotens zur Bestätigung seines Herausgebers",
+        "signature by which the node confirms its publisher",
     )
     .set_on_publish(),
     Field::optional(

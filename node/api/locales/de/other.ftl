@@ -163,15 +163,15 @@ document-replace = Ist das eine neue Fassung eines Ihrer Einträge? Sie können 
 document-replace-entry = ja, sie ersetzt { $title } ({ $slug })
 document-replace-none = nein, ein neuer Eintrag
 document-repository = Öffentliche Adresse des Repositorys, oder - für keine [{ $default }]:
-document-searchable = Der Text wird überall durchsuchbar. Bei langen Texten werden nur die häufigsten Wörter erfasst. Zahl der Suchwörter: { $value }.
-document-searchable-how = --dry-run zeigt sie; --searchable=nein verzichtet darauf (im Entwurf: searchable = false).
+document-searchable = Der Text wird für alle durchsuchbar: Seine Wörter werden als Suchwörter veröffentlicht (insgesamt { $value }), bei langen Texten nur die häufigsten.
+document-searchable-how = Mit --dry-run sehen Sie die Suchwörter. Um ohne Suchwörter zu veröffentlichen, geben Sie --searchable=nein an oder schreiben Sie searchable = false in den Entwurf.
 document-summary = Kurzbeschreibung, oder - für keine [{ $default }]:
 document-summary-foreign = In den Dateien steht dazu: { $text }
-document-summary-open = Kurzbeschreibung: Worum geht es, in einem deutschen Satz? Eingabetaste für keine:
-document-summary-software = Kurzbeschreibung: Was leistet die Software, in einem deutschen Satz?
-document-task = Zu welcher Aufgabe gehört sie? Mit einem Stichwort finden Sie weitere.
+document-summary-open = Kurzbeschreibung in einem Satz (mit der Eingabetaste überspringen):
+document-summary-software = Beschreiben Sie in einem Satz, was die Software leistet (Pflichtangabe):
+document-task = Um welche kommunale Aufgabe geht es? Wählen Sie eine aus oder suchen Sie mit einem Stichwort nach weiteren.
 document-title = Titel [{ $default }]:
-document-titles = Wie lautet der Titel? Sie können auch einen anderen eingeben.
+document-titles = Wählen Sie einen Titel aus oder geben Sie einen eigenen ein.
 document-type = Worum handelt es sich?
 document-version = Version [{ $default }]:
 document-versions = Dieser Commit hat mehrere Tags. Um welche Version handelt es sich?

@@ -1,15 +1,15 @@
 publish-add = neu
 publish-addresses =
     { $count ->
-        [one] Öffentliche Adresse, die auch nach einer Löschung sichtbar bleibt:
-       *[other] Öffentliche Adressen, die auch nach einer Löschung sichtbar bleiben:
+        [one] Der Name des Eintrags bleibt auch nach einer Löschung öffentlich:
+       *[other] Die Namen der Einträge bleiben auch nach einer Löschung öffentlich:
     } { $refs }
 publish-change = geändert
-publish-done = Katalog von { $name } veröffentlicht, Nr. { $after } (bisher { $before }):
-publish-done-first = Katalog von { $name } erstmals veröffentlicht, Nr. { $after }:
+publish-done = Katalog von { $name } veröffentlicht, Stand { $after } ersetzt Stand { $before }:
+publish-done-first = Katalog von { $name } erstmals veröffentlicht (Stand { $after }):
 publish-entries = { $count } Einträge
 publish-file = Öffentliche Datei: { $path }, { $size }
-publish-files = Mit { $slug } werden { $count } Dateien veröffentlicht:
+publish-files = Zum Eintrag { $slug } gehören { $count } öffentliche Dateien:
 publish-files-folder =
     { $folder }  { $count ->
         [one] 1 Datei
@@ -22,7 +22,7 @@ publish-files-held =
        *[other] Die Dateien von { $slug } haben auch { $count } andere Knoten.
     }
 publish-files-more = … und { $count } weitere, alle mit: --dry-run --json
-publish-go-on = Diese Angaben werden im Namen Ihres Kreises signiert und veröffentlicht. Kopien bei anderen lassen sich nicht zurückholen. Signieren? [j/N]
+publish-go-on = Diese Angaben werden im Namen Ihres Kreises signiert und veröffentlicht. Sie können sie später ändern, aber Kopien bei anderen nicht zurückholen. Signieren? [j/N]
 publish-held =
     Bei { $count ->
         [one] 1 anderen Knoten
@@ -33,7 +33,7 @@ publish-mirrors = { $count } Einträge aus öffentlichen Listen, jeweils mit ihr
 publish-next-alone = Weiter: { $kreisnetz } web · { $kreisnetz } exportieren site ORDNER · { $kreisnetz } einladen
 publish-next-start = Der Knoten läuft noch nicht. So starten Sie ihn: { $command }
 publish-not-held = Noch hat kein anderer Knoten den Empfang bestätigt. Lassen Sie den Knoten laufen; er gibt die Änderung weiter.
-publish-nothing = Nichts zu veröffentlichen; der Katalog von { $name } bleibt bei Nr. { $before }.
+publish-nothing = Nichts zu veröffentlichen; der Katalog von { $name } bleibt auf Stand { $before }.
 publish-nothing-ever = Nichts zu veröffentlichen; der Katalog von { $name } hat noch keine Einträge.
 publish-older-go-on = Die neuere Version ersetzen? [j/N]
 publish-profile-contact = Öffentlicher Kontakt (aus Ihrem Profil): { $contact }
@@ -45,5 +45,5 @@ publish-spreadsheet-go-on = Fortfahren? [j/N]
 publish-what = Nennen Sie, was veröffentlicht werden soll, etwa: { $kreisnetz } veröffentlichen konzept.pdf. Einen Eintrag schreiben: { $kreisnetz } neu ART
 publish-whole-folder = der ganze Ordner
 publish-withdraw = zurückgezogen
-publish-would = Vorschau: Katalog von { $name }, Nr. { $after } (bisher { $before }):
-publish-would-first = Vorschau: erste Veröffentlichung des Katalogs von { $name }, Nr. { $after }:
+publish-would = Vorschau: Katalog von { $name }, Stand { $after } ersetzt Stand { $before }:
+publish-would-first = Vorschau: erste Veröffentlichung des Katalogs von { $name } (Stand { $after }):

@@ -141,15 +141,15 @@ document-replace = Is this a new version of one of your entries? You can also ty
 document-replace-entry = yes, it replaces { $title } ({ $slug })
 document-replace-none = no, it is a new entry
 document-repository = Public address of the repository, or - for none [{ $default }]:
-document-searchable = The text becomes searchable everywhere. Of a long text, only the most frequent words are taken. Distinct words: { $value }.
-document-searchable-how = --dry-run shows them; --searchable=no declines (in a draft: searchable = false).
+document-searchable = The text becomes searchable for everybody: its words are published as search words ({ $value } in all). For a long text, only the most frequent ones are used.
+document-searchable-how = To list the search words, use --dry-run. To publish without them, use --searchable=no, or write searchable = false in the draft.
 document-summary = Summary in German, or - for none [{ $default }]:
 document-summary-foreign = It describes itself as: { $text }
-document-summary-open = Summary: what is it about, in one German sentence? Enter for none:
-document-summary-software = Summary: what does it do, in one German sentence?
-document-task = Which task is it for? Type a German keyword to find others.
+document-summary-open = Summarise it in one German sentence, or press Enter for none:
+document-summary-software = Summarise what the software does in one German sentence (required):
+document-task = Which county task does it help with? Choose one, or type a German keyword to search for other tasks.
 document-title = Title [{ $default }]:
-document-titles = What is its title? You can also type another one.
+document-titles = Choose a title, or type your own.
 document-type = What is it?
 document-version = Version [{ $default }]:
 document-versions = This commit has several tags. Which version is it?

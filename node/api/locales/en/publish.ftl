@@ -1,15 +1,15 @@
 publish-add = new
 publish-addresses =
     { $count ->
-        [one] Public address, which stays even if the entry is erased:
-       *[other] Public addresses, which stay even if the entries are erased:
+        [one] The name of the entry stays public even if you erase the entry:
+       *[other] The names of the entries stay public even if you erase the entries:
     } { $refs }
 publish-change = changed
-publish-done = Published the catalog of { $name }, no. { $after } (before { $before }):
-publish-done-first = Published the catalog of { $name }, no. { $after } (the first):
+publish-done = Published revision { $after } of the catalog of { $name }, replacing revision { $before }:
+publish-done-first = Published the catalog of { $name } for the first time (revision { $after }):
 publish-entries = { $count } entries
 publish-file = Public file: { $path }, { $size }
-publish-files = With { $slug } come { $count } files, which everybody can read:
+publish-files = The entry { $slug } includes { $count } public files:
 publish-files-folder =
     { $folder }  { $count ->
         [one] 1 file
@@ -22,7 +22,7 @@ publish-files-held =
        *[other] { $count } other nodes have the files of { $slug }, too.
     }
 publish-files-more = … and { $count } more, all of them with: --dry-run --json
-publish-go-on = This will be signed and published on behalf of your county. Copies held by others cannot be retracted. Sign it? [y/N]
+publish-go-on = This will be signed and published on behalf of your county. You can change it later, but others may keep the copies they have made. Sign it? [y/N]
 publish-held =
     Held by { $count ->
         [one] 1 other node
@@ -33,7 +33,7 @@ publish-mirrors = { $count } entries from public lists, each with its source
 publish-next-alone = Next: { $kreisnetz } web · { $kreisnetz } export site FOLDER · { $kreisnetz } invite
 publish-next-start = The node is not running yet. Start it: { $command }
 publish-not-held = No other node is known to hold this yet. Keep the node running; it passes the change on.
-publish-nothing = Nothing to publish; the catalog of { $name } stays at no. { $before }.
+publish-nothing = Nothing to publish; the catalog of { $name } stays at revision { $before }.
 publish-nothing-ever = Nothing to publish; the catalog of { $name } has no entries yet.
 publish-older-go-on = Replace the newer version? [y/N]
 publish-profile-contact = Public contact (from your profile): { $contact }
@@ -45,5 +45,5 @@ publish-spreadsheet-go-on = Go on? [y/N]
 publish-what = Name what to publish, such as: { $kreisnetz } publish konzept.pdf. To write an entry: { $kreisnetz } new KIND
 publish-whole-folder = the whole folder
 publish-withdraw = withdrawn
-publish-would = Would publish the catalog of { $name }, no. { $after } (now { $before }):
-publish-would-first = Would publish the catalog of { $name }, no. { $after } (the first):
+publish-would = Would update the catalog of { $name } from revision { $before } to { $after }:
+publish-would-first = Would publish the catalog of { $name } for the first time (revision { $after }):

@@ -30,13 +30,8 @@ const LICENCES: [&str; 4] = [DEFAULT_LICENCE, SHARE_ALIKE, PUBLIC_DOMAIN, NO_LIC
 const SHARE_ALIKE: &str = "CC-BY-SA-4.0";
 const PUBLIC_DOMAIN: &str = "CC0-1.0";
 /// The same for software. The first is the default.
-const SOFTWARE_LICENCES: [&str; 5] = [
-    "EUPL-1.2",
-    "MIT",
-    "Apache-2.0",
-    "AGPL-3.0-or-later",
-    NO_LICENCE,
-];
+const SOFTWARE_LICENCES: [&str; 5] = [EUPL, "MIT", "Apache-2.0", "AGPL-3.0-or-later", NO_LICENCE];
+const EUPL: &str = "EUPL-1.2";
 /// Stands for a new entry among the slugs of those that could be replaced.
 const NEW_ENTRY: &str = "";
 /// Maximum number of entries that are offered for replacing. Others can be typed.
@@ -691,6 +686,8 @@ fn choose_licence(session: &mut Session<'_>, offered: &[&str]) -> Result<String,
             SHARE_ALIKE => msg!("edit-licence-share-alike", value),
             PUBLIC_DOMAIN => msg!("edit-licence-free", value),
             NO_LICENCE => msg!("edit-licence-none"),
+            EUPL => msg!("edit-licence-software", value),
+            _ if SOFTWARE_LICENCES.contains(&value) => msg!("edit-licence-other-software", value),
             _ => return Choice::new(value, value),
         };
         Choice::new(value, &language.say(label))

@@ -762,7 +762,7 @@ fn document_is_shared_reused_and_replaced_in_the_browser() {
     let preview = publish_form(publisher, 1, "", &upload);
     for text in [
         "Satzung oder Regelung",
-        "Kommentare in Satzung.md",
+        "In Satzung.md gibt es Kommentare",
         "Suchwörter anzeigen",
         "keine; andere Kreise müssen",
     ] {

@@ -39,7 +39,7 @@ fn another_county_finds_a_word_of_the_current_edition() {
         &write(&town, "regeln.txt", long_text("Zwergotter")),
         &[],
     );
-    assert_says(&published, &["becomes searchable everywhere"]);
+    assert_says(&published, &["becomes searchable for everybody"]);
     reader.wait_hits("Zwergottern", &["uelzen/regeln"]);
     assert_says(
         &reader.converse(&["search", "Zwergottern", "--lang", "de"], ""),
