@@ -17,7 +17,7 @@ recall-row-saved = { $count ->
 recall-row-unaffected = { $version } ist nicht betroffen
 recall-row-used = Sie nutzen diese Version
 recall-steps =
-    1. Sobald die Korrektur vorliegt: { $kreisnetz } herunterladen { $ref }
+    1. Korrektur abrufen, falls vorhanden: { $kreisnetz } herunterladen { $ref }
     2. Diese einspielen und die betroffene Version entfernen.
     3. Warnung beenden: { $kreisnetz } erledigen { $ref } --gone
     Soll die betroffene Version im Einsatz bleiben, geben Sie stattdessen --keep an.

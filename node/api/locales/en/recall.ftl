@@ -17,7 +17,7 @@ recall-row-saved = { $count ->
 recall-row-unaffected = { $version } is not affected
 recall-row-used = You use this version
 recall-steps =
-    1. Once there is a fix: { $kreisnetz } download { $ref }
+    1. Get the fix, if available: { $kreisnetz } download { $ref }
     2. Install it and remove the affected version.
     3. End the warning: { $kreisnetz } resolve { $ref } --gone
     If you decide to go on using the affected version, give --keep instead.
