@@ -25,10 +25,10 @@ const SEED: u64 = 42;
 /// Maximum number of terminal rows that the demo may print.
 const ROWS_MAX: usize = 100;
 const OPENING: [&str; 2] = [
-    "With kreisnetz, a county without funding adopts what others have built, with no central operator.\n\
-     This demo runs real nodes on your machine. Heidehelfer and all prices and reports are invented.",
-    "Mit kreisnetz nutzt ein Kreis ohne Förderung nach, was andere entwickelt haben, ganz ohne Zentrale.\n\
-     Die Demo startet echte Knoten. Heidehelfer sowie alle Preise und Berichte sind erfunden.",
+    "With kreisnetz, a county without funding can use what others have built. There is no central server.\n\
+     This demo runs real nodes on your machine. The program they share, prices and reports are invented.",
+    "Mit kreisnetz übernimmt ein Kreis ohne Förderung die Lösungen anderer. Eine Zentrale gibt es nicht.\n\
+     Die Demo startet echte Knoten. Das Beispielprogramm sowie alle Preise und Berichte sind erfunden.",
 ];
 
 /// Starts the network and runs the demo. Leaves the network running unless `options.exit` is set or

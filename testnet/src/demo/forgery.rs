@@ -15,8 +15,10 @@ const FORGED: &str = "https://portal.ue1zen.example/";
 
 pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
     story.step([
-"6. Uelzen's service moves. A forger changes one letter of the new address, and passes it on.",
-"6. Uelzens Dienst zieht um. Ein Fälscher ändert ein Zeichen der neuen Adresse und gibt sie weiter.",
+"6. Uelzen's hosting service gets a new web address. Lüchow-Dannenberg is offline, and receives\n   \
+             Uelzen's catalog as a file, in which a forger has changed one letter of that address.",
+"6. Uelzens Hosting-Angebot hat eine neue Webadresse. Lüchow-Dannenberg ist offline und erhält\n   \
+             Uelzens Katalog als Datei. Darin hat ein Fälscher ein Zeichen dieser Adresse geändert.",
 ], refuse)
 }
 

@@ -27,8 +27,8 @@ pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
     )?;
     story.step(
         [
-            "2. Six counties join. Uelzen makes two of them trustees, who govern the network together with it.",
-            "2. Sechs Kreise treten bei. Zwei davon verwalten das Netz künftig mit Uelzen als Treuhänder.",
+            "2. Six counties join. Uelzen and two of them now govern the network as its three trustees.",
+            "2. Sechs Kreise treten bei. Uelzen und zwei von ihnen verwalten das Netz künftig als Treuhänder.",
         ],
         admit_others,
     )
@@ -60,7 +60,7 @@ fn publish_solution(story: &mut Story) -> Result<String, StepError> {
         0,
     )?;
     story.show_lines(AUTHOR, &[publish, &service, "-y"], 0)?;
-    Ok(story.text("Its signed catalog has the program, a PDF guide, and a service that others can join.", "Im signierten Katalog stehen das Programm, ein Leitfaden als PDF und ein Dienst zum Mitnutzen.").to_owned())
+    Ok(story.text("Its signed catalog has the program, a PDF guide, and an offer to host the program for others.", "Im signierten Katalog stehen ein Leitfaden, das Programm und das Angebot, es für andere zu hosten.").to_owned())
 }
 
 fn admit_others(story: &mut Story) -> Result<String, StepError> {

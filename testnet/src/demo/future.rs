@@ -97,14 +97,14 @@ fn look(story: &mut Story) -> Result<(), StepError> {
     node.json(&["show", SERVICE], STALL_MAX)?;
 
     let download = story.text("download", "herunterladen");
-    let guide = showcase::work_path(story, LATECOMER, "pdf")?;
+    let guide = showcase::work_path(story, LATECOMER, "downloads")?;
     story.show_lines(LATECOMER, &[download, GUIDE, "--to", &guide], 0)?;
     require_same_files(
         &showcase::original(showcase::GUIDE_FILE),
         &Path::new(&guide).join(showcase::GUIDE_FILE),
     )?;
 
-    let program = showcase::work_path(story, LATECOMER, showcase::FIXED.version)?;
+    let program = showcase::work_path(story, LATECOMER, showcase::FIXED.folder)?;
     story.show_lines(LATECOMER, &[download, PROGRAM, "--to", &program], 0)?;
     require_same_files(&showcase::program_folder(), Path::new(&program))?;
     showcase::run(story, LATECOMER, &showcase::FIXED)

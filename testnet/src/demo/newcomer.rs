@@ -82,7 +82,7 @@ fn adopt(story: &mut Story) -> Result<String, StepError> {
 
     let command = story.text("adopt", "nachnutzen");
     let stage = story.text("operation", "Betrieb");
-    let to = showcase::work_path(story, READER, showcase::FAULTY.version)?;
+    let to = showcase::work_path(story, READER, showcase::FAULTY.folder)?;
     let adopt = [command, PROGRAM, "--stage", stage, "--to", &to, "-y"];
     story.show_lines(READER, &adopt, 1)?;
     showcase::run(story, READER, &showcase::FAULTY)?;

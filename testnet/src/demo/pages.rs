@@ -33,8 +33,8 @@ pub(super) fn ending(story: &Story) -> Result<String, Failure> {
     let mut lines = vec![
         String::new(),
         title(
-            "The demo returns to today, and all eight nodes keep running. Open a county's page in your browser:",
-            "Zurück in der Gegenwart: Alle acht Knoten laufen weiter. Öffnen Sie die Seite eines Kreises:",
+            "Step 7 was a look ahead. Today, all eight nodes are running. Open a county's page in your browser:",
+            "Schritt 7 war ein Ausblick. Heute laufen alle acht Knoten. Öffnen Sie die Seite eines Kreises:",
         ),
     ];
     let pages: Vec<String> = network

@@ -9,8 +9,8 @@ use crate::wait::STALL_MAX;
 
 pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
     story.step([
-"5. That address should have stayed private. Uelzen publishes a fix and recalls version 2.0.0.",
-"5. Diese Adresse war privat. Uelzen veröffentlicht eine Korrektur und ruft Version 2.0.0 zurück.",
+"5. Version 2.0.0 shows private e-mail addresses. Uelzen publishes a fix and recalls that version.",
+"5. Version 2.0.0 zeigt private E-Mail-Adressen. Uelzen korrigiert das und ruft die Version zurück.",
 ], fix)
 }
 
@@ -42,7 +42,7 @@ fn fix(story: &mut Story) -> Result<String, StepError> {
     wait_for_message(story, "recall", PROGRAM)?;
     story.show_lines(READER, &["inbox"], 7)?;
 
-    let to = showcase::work_path(story, READER, showcase::FIXED.version)?;
+    let to = showcase::work_path(story, READER, showcase::FIXED.folder)?;
     story.show_lines(
         READER,
         &[

@@ -22,17 +22,21 @@ const CONSENT_CHECK: &str = r#"[ "$consent" = ja ] || contact=$AGENCY"#;
 /// A release of the program.
 pub(super) struct Release {
     pub(super) version: &'static str,
+    /// The folder in which a county saves it.
+    pub(super) folder: &'static str,
     /// The address that it prints for a volunteer who wants to stay private.
     contact: &'static str,
 }
 
 pub(super) const FAULTY: Release = Release {
     version: "2.0.0",
+    folder: "portal-2.0.0",
     contact: "privat@post.example",
 };
 /// The program as it is in the example content.
 pub(super) const FIXED: Release = Release {
     version: "2.1.0",
+    folder: "portal-2.1.0",
     contact: "ehrenamt@landkreis.example",
 };
 
@@ -79,7 +83,7 @@ pub(super) fn write_faulty_release(folder: &str) -> Result<String, Failure> {
 
 /// Runs the `release` that `county` has saved, and checks which address it prints.
 pub(super) fn run(story: &Story, county: &str, release: &Release) -> Result<(), StepError> {
-    let folder = release.version;
+    let folder = release.folder;
     let program = Path::new(&work_path(story, county, folder)?).join(SCRIPT);
     story.show_prompt(county, &format!("{folder}/{SCRIPT} suche Tablet"));
     let output = output_of(Command::new(program).args(["suche", "Tablet"]))?;
