@@ -110,7 +110,7 @@ impl NodeStatus {
             cell(self.pid),
             state,
             cell(self.peers),
-            format!("no. {}", cell(self.seq)),
+            format!("revision {}", cell(self.seq)),
             format!(
                 "{} entries of {}",
                 cell(self.entries),

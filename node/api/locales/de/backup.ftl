@@ -1,7 +1,7 @@
 backup-charter = Satzung: Prüfziffern { $digits }
 backup-digits = Prüfziffern
 backup-done =
-    Sicherung geschrieben: { $file }, { $size }: Katalog Nr. { $seq } mit { $records ->
+    Sicherung geschrieben: { $file }, { $size }: Katalogstand { $seq } mit { $records ->
         [one] 1 Datensatz
        *[other] { $records } Datensätzen
     }, { $members ->
@@ -11,14 +11,14 @@ backup-done =
 backup-files-restored = Die Dateien der Sicherung vom { $day } sind zurückgespielt. Starten Sie den Knoten wieder.
 backup-go-on = Diese Sicherung zurückspielen? [j/N]
 backup-holds =
-    { $file } ist vollständig: { $county }, { $day }, Katalog Nr. { $seq } mit { $records ->
+    { $file } ist vollständig: { $county }, { $day }, Katalogstand { $seq } mit { $records ->
         [one] 1 Datensatz
        *[other] { $records } Datensätzen
     }, { $members ->
         [one] 1 Datei
        *[other] { $members } Dateien
     }
-backup-incomplete = { $file } lässt sich zurückspielen, ist aber unvollständig: { $county }, { $day }, Katalog Nr. { $seq }
+backup-incomplete = { $file } lässt sich zurückspielen, ist aber unvollständig: { $county }, { $day }, Katalogstand { $seq }
 backup-lacking-files = Diese Dateien waren auf dem Knoten beschädigt oder fehlten, daher fehlen sie in der Sicherung: { $names }. Siehe kreisnetz help files_damaged
 backup-left-out = Für diese Dateien anderer Kreise, die das Netz nicht ersetzen kann, fehlte der Platz: { $names }. Nehmen Sie eine größere Platte oder speichern Sie sie mit { $kreisnetz } download.
 backup-next = Weiter: in ein anderes Gebäude kopieren · { $kreisnetz } backup verify { $file }
@@ -27,7 +27,7 @@ backup-outside = Nicht gesichert, da außerhalb des Datenordners: { $paths }
 backup-removed = Ältere Sicherung gelöscht (backup.keep): { $file }
 backup-replaced = Vorher
 backup-restored =
-    Zurückgespielt in { $home }: { $county }, { $day }, Katalog Nr. { $seq } mit { $records ->
+    Zurückgespielt in { $home }: { $county }, { $day }, Katalogstand { $seq } mit { $records ->
         [one] 1 Datensatz
        *[other] { $records } Datensätzen
     }
@@ -36,7 +36,7 @@ backup-review = Nur der Katalog ist signiert. Wer Zugriff auf diese Sicherung ha
 backup-without = Sie enthält keine Schlüssel; Kataloge anderer Kreise werden erneut aus dem Netz geladen.
 backup-would = Vorschau: { $file } wird geschrieben.
 backup-would-restore =
-    Vorschau: { $county }, { $day }, Katalog Nr. { $seq } mit { $records ->
+    Vorschau: { $county }, { $day }, Katalogstand { $seq } mit { $records ->
         [one] 1 Datensatz
        *[other] { $records } Datensätzen
     }, wird in { $home } zurückgespielt.

@@ -15,7 +15,7 @@ foreign-lost-unsaved =
     }
 foreign-recalled = { $slug } (ZURÜCKGERUFEN)
 foreign-skipped = vorangehende Stände, die dieser Rechner nie gesehen hat: { $count }; was sie zwischenzeitlich veröffentlicht haben, ist unbekannt
-foreign-title = Nr. { $seq }, datiert auf den { $issued }, bemerkt am { $seen }
+foreign-title = Stand { $seq }, datiert auf den { $issued }, bemerkt am { $seen }
 foreign-unchanged = kein Eintrag geändert
 foreign-unlisted = nicht aufgeführt, zwischen den ersten 16 und den letzten 16: { $count }
 foreign-unmerged = sein Katalog ist nicht übernommen; was er ändert, ist unbekannt

@@ -31,7 +31,7 @@ status-fine =
     }
 status-foreign = Anderswo signierte Stände
 status-head =
-    Nr. { $seq }, { $entries ->
+    Stand { $seq }, { $entries ->
         [one] 1 eigener Eintrag
        *[other] { $entries } eigene Einträge
     }, signiert am { $issued }

@@ -1,7 +1,7 @@
 backup-charter = Charter: check digits { $digits }
 backup-digits = Check digits
 backup-done =
-    Backup written: { $file }, { $size }: catalog no. { $seq } with { $records ->
+    Backup written: { $file }, { $size }: catalog revision { $seq } with { $records ->
         [one] 1 record
        *[other] { $records } records
     }, { $members ->
@@ -11,14 +11,14 @@ backup-done =
 backup-files-restored = The files of the backup of { $day } are in place. Start the node again.
 backup-go-on = Restore this backup? [y/N]
 backup-holds =
-    { $file } is whole: { $county }, { $day }, catalog no. { $seq } with { $records ->
+    { $file } is whole: { $county }, { $day }, catalog revision { $seq } with { $records ->
         [one] 1 record
        *[other] { $records } records
     }, { $members ->
         [one] 1 file
        *[other] { $members } files
     }
-backup-incomplete = { $file } can be restored, but is not complete: { $county }, { $day }, catalog no. { $seq }
+backup-incomplete = { $file } can be restored, but is not complete: { $county }, { $day }, catalog revision { $seq }
 backup-lacking-files = These files were damaged or missing at the node, so the backup lacks them: { $names }. See kreisnetz help files_damaged
 backup-left-out = There was no room for these files of other counties, which the network cannot replace: { $names }. Use a larger disk, or save them with { $kreisnetz } download.
 backup-next = Next: copy it to another building · { $kreisnetz } backup verify { $file }
@@ -27,7 +27,7 @@ backup-outside = Outside the home, and not in it: { $paths }
 backup-removed = Removed, beyond backup.keep: { $file }
 backup-replaced = Before
 backup-restored =
-    Restored into { $home }: { $county }, { $day }, catalog no. { $seq } with { $records ->
+    Restored into { $home }: { $county }, { $day }, catalog revision { $seq } with { $records ->
         [one] 1 record
        *[other] { $records } records
     }
@@ -36,7 +36,7 @@ backup-review = Only the catalog is signed. Anybody who had access to this backu
 backup-without = It holds no key; other counties' catalogs come back from the network.
 backup-would = Would write { $file }.
 backup-would-restore =
-    Would restore { $county }, { $day }, catalog no. { $seq } with { $records ->
+    Would restore { $county }, { $day }, catalog revision { $seq } with { $records ->
         [one] 1 record
        *[other] { $records } records
     }, into { $home }.

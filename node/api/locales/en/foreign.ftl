@@ -15,7 +15,7 @@ foreign-lost-unsaved =
     }
 foreign-recalled = { $slug } (RECALLED)
 foreign-skipped = heads before it that this machine never saw: { $count }; what they published in between is unknown
-foreign-title = no. { $seq }, dated { $issued }, seen on { $seen }
+foreign-title = revision { $seq }, dated { $issued }, seen on { $seen }
 foreign-unchanged = changed no entry
 foreign-unlisted = not listed, between the first 16 and the last 16: { $count }
 foreign-unmerged = its catalog has not been merged; what it changes is unknown

@@ -31,7 +31,7 @@ status-fine =
     }
 status-foreign = Heads signed elsewhere
 status-head =
-    no. { $seq }, { $entries ->
+    revision { $seq }, { $entries ->
         [one] 1 own entry
        *[other] { $entries } own entries
     }, signed on { $issued }

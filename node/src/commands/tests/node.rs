@@ -132,10 +132,10 @@ fn status_shows_changes_signed_by_another_node() {
     let text = status::render(&alarmed(), &screen(Language::English));
     let expected = "\
 Heads signed elsewhere
-  no. 18, dated 21 Nov 2026, seen on 22 Nov 2026
+  revision 18, dated 21 Nov 2026, seen on 22 Nov 2026
     foreign changes, now published: kuubu, falle (RECALLED) and 3 more
     superseded versions, saved under conflicts/: kuubu
-  no. 18446744073709551615, dated 21 Nov 2026, seen on 22 Nov 2026
+  revision 18446744073709551615, dated 21 Nov 2026, seen on 22 Nov 2026
     its catalog has not been merged; what it changes is unknown
   not listed, between the first 16 and the last 16: 38
 Health
