@@ -215,7 +215,7 @@ fn address_of_a_question_does_not_have_its_title() {
 
     uelzen.write_draft("bus", &crate::town::service("Rufbus"));
     let preview = uelzen.publish_draft("bus", &["--dry-run"]).ok().stdout;
-    assert!(preview.contains("erased: uelzen/bus"), "{preview}");
+    assert!(preview.contains("erase the entry: uelzen/bus"), "{preview}");
 }
 
 #[test]

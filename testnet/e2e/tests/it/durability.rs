@@ -422,6 +422,6 @@ fn log_status_and_peers_tell_who_came_and_went() {
     ));
     assert_says(
         &node.run(&["show", ASSET, "--all"]),
-        &["catalog no.", "Signing key", "as a trustee", "Charter"],
+        &["catalog revision", "Signing key", "as a trustee", "Charter"],
     );
 }
