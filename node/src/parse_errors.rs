@@ -36,9 +36,10 @@ pub(super) fn failure(error: &clap::Error, words: &[String], output: &Output<'_>
     };
 
     // A command's own help is of more use than the overview, but of less than a correction.
-    let has_general_hint = failure.hints() == [ErrorCode::Usage.hint()];
     match command {
-        Some(command) if has_general_hint => failure.hint(msg!("hint-usage-command", command)),
+        Some(command) if failure.code() == ErrorCode::Usage && failure.has_general_hint() => {
+            failure.hint(msg!("hint-usage-command", command))
+        }
         _ => failure,
     }
 }

@@ -288,9 +288,11 @@ impl QueryView {
             && let Some(node) = node
             && !node.network.on_other_charter.is_empty()
         {
+            let names = self.names(&node.network.on_other_charter);
+            let digits = rival.check_digits();
             checks.report(
                 CheckId::CharterRival,
-                msg!("check-charter_rival", names = self.names(&node.network.on_other_charter), version = rival.number(), digits = %rival.check_digits()),
+                msg!("check-charter_rival", names, version = rival.number(), %digits),
                 msg!("check-charter_rival-hint"),
             );
         }

@@ -156,7 +156,11 @@ fn run(session: &mut Session<'_>, args: RecoverArgs) -> Result<u8, Failure> {
 fn suggest_backup(session: &Session<'_>, failure: Failure) -> Failure {
     let lacks_source = failure.cause() == Some(&Cause::NothingToRecover);
     match latest_backup(session) {
-        Ok(file) if lacks_source => Failure::new(ErrorCode::NotFound, msg!("error-not_found-restore_first")).hint(msg!("hint-not_found-restore_first", backup = %shell_quote(&file.display().to_string()))),
+        Ok(file) if lacks_source => {
+            let backup = shell_quote(&file.to_string_lossy());
+            Failure::new(ErrorCode::NotFound, msg!("error-not_found-restore_first"))
+                .hint(msg!("hint-not_found-restore_first", backup))
+        }
         _ => failure,
     }
 }

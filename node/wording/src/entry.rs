@@ -116,7 +116,9 @@ pub fn signature(language: Language, data: &ShowData) -> Vec<Fact> {
 
 fn signature_text(language: Language, data: &ShowData) -> String {
     let head = &data.signed;
-    language.say(msg!("show-signature", name = data.entry.publisher.name, seq = %head.seq, day = utc_day(language, head.issued)))
+    let name = &data.entry.publisher.name;
+    let day = utc_day(language, head.issued);
+    language.say(msg!("show-signature", name, seq = %head.seq, day))
 }
 
 fn trust_chain(language: Language, trust: &kreisnetz_api::TrustChain) -> [Fact; 4] {
