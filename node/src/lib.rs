@@ -43,7 +43,7 @@ pub use process::{Process, Terminals};
 use std::io::{BufReader, stderr, stdin, stdout};
 use std::process::ExitCode;
 
-use kreisnetz_api::failure::Failure;
+use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::moment_of;
 use kreisnetz_home::clock::Clock;
@@ -70,8 +70,7 @@ pub fn main() -> ExitCode {
     let mut err = stderr();
     let window = tcgetwinsize(&out).or_else(|_| tcgetwinsize(&err)).ok();
     let mut process = Process {
-        // A non-UTF-8 argument cannot match anything, so a lossy conversion is enough for error
-        // messages.
+        // `run` refuses an argument that this conversion has altered.
         args: std::env::args_os()
             .skip(1)
             .map(|word| word.to_string_lossy().into_owned())
@@ -107,6 +106,13 @@ fn run(process: &mut Process<'_>) -> Result<u8, Failure> {
     let first_word = process.args.first();
     if first_word.is_some_and(|word| word == commands::completions::REQUEST) {
         return commands::completions::complete(process);
+    }
+
+    let is_garbled = |word: &&String| word.contains(char::REPLACEMENT_CHARACTER);
+    if let Some(value) = process.args.iter().find(is_garbled) {
+        let message = msg!("error-usage-argument_encoding", value);
+        let hint = msg!("hint-usage-argument_encoding");
+        return Err(Failure::new(ErrorCode::Usage, message).hint(hint));
     }
 
     let has_command = !commands::positionals(&process.args).is_empty();

@@ -705,3 +705,10 @@ fn value_for_a_switch_is_unexpected() {
     let run = invoke(&["adopt", "a/b", "--estimate=no"], &[], "", false);
     assert!(run.err.contains("unexpected argument \"no\""), "{run:?}");
 }
+
+#[test]
+fn argument_in_another_encoding_is_refused() {
+    let output = piped(&["search", &String::from_utf8_lossy(b"M\xfcll")]);
+    assert_eq!(output.exit, 2);
+    assert!(output.err.contains("not valid UTF-8"), "{}", output.err);
+}

@@ -336,6 +336,7 @@ error-usage-address =
 error-usage-allow_entry = Für einen einzelnen Eintrag sind nur --block und --forget möglich
     .form = Ein einzelner Eintrag lässt sich nur sperren oder entsperren.
 error-usage-answer_encoding = Ihr Terminal hat die Antwort nicht in UTF-8 gesendet
+error-usage-argument_encoding = „{ $value }“ ist nicht in UTF-8 kodiert
 error-usage-body = Der Inhalt der Anfrage ist ungültig: { $what }
 error-usage-charter_address = „{ $value }“ ist keine Knotenadresse eines Treuhänders
 error-usage-charter_blocked = Ein gesperrter Herausgeber kann nicht Treuhänder werden

@@ -348,6 +348,9 @@ hint-unknown_field = wählen Sie aus den genannten Feldern
 
 hint-usage = kreisnetz hilfe
 hint-usage-answer_encoding = stellen Sie den Zeichensatz Ihres Terminalprogramms auf UTF-8 um und wiederholen Sie den Befehl
+hint-usage-argument_encoding =
+    { hint-usage-answer_encoding }
+    falls es sich um einen Dateinamen handelt, benennen Sie die Datei um
 hint-usage-charter_address = zum Beispiel --address uelzen=kreisnetz.example.de; ist noch keine Adresse des Knotens bekannt, mit Peer-ID: --address uelzen=/ip4/198.51.100.7/tcp/4480/p2p/12D3KooW…
 hint-usage-charter_blocked = zusätzlich --unblock { $id } angeben
 hint-usage-charter_few = weitere mit --trustee KREIS angeben, oder mit --trustee DATEI deren identity.cbor

@@ -336,6 +336,7 @@ error-usage-address =
 error-usage-allow_entry = for a single entry, there are only --block and --forget
     .form = A single entry can only be blocked or unblocked.
 error-usage-answer_encoding = your terminal did not send the answer as UTF-8
+error-usage-argument_encoding = "{ $value }" is not valid UTF-8
 error-usage-body = the body of the request is not accepted: { $what }
 error-usage-charter_address = "{ $value }" is not the address of a trustee's node
 error-usage-charter_blocked = a blocked publisher cannot be a trustee

@@ -348,6 +348,9 @@ hint-unknown_field = choose from the fields that are listed
 
 hint-usage = kreisnetz help
 hint-usage-answer_encoding = set the character encoding of your terminal program to UTF-8, and run the command again
+hint-usage-argument_encoding =
+    { hint-usage-answer_encoding }
+    if this is the name of a file, rename the file
 hint-usage-charter_address = for example --address uelzen=kreisnetz.example.de; if no address of its node is known yet, with the peer id: --address uelzen=/ip4/198.51.100.7/tcp/4480/p2p/12D3KooW…
 hint-usage-charter_blocked = add --unblock { $id }
 hint-usage-charter_few = add one with --trustee COUNTY, or --trustee FILE for its identity.cbor
