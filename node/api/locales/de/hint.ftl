@@ -44,7 +44,7 @@ hint-config_invalid-web_off =
 hint-config_unknown_key = den Namen berichtigen oder die Einstellung entfernen: { $kreisnetz } config unset NAME
 hint-config_unknown_key-nearest = meinten Sie „{ $nearest }“?
 
-hint-declined = den Befehl wiederholen und mit „ja“ bestätigen, oder --yes angeben
+hint-declined = um fortzufahren, den Befehl wiederholen und mit „ja“ bestätigen
 
 hint-declined-unchanged = der Text ist unverändert; ist Ihr Editor noch geöffnet, lassen Sie ihn warten: EDITOR="code --wait"
 hint-degraded = { $kreisnetz } status

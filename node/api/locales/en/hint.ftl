@@ -44,7 +44,7 @@ hint-config_invalid-web_off =
 hint-config_unknown_key = correct the name, or remove the setting: { $kreisnetz } config unset KEY
 hint-config_unknown_key-nearest = did you mean "{ $nearest }"?
 
-hint-declined = run it again and answer yes, or use --yes
+hint-declined = to go ahead, run it again and answer yes
 
 hint-declined-unchanged = the text is unchanged; if your editor is still open, make it wait: EDITOR="code --wait"
 hint-degraded = { $kreisnetz } status
