@@ -4,7 +4,6 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::path::{self, Path, PathBuf};
 
-use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::command::SuggestedCommand;
@@ -26,9 +25,8 @@ pub struct Message {
 }
 
 /// An argument of a message.
-#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(untagged)]
-#[schemars(rename = "MessageArgument")]
 pub enum Value {
     /// Any text. Rendering removes line breaks, control and invisible characters.
     Text(String),

@@ -117,6 +117,8 @@ struct Document {
     message_key: String,
     /// The values that the text contains.
     #[serde(default)]
+    // Generators of clients fail on a recursive union, so the schema leaves the values open.
+    #[schemars(with = "serde_json::Map<String, serde_json::Value>")]
     args: Arguments,
 }
 
