@@ -184,7 +184,7 @@ pub enum ProbeId {
     Reached,
 }
 
-/// What a [`Check`] has examined. In JSON it is a plain string.
+/// The id of a [`Check`]. In JSON it is a plain string.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(untagged)]
 pub enum CheckName {

@@ -106,7 +106,7 @@ impl Value {
     }
 }
 
-/// What can be an argument of a message.
+/// Conversion of an argument of `msg!` into a [`Value`].
 #[diagnostic::on_unimplemented(note = "write `name = %value` to use the value's `Display`")]
 pub trait Argument {
     fn to_value(&self) -> Value;

@@ -19,7 +19,7 @@ struct Page<'a> {
     suggestions: Vec<Link>,
 }
 
-/// What has gone wrong, as far as it matters to the reader.
+/// The kinds of error page.
 #[derive(Label)]
 #[label(title = "web-error-title-{}", text = "web-error-text-{}")]
 enum Case {
