@@ -277,7 +277,7 @@ impl<'a> Interpreter<'a> {
 
     /// Matches the words that are one typing error away, unless `form` is a known word.
     ///
-    /// A word that `is_found` in an entry may be a name, so it is only corrected to a German word.
+    /// A word that `is_found` in an entry may be a name, so it is only corrected to an established word.
     fn corrected(&mut self, form: &Form, is_found: bool) -> tantivy::Result<Alternatives> {
         if is_found && !self.may_be_published_typo(form)? {
             return Ok(Vec::new());
@@ -310,10 +310,15 @@ impl<'a> Interpreter<'a> {
 
     /// Whether the entries that have `form` may have misspelled it: it is long, rare and unknown.
     fn may_be_published_typo(&self, form: &Form) -> tantivy::Result<bool> {
+        let is_long = form.german.surface.len() >= PUBLISHED_TYPO_LETTERS_MIN;
+        Ok(is_long && !self.is_established(form)?)
+    }
+
+    /// Whether `form` is taken to be spelled correctly, because the lexicon or many entries have it.
+    fn is_established(&self, form: &Form) -> tantivy::Result<bool> {
         let word = &form.german;
-        Ok(word.surface.len() >= PUBLISHED_TYPO_LETTERS_MIN
-            && self.corpus.frequency(&word.stem)? <= PUBLISHED_TYPO_ENTRIES_MAX
-            && !compound::consists_of_known_words(&word.surface))
+        let is_frequent = self.corpus.frequency(&word.stem)? > PUBLISHED_TYPO_ENTRIES_MAX;
+        Ok(is_frequent || compound::consists_of_known_words(&word.surface))
     }
 
     /// Returns the listed or indexed words that are one typing error from `typed`, one per stem.
@@ -334,7 +339,10 @@ impl<'a> Interpreter<'a> {
                 || self.corpus.may_contain(&german)?
                 || self.corpus.may_contain(&english)?
                 || self.corpus.may_contain(&part_term(&other.german))?;
-            if !exists || (is_found && !is_other_known_word(&other, typed)) {
+            if !exists {
+                continue;
+            }
+            if is_found && (is_inflection(&other, typed) || !self.is_established(&other)?) {
                 continue;
             }
             if stems.insert(german) {
@@ -412,11 +420,8 @@ impl<'a> Interpreter<'a> {
     }
 }
 
-/// Whether `other` is a German word, and not just an inflection of `typed`.
-fn is_other_known_word(other: &Form, typed: &Form) -> bool {
-    other.german.stem != typed.german.stem
-        && other.english.stem != typed.english.stem
-        && compound::consists_of_known_words(&other.german.surface)
+fn is_inflection(other: &Form, typed: &Form) -> bool {
+    other.german.stem == typed.german.stem || other.english.stem == typed.english.stem
 }
 
 fn term_query(class: &TextClass, term: &str, factor: f32) -> Box<dyn Query> {

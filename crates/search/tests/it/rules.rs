@@ -113,6 +113,19 @@ fn typing_error_is_corrected_although_an_entry_has_it() {
     }
 }
 
+#[test]
+fn published_typing_error_is_corrected_to_a_frequent_word() {
+    // The lexicon has neither word.
+    for (typed, frequent) in [
+        ("Digitalisirung", "Digitalisierung"),
+        ("Quxolibrax", "Quxolibrux"),
+    ] {
+        let library = library(&[typed, frequent, frequent, frequent, frequent]);
+        assert_eq!(library.search(typed).hits.len(), 5, "{typed}");
+        assert_eq!(library.search(frequent).hits.len(), 4, "{frequent}");
+    }
+}
+
 const WORDS: [&str; 24] = [
     "Termin",
     "Termine",
