@@ -50,9 +50,10 @@ impl StoppedNode {
         .map_err(|failure| self.suggest_sync(failure))
     }
 
-    /// Tells a reader that what is missing may be newer than its data.
+    /// Says that what is missing may be newer than the data, in a home that relies on `sync`.
     fn suggest_sync(&self, failure: Failure) -> Failure {
-        if failure.code() != ErrorCode::NotFound || !self.home.is_reader() {
+        let relies_on_sync = self.home.is_reader() || !self.home.expects_service();
+        if failure.code() != ErrorCode::NotFound || !relies_on_sync {
             return failure;
         }
         let as_of = instant(self.catalogs.as_of, moment_of(self.catalogs.now));

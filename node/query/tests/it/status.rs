@@ -6,8 +6,8 @@ use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::health::CheckId;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    AnswerSource, Level, NodeState, PeersRequest, SearchRequest, StatusRequest, UnreachablePeer,
-    UnreachedReason,
+    AnswerSource, Level, NodeState, PeersRequest, SearchRequest, ShowRequest, StatusRequest,
+    UnreachablePeer, UnreachedReason,
 };
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_testworld::entries::adoption;
@@ -411,6 +411,29 @@ fn queries_work_while_the_node_is_stopped() {
         (peers.code(), peers.exit_code()),
         (ErrorCode::NodeNotRunning, 11)
     );
+}
+
+#[test]
+fn missing_entry_suggests_sync_on_a_laptop() {
+    let world = World::with_kuubu();
+    let (_folder, home) = world.crashed_home();
+    let stopped = StoppedNode::open(&home, &Config::default(), START).unwrap();
+    let request = ShowRequest {
+        reference: "uelzen/quxolibrax".to_owned(),
+        ..Default::default()
+    };
+    let suggests_sync = || {
+        let failure = stopped.query(&request).unwrap_err();
+        failure.hints().iter().any(|hint| {
+            Language::English
+                .say(hint)
+                .ends_with("to refresh it: kreisnetz sync")
+        })
+    };
+    assert!(!suggests_sync());
+
+    std::fs::remove_file(home.service_marker()).unwrap();
+    assert!(suggests_sync());
 }
 
 #[test]
