@@ -97,11 +97,9 @@ pub(super) async fn print(
     }
     let response = backend.call(&request).await?;
 
-    session.print_page(
-        list,
-        &response,
-        render(&request, &response.data, session.screen),
-    )?;
+    let is_reader = session.output.is_reader;
+    let page = render(&request, &response.data, is_reader, session.screen);
+    session.print_page(list, &response, page)?;
     if !has_words || response.data.total == 0 {
         super::first_step::note(session).await;
     }
@@ -131,7 +129,12 @@ pub(super) fn request(session: &Session<'_>, args: Query) -> SearchRequest {
 }
 
 /// Renders the hits. Weak ones appear only with `--all`, or if there are no others.
-pub fn render(request: &SearchRequest, data: &SearchData, screen: &Screen) -> Page {
+pub fn render(
+    request: &SearchRequest,
+    data: &SearchData,
+    is_reader: bool,
+    screen: &Screen,
+) -> Page {
     let language = screen.language;
     let hits = data.items.iter();
     let mut rows: Vec<_> = hits.map(|hit| entry_row::of_hit(language, hit)).collect();
@@ -151,7 +154,10 @@ pub fn render(request: &SearchRequest, data: &SearchData, screen: &Screen) -> Pa
     }
     let page = page.or_records(screen, data.items.iter().map(|hit| record(&hit.entry)));
 
-    if data.total == 0 {
+    if data.total == 0 && is_reader {
+        // A reader cannot publish a request.
+        page.with_details_footer(screen, count)
+    } else if data.total == 0 {
         let words = shell_safe(&data.query);
         let title = if words.is_empty() { "…" } else { &words };
         page.with_footer(count, screen.say(msg!("next-request", words = title)))

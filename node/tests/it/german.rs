@@ -37,7 +37,7 @@ fn german_output_contains_no_internal_codes() {
     let hits = catalogs.search(&request).unwrap();
     assert_no_codes(
         "search",
-        &search::render(&request, &hits.data, &screen).text,
+        &search::render(&request, &hits.data, false, &screen).text,
     );
     let mut last_of_kind = std::collections::BTreeMap::new();
     for (hit, reference) in hits.data.items.iter().zip(world::references(&hits)) {

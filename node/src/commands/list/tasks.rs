@@ -36,7 +36,7 @@ pub(crate) async fn show(
     let response = backend.call(&request).await?;
 
     let data = &response.data;
-    let page = render(data, window, session.screen);
+    let page = render(data, window, session.output.is_reader, session.screen);
     session.print_page(&format!("show {}", data.id), &response, page)?;
     if !data.has_solution() {
         crate::commands::first_step::note(session).await;
@@ -44,7 +44,7 @@ pub(crate) async fn show(
     Ok(0)
 }
 
-pub(crate) fn render(data: &TaskData, window: Window, screen: &Screen) -> Page {
+pub(crate) fn render(data: &TaskData, window: Window, is_reader: bool, screen: &Screen) -> Page {
     let language = screen.language;
     let mut details = vec![data.id.clone(), screen.say(msg!("row-task"))];
     details.extend(by_id(&data.id).map(|task| labels::term(&TOPIC, language, task.topic)));
@@ -68,7 +68,7 @@ pub(crate) fn render(data: &TaskData, window: Window, screen: &Screen) -> Page {
     let count = window.count(screen, rows.len(), total);
 
     let page = Page::new(screen, heading, rows);
-    if total == 0 {
+    if total == 0 && !is_reader {
         let ask = screen.say(msg!("next-request-task", id = data.id));
         return page.with_footer(count, ask);
     }

@@ -122,7 +122,7 @@ fn terminal_json_and_page_agree_on_every_task() {
     for task in kreisnetz_entries::task::all() {
         let json = serde_json::to_value(view.task(&request(task.id())).unwrap()).unwrap();
         let data: TaskData = serde_json::from_value(json).unwrap();
-        let terminal = tasks::render(&data, Window::default(), &screen(300));
+        let terminal = tasks::render(&data, Window::default(), false, &screen(300));
         assert_in_order(&terminal.text, &outline(&data, false));
         let html = page(&context, &format!("/tasks/{}", task.id()), "");
         assert_in_order(&html, &outline(&data, true));
@@ -245,7 +245,7 @@ fn terminal_json_and_page_agree_on_the_lists() {
 
     for (query, request) in lists {
         let data = through_json(&view.search(&request).unwrap().data);
-        let terminal = search::render(&request, &data, &screen(300));
+        let terminal = search::render(&request, &data, false, &screen(300));
         let html = page(&context, "/entries", &query);
         assert_same_rows(&data.items, &terminal, &html);
         assert!(
@@ -311,5 +311,5 @@ fn screen(width: usize) -> Screen {
 
 fn rendered(world: &World, task: &str) -> String {
     let data = world.view(9).task(&request(task)).unwrap();
-    tasks::render(&data, Window::default(), &screen(80)).text
+    tasks::render(&data, Window::default(), false, &screen(80)).text
 }

@@ -134,7 +134,7 @@ fn kuubu(language: Language) -> ApiResponse<ShowData> {
 }
 
 fn hits(response: &ApiResponse<SearchData>, screen: &Screen) -> String {
-    search::render(&SearchRequest::default(), &response.data, screen).text
+    search::render(&SearchRequest::default(), &response.data, false, screen).text
 }
 
 fn view(response: &ApiResponse<ShowData>, screen: &Screen) -> String {
@@ -148,13 +148,23 @@ fn weak_hits_appear_only_on_request_or_alone() {
     let mut data = search_response().data;
     data.related = data.items.split_off(1);
     let mut request = SearchRequest::default();
-    assert_eq!(search::render(&request, &data, &screen).references.len(), 1);
+    assert_eq!(
+        search::render(&request, &data, false, &screen)
+            .references
+            .len(),
+        1
+    );
     request.all = true;
-    assert_eq!(search::render(&request, &data, &screen).references.len(), 3);
+    assert_eq!(
+        search::render(&request, &data, false, &screen)
+            .references
+            .len(),
+        3
+    );
 
     data.items.clear();
     data.total = 0;
-    let page = search::render(&SearchRequest::default(), &data, &screen);
+    let page = search::render(&SearchRequest::default(), &data, false, &screen);
     assert_eq!(page.references.len(), 2);
     assert!(
         page.footer.starts_with("No close hit. 2 expired"),
@@ -166,7 +176,19 @@ fn weak_hits_appear_only_on_request_or_alone() {
         is_terminal: false,
         ..screen.clone()
     };
-    assert_eq!(search::render(&request, &data, &pipe).text, "");
+    assert_eq!(search::render(&request, &data, false, &pipe).text, "");
+}
+
+#[test]
+fn reader_is_not_told_to_publish_a_request() {
+    let screen = screen(Language::English);
+    let mut data = search_response().data;
+    data.items.clear();
+    data.total = 0;
+
+    let page = search::render(&SearchRequest::default(), &data, true, &screen);
+    assert!(page.footer.starts_with("No "), "{page:?}");
+    assert!(!page.footer.contains("new request"), "{page:?}");
 }
 
 #[test]
@@ -414,7 +436,7 @@ fn piped_search_results_include_status_and_pagination() {
         .filter_map(|row| row.split('\t').nth(4))
         .collect();
     assert_eq!(standings, ["recalled", "silent", "founding"]);
-    let page = search::render(&SearchRequest::default(), &results.data, &pipe);
+    let page = search::render(&SearchRequest::default(), &results.data, false, &pipe);
     assert_eq!(
         page.footer,
         "3 of 170 (more: --offset 3). Details: kreisnetz show uelzen/kuubu"
