@@ -66,11 +66,12 @@ pub(crate) fn value_name(value: impl clap::ValueEnum) -> String {
         .map_or_else(String::new, |value| value.get_name().to_owned())
 }
 
+/// Rounds up to whole seconds, the unit in which messages state how long a command has waited.
 fn parse_timeout(text: &str) -> Result<Span, kreisnetz_home::config::UnitError> {
     if text == "0" {
         "0s".parse()
     } else {
-        text.parse()
+        text.parse().map(Span::rounded_up)
     }
 }
 
@@ -108,4 +109,16 @@ pub(crate) fn parse_number(text: &str) -> Result<u64, &'static str> {
 
 pub(crate) fn parse_bool(text: &str) -> Result<bool, &'static str> {
     kreisnetz_entries::lenient::boolean(text).ok_or("yes, no")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn timeout_is_rounded_up_to_whole_seconds() {
+        for (text, rounded) in [("0", "0s"), ("1ms", "1s"), ("1500ms", "2s"), ("2s", "2s")] {
+            assert_eq!(parse_timeout(text), rounded.parse::<Span>(), "{text}");
+        }
+    }
 }

@@ -29,6 +29,13 @@ impl Span {
     pub const fn duration(self) -> Duration {
         self.0
     }
+
+    /// Rounds up to whole seconds.
+    #[must_use]
+    pub fn rounded_up(self) -> Self {
+        let carry = u64::from(self.0.subsec_nanos() > 0);
+        Self(Duration::from_secs(self.0.as_secs().saturating_add(carry)))
+    }
 }
 
 impl Size {

@@ -277,10 +277,7 @@ impl Query {
     ) -> io::Result<Self> {
         let mut command = Command::new("/proc/self/exe");
         command.args(["status", "--json", "--lang", language.tag()]);
-        command.arg(format!(
-            "--timeout={}s",
-            timeout.as_millis().div_ceil(1_000)
-        ));
+        command.arg(format!("--timeout={}s", timeout.as_secs()));
         if let Some(instance) = instance {
             command.arg(format!("--home={instance}"));
         }
