@@ -87,7 +87,12 @@ fn resolve(language: Language, kind: &str, path: &str) -> Option<(String, Shape)
         .chain(&envelope)
         .find(|field| field.name == first)?;
 
-    let mut label = fields::label(language, kind, field);
+    // The number of an item follows the singular: "Node 1", not "Nodes 1".
+    let mut label = match path.split_once('[') {
+        Some(("nodes", _)) => language.say(msg!("change-item-node")),
+        Some(("files", _)) => language.say(msg!("change-item-file")),
+        _ => fields::label(language, kind, field),
+    };
     let mut shape = field.shape;
     for step in steps {
         let (suffix, inner) = descend(language, shape, step)?;
@@ -180,6 +185,17 @@ mod tests {
             after,
         };
         change_text(kind, &change, Language::German)
+    }
+
+    #[test]
+    fn numbered_items_are_named_in_the_singular() {
+        for (kind, path, expected) in [
+            ("node", "nodes[0].addresses", "Node 1, addresses"),
+            ("asset", "files[1]", "File 2"),
+        ] {
+            let label = resolve(Language::English, kind, path).map(|(label, _)| label);
+            assert_eq!(label.as_deref(), Some(expected));
+        }
     }
 
     #[test]

@@ -62,6 +62,8 @@ badge-unfinished = noch nicht fertig
 
 change-added = { $label } ergänzt: { $value }
 change-files = Die Dateien haben sich geändert.
+change-item-file = Datei
+change-item-node = Knoten
 change-removed = { $label } entfernt: { $value }
 
 choice-number = Auswahl [1]:

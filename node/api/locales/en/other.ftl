@@ -62,6 +62,8 @@ badge-unfinished = unfinished
 
 change-added = { $label } added: { $value }
 change-files = The files have changed.
+change-item-file = File
+change-item-node = Node
 change-removed = { $label } removed: { $value }
 
 choice-number = Your choice [1]:
