@@ -8,7 +8,7 @@ use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::Timestamp;
 use kreisnetz_store::StoreReader;
 
-use super::{Adoption, Catalogs, Derived, Holding, Holdings, Subject, pinned_entry};
+use super::{Adoption, Catalogs, Derived, Holding, Holdings, Objection, Subject, pinned_entry};
 
 impl Holdings {
     /// Returns the holdings of `subject` under all identities of its publisher.
@@ -30,7 +30,8 @@ impl Holdings {
             // A use that has ended without saving any files has left nothing behind.
             for holding in all.iter_mut().filter(|held| is_used || held.has_files) {
                 let release = holding.release();
-                holding.notice(catalogs.objections(subject, &release)?, now);
+                let objections = standing_objections(catalogs, subject, holding)?;
+                holding.notice(objections, now);
                 if let Some(warning) = &mut holding.warning {
                     let mut recalls = catalogs.derived.recalls_of(&current, catalogs.membership);
                     warning.is_about_files |=
@@ -79,7 +80,7 @@ impl Holdings {
         for (subject, all) in &mut self.0 {
             if answered.contains(&catalogs.derived.resolve_subject(subject)) {
                 for holding in all {
-                    holding.seen = catalogs.objections(subject, &holding.release())?;
+                    holding.seen = standing_objections(catalogs, subject, holding)?;
                 }
             }
         }
@@ -127,4 +128,25 @@ impl Holdings {
         self.adopt(&adoption.target, &Holding::of_version(stated, reader)?);
         Ok(())
     }
+}
+
+/// Returns the objections to `holding`, including earlier ones that cannot be checked yet.
+///
+/// After a restore, the publisher's catalog is missing for a while. If its recalls were forgotten
+/// in that time, they would return as new ones and reopen warnings that the user has resolved.
+fn standing_objections(
+    catalogs: Catalogs<'_>,
+    subject: &Subject,
+    holding: &Holding,
+) -> Result<BTreeSet<Objection>, Failure> {
+    let mut objections = catalogs.objections(subject, &holding.release())?;
+
+    let (publisher, _) = catalogs.derived.resolve_subject(subject);
+    let is_awaited = catalogs.derived.head(&publisher).is_none()
+        && !catalogs.membership.blocks_catalog(&publisher);
+    if is_awaited {
+        let is_from_catalog = |seen: &&Objection| seen.is_recall() || **seen == Objection::Erasure;
+        objections.extend(holding.seen.iter().filter(is_from_catalog).cloned());
+    }
+    Ok(objections)
 }

@@ -90,9 +90,8 @@ fn warnings_and_proposals_of_each_release_keep_their_state() {
         assert_proposals_stay_closed(&home);
         home.stop();
 
-        // The recall arrives anew after a restore, so it may warn of the kept 4.0.0 too.
         let restored = fixture.restored();
-        assert!(warned_versions(&restored).contains(&"5.0.0".to_owned()));
+        assert_eq!(warned_versions(&restored), ["5.0.0"]);
         assert_eq!(restored.status()["proposals"], 1);
         assert_proposals_stay_closed(&restored);
     }

@@ -221,6 +221,21 @@ fn restored_home_keeps_its_warning() {
 }
 
 #[test]
+fn kept_release_needs_a_new_recall_to_warn_after_a_restore() {
+    let mut town = recalled();
+    release(&town, "1.1");
+    let user = &mut town.nodes[1];
+    data(user, "resolve uelzen/kuubu --keep");
+    restore_from_backup(user);
+    assert!(!is_warned(user));
+
+    data(&town.nodes[0], "recall kuubu --all-clear Fehlalarm");
+    settle(&town);
+    recall(&town, "Hintertür");
+    assert!(is_warned(&town.nodes[1]));
+}
+
+#[test]
 fn restored_copy_is_not_called_verified() {
     let mut town = published(2);
     data(&town.nodes[1], "adopt uelzen/kuubu");
