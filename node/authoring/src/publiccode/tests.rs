@@ -163,6 +163,14 @@ fn names_and_skips_a_repeated_key() {
 }
 
 #[test]
+fn names_a_repeated_key_with_an_empty_value() {
+    for empty in ["", "~", "''"] {
+        let found = read(&format!("name: Erster\nname: {empty}\nplatforms: web"));
+        assert_eq!(problems(&found), ["2 name publiccode_repeated"], "{empty}");
+    }
+}
+
+#[test]
 fn ignores_empty_values() {
     let found = read("name: Erster\nurl: ''\nlegal:\nplatforms: [~]");
     assert_eq!(found.fields, read("name: Erster").fields);

@@ -36,7 +36,7 @@ enum Yaml {
     Map(Vec<(String, Spanned<Yaml>)>),
 }
 
-/// A value in a document. Empty values count as absent, and have no `Node`.
+/// A value in a document. Empty values count as absent, so `get` and `items` skip them.
 #[derive(Clone)]
 pub(super) struct Node<'a> {
     /// The keys that lead to the value, such as `legal.license`.
@@ -102,9 +102,8 @@ impl Document {
     }
 
     /// Returns the values that are ignored because their mapping has the same key further up. The
-    /// path of each is only that key.
+    /// path of each is only that key. Empty values are included.
     pub(super) fn repeated(&self) -> Vec<Node<'_>> {
-        let root = self.root();
         let mut repeated = Vec::new();
         let mut pending = vec![&self.root];
         while let Some(yaml) = pending.pop() {
@@ -116,7 +115,11 @@ impl Document {
                         if seen.insert(key) {
                             pending.push(value);
                         } else {
-                            repeated.extend(root.child(key.clone(), value));
+                            repeated.push(Node {
+                                path: key.clone(),
+                                yaml: value,
+                                source: &self.source,
+                            });
                         }
                     }
                 }
