@@ -134,7 +134,7 @@ pub(super) async fn describe(
     }
     interview.settle_licence(session, client, problems).await?;
     interview.settle_version(session, problems)?;
-    interview.finish()
+    interview.finish(problems)
 }
 
 /// Asks before a spreadsheet is shared. A script consents by naming the type.
@@ -454,8 +454,10 @@ impl Interview<'_> {
         Ok(())
     }
 
-    fn finish(mut self) -> Result<DraftText, Failure> {
+    fn finish(mut self, problems: &[Problem]) -> Result<DraftText, Failure> {
         if !self.missing.is_empty() {
+            // A value that was skipped in a `publiccode.yml` may be why an answer is missing.
+            self.missing.extend_from_slice(problems);
             return Err(
                 Failure::new(ErrorCode::MissingInput, msg!("error-missing_input-answers"))
                     .hint(msg!("hint-missing_input-answers"))

@@ -58,3 +58,17 @@ fn folder_is_published_whatever_its_publiccode_holds() {
         assert!(published.stdout.contains(problem), "{published:?}");
     }
 }
+
+#[test]
+fn missing_licence_is_reported_with_the_repeated_key_that_hides_it() {
+    let town = Town::founded(1);
+    let folder = town.folder().join("deichschau");
+    fs::create_dir(&folder).unwrap();
+    let yaml = "legal: {repoOwner: Landkreis Uelzen}\nlegal: {license: MIT}";
+    fs::write(folder.join("publiccode.yml"), yaml).unwrap();
+
+    let refused = town.nodes[0].run(&["publish", folder.to_str().unwrap(), "--yes", "--json"]);
+    for problem in ["licence_unstated", "publiccode_repeated"] {
+        assert!(refused.stdout.contains(problem), "{refused:?}");
+    }
+}
