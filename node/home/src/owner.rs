@@ -103,9 +103,23 @@ impl Home {
         }
     }
 
+    /// Like [`Self::installation`], for text that is read elsewhere, such as a mail. The reader's
+    /// shell is unknown, so commands for a system service always get `sudo`.
+    pub fn installation_for_others(&self) -> Installation {
+        match Instance::of_home(self.root()) {
+            Some(instance) => Installation::of_instance(instance.name()).with_sudo(),
+            None if self.is_systemd_service() => Installation::default().with_sudo(),
+            None => Installation::default(),
+        }
+    }
+
+    fn is_systemd_service(&self) -> bool {
+        self.service_user().is_some() && Path::new(SYSTEMD).exists()
+    }
+
     /// Returns the command that starts the node of this home.
     pub fn start_command(&self) -> SuggestedCommand {
-        if self.service_user().is_some() && Path::new(SYSTEMD).exists() {
+        if self.is_systemd_service() {
             SuggestedCommand::start_service()
         } else {
             SuggestedCommand::new(["run"])

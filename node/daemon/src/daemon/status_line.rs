@@ -1,6 +1,5 @@
 //! Updates the status line shown by `systemctl status`.
 
-use std::collections::BTreeMap;
 use std::time::Duration;
 
 use kreisnetz_api::i18n::{Argument, Language, Message, msg};
@@ -21,7 +20,7 @@ pub(super) async fn run(notifier: Notifier, node: Node) {
     let mut wait = UPDATE_MIN;
     let language = settings.borrow().loaded.config.ui.lang.parse();
     let language = language.unwrap_or(Language::English);
-    let installation = node.home.installation(None, &BTreeMap::new());
+    let installation = node.home.installation_for_others();
 
     loop {
         let message = match node.query(StatusRequest {}).await {

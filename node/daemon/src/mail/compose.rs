@@ -4,7 +4,7 @@
 //! their links are defanged, so they cannot pass for a heading or a link of ours.
 
 use std::borrow::Borrow;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::time::SystemTime;
 
 use kreisnetz_api::i18n::{self, Installation, Language, SuggestedCommand, msg};
@@ -45,8 +45,7 @@ impl Composer {
         let county = known.map_or(county.as_str(), |known| known.name());
         Self {
             language: config.mail.lang.parse().unwrap_or(Language::German),
-            // The reader has her own shell, so the flags and variables of this process do not count.
-            installation: home.installation(None, &BTreeMap::new()),
+            installation: home.installation_for_others(),
             now: now.as_seconds(),
             node: format!("kreisnetz {county}").trim_end().to_owned(),
             page: (!page.is_empty()).then(|| page.to_owned()),

@@ -368,3 +368,15 @@ async fn program_as_relay_is_refused() {
     config.mail.relay = "/bin/true".to_owned();
     assert_eq!(send(&config, PATIENCE).await, Some(MailCause::Program));
 }
+
+#[test]
+fn commands_for_a_system_service_have_sudo() {
+    let alert = |home: &str| {
+        let composer = Composer::new(&Home::new(home), &config(), Timestamp::from_seconds(MONDAY));
+        body(&composer.alert(&[&item("withdrawn", "celle", 1)]))
+    };
+
+    let packaged = alert("/var/lib/kreisnetz@u");
+    assert!(packaged.contains("sudo kreisnetz --home @u "), "{packaged}");
+    assert!(!alert("/home/anna/node").contains("sudo"));
+}
