@@ -53,7 +53,7 @@ impl Instance {
         system.join(SETTINGS_FOLDER).join(&self.0)
     }
 
-    pub(crate) fn home(&self) -> PathBuf {
+    pub fn home(&self) -> PathBuf {
         format!("{HOME_PREFIX}{}", self.0).into()
     }
 

@@ -40,7 +40,7 @@ pub use instance::Instance;
 pub use key::write_key;
 pub use key::{peer_id, read_key};
 pub use lock::{EmbeddedMark, HomeLock, LockFile};
-pub(crate) use owner::SYSTEM_HOME;
+pub use owner::SYSTEM_HOME;
 pub use read::{is_absent, open_file, read_file, read_prefix, read_text};
 pub use scratch::Scratch;
 pub use store::{open_reader, own_identity};

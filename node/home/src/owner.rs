@@ -19,7 +19,7 @@ use uzers::os::unix::UserExt;
 use super::{FOLDER_MODE, Home, Instance, create_folder, io_failure};
 
 /// Home of the system-wide node.
-pub(crate) const SYSTEM_HOME: &str = "/var/lib/kreisnetz";
+pub const SYSTEM_HOME: &str = "/var/lib/kreisnetz";
 /// User that runs the system-wide node.
 const SERVICE_USER: &str = "kreisnetz";
 /// A directory that exists only if systemd is the service manager (`sd_booted(3)`).

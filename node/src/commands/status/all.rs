@@ -3,6 +3,7 @@
 //! Each node is queried by a child process. That lets root become the owner of each home, and keeps
 //! a node that hangs from delaying the report on the others.
 
+use std::collections::BTreeMap;
 use std::io::{self, Read};
 use std::process::{Child, Command, Stdio};
 use std::sync::mpsc::{self, Receiver};
@@ -12,7 +13,7 @@ use std::time::{Duration, Instant};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Installation, Language, msg};
 use kreisnetz_api::{AnswerSource, ApiResponse, ApiResult, Level, NodeState, StatusData, terminal};
-use kreisnetz_home::Instance;
+use kreisnetz_home::{Home, Instance, SYSTEM_HOME};
 use serde_json::{Value, json};
 
 use super::monitoring::{self, Monitor, State};
@@ -33,10 +34,28 @@ const OUTPUT_BYTES_MAX: u64 = 4 * 1024 * 1024;
 struct Report {
     /// The node's systemd instance, or `None` for the default node.
     instance: Option<Instance>,
+    /// Each line suggests the commands for its own node.
+    installation: Installation,
     result: ApiResult<StatusData>,
 }
 
 impl Report {
+    /// `variables` is the environment, which tells whether the user came through `sudo`.
+    fn new(
+        instance: Option<Instance>,
+        variables: &BTreeMap<String, String>,
+        result: ApiResult<StatusData>,
+    ) -> Self {
+        let home = instance
+            .as_ref()
+            .map_or_else(|| SYSTEM_HOME.into(), Instance::home);
+        Self {
+            instance,
+            installation: Home::new(home).installation(None, variables),
+            result,
+        }
+    }
+
     fn name(&self) -> String {
         monitoring::service_name(self.instance.as_ref())
     }
@@ -54,21 +73,13 @@ impl Report {
         result.map_or_else(Failure::exit_code, monitoring::exit_code)
     }
 
-    /// Each line suggests the commands for its own node.
-    fn installation(&self) -> Installation {
-        match &self.instance {
-            Some(instance) => Installation::of_instance(instance.name()),
-            None => Installation::default(),
-        }
-    }
-
     fn line(&self, monitor: Monitor, language: Language) -> String {
         let (line, _) = monitoring::line(
             monitor,
             &self.name(),
             self.status(),
             language,
-            &self.installation(),
+            &self.installation,
         );
         line
     }
@@ -86,7 +97,7 @@ impl Report {
             Err(failure) => {
                 return (
                     language.say(msg!("status-all-failed")),
-                    language.say_for(&self.installation(), failure.message()),
+                    language.say_for(&self.installation, failure.message()),
                 );
             }
         };
@@ -99,7 +110,7 @@ impl Report {
         };
         let first = |level| data.checks.iter().find(|check| check.level == level);
         let detail = match first(Level::Error).or_else(|| first(Level::Warning)) {
-            Some(check) => language.say_for(&self.installation(), &check.message),
+            Some(check) => language.say_for(&self.installation, &check.message),
             None => language.say(msg!("status-peers", connected = data.peers.connected)),
         };
         (language.say(state), detail)
@@ -126,10 +137,11 @@ pub(super) fn run(
     let timeout = global.timeout.map_or(default, |span| span.duration());
     let quiet = global.quiet;
     let instances = Instance::list(&invocation.process.system_dir)?;
+    let variables = invocation.process.env.clone();
     let mut output = invocation.output();
     let language = output.language;
 
-    let reports = query(instances, language, timeout, wait);
+    let reports = query(instances, &variables, language, timeout, wait);
     let worst = reports
         .iter()
         .max_by_key(|report| report.state().severity());
@@ -181,7 +193,7 @@ fn nagios_lines(reports: &[Report], state: State, language: Language) -> String 
         .collect();
     let mut lines = vec![monitoring::nagios_summary(state, &nodes, language)];
     for report in reports {
-        let text = monitoring::describe(report.status(), language, &report.installation());
+        let text = monitoring::describe(report.status(), language, &report.installation);
         // The summary carries the performance data of all nodes.
         lines.push(monitoring::nagios_line(
             &report.name(),
@@ -214,13 +226,14 @@ fn table<'a>(reports: impl Iterator<Item = &'a Report>, language: Language) -> S
 /// Queries the default node and all `instances`. With `wait`, asks again unless all are ready.
 fn query(
     instances: Vec<Instance>,
+    variables: &BTreeMap<String, String>,
     language: Language,
     timeout: Duration,
     wait: bool,
 ) -> Vec<Report> {
     let has_instances = !instances.is_empty();
     let nodes = std::iter::once(None).chain(instances.into_iter().map(Some));
-    let mut reports = query_concurrently(nodes.collect(), language, timeout, false);
+    let mut reports = query_concurrently(nodes.collect(), variables, language, timeout, false);
     // A machine with instances need not use `kreisnetz.service`.
     if has_instances {
         reports.retain(|report| !report.is_unused_default());
@@ -228,7 +241,7 @@ fn query(
 
     if wait && reports.iter().any(|report| report.state() != State::Ok) {
         let nodes = reports.into_iter().map(|report| report.instance).collect();
-        return query_concurrently(nodes, language, timeout, true);
+        return query_concurrently(nodes, variables, language, timeout, true);
     }
     reports
 }
@@ -236,6 +249,7 @@ fn query(
 /// Queries `nodes` at the same time. A zero `timeout` disables the timeout.
 fn query_concurrently(
     nodes: Vec<Option<Instance>>,
+    variables: &BTreeMap<String, String>,
     language: Language,
     timeout: Duration,
     wait: bool,
@@ -257,7 +271,7 @@ fn query_concurrently(
             Ok(child) => child.finish(deadline, timeout),
             Err(error) => Err(Failure::internal(format!("starting status: {error}"))),
         };
-        reports.push(Report { instance, result });
+        reports.push(Report::new(instance, variables, result));
     }
     reports
 }
@@ -325,5 +339,30 @@ impl Query {
             serde_json::from_slice(&bytes)
                 .unwrap_or_else(|_| Failure::internal(format!("parsing the status: {error}")))
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::Path;
+
+    use super::*;
+
+    #[test]
+    fn each_line_repeats_sudo_and_names_its_own_node() {
+        let variables = BTreeMap::from([("SUDO_UID".to_owned(), "1000".to_owned())]);
+        for (instance, expected) in [
+            (None, "sudo kreisnetz list"),
+            (
+                Instance::of_home(Path::new("@u")),
+                "sudo kreisnetz --home @u list",
+            ),
+        ] {
+            let message = msg!("error-not_found-task", task = "x");
+            let failure = Failure::new(ErrorCode::NotFound, message);
+            let report = Report::new(instance, &variables, Err(failure));
+            let (_, detail) = report.summary(Language::English);
+            assert!(detail.contains(expected), "{detail}");
+        }
     }
 }
