@@ -88,12 +88,16 @@ impl Home {
             variables.contains_key("SUDO_UID") && (!is_other_user || self.service_user().is_some());
 
         // `sudo` drops `KREISNETZ_HOME`, so the home may have to be named even without the flag.
+        let has_variable = variables
+            .get("KREISNETZ_HOME")
+            .is_some_and(|home| !home.is_empty());
+        let root = self.root().to_string_lossy();
         let installation = match (Instance::of_home(self.root()), flag) {
             (Some(instance), _) => Installation::of_instance(instance.name()),
             (None, Some(home)) => Installation::at_home(&home.to_string_lossy()),
-            (None, None) if needs_sudo && self.root() != Path::new(SYSTEM_HOME) => {
-                Installation::at_home(&self.root().to_string_lossy())
-            }
+            (None, None) if self.root() == Path::new(SYSTEM_HOME) => Installation::default(),
+            (None, None) if needs_sudo => Installation::at_home(&root),
+            (None, None) if has_variable => Installation::at_home_from_variable(&root),
             (None, None) => Installation::default(),
         };
         if needs_sudo {

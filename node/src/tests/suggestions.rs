@@ -57,6 +57,17 @@ fn sudo_names_a_home_from_the_environment() {
 }
 
 #[test]
+fn advice_to_use_sudo_names_a_home_from_the_environment() {
+    let variables = BTreeMap::from([("KREISNETZ_HOME".to_owned(), "/srv/u".to_owned())]);
+    let installation = Home::new("/srv/u").installation(None, &variables);
+
+    let hint = Language::English.say_for(&installation, &ErrorCode::PermissionDenied.hint());
+    assert!(hint.ends_with(": sudo kreisnetz --home /srv/u …"), "{hint}");
+    let plain = SuggestedCommand::new(["list"]).render(Language::English, &installation);
+    assert_eq!(plain, "kreisnetz list");
+}
+
+#[test]
 fn hints_of_an_error_repeat_sudo_and_home() {
     let home = tempfile::tempdir().unwrap();
     let home = home.path().to_str().unwrap();

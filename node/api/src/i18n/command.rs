@@ -59,6 +59,15 @@ impl Installation {
         }
     }
 
+    /// Describes a node that `KREISNETZ_HOME` selects. Only commands with `sudo` need `--home`,
+    /// because `sudo` drops the variable.
+    pub fn at_home_from_variable(home: &str) -> Self {
+        Self {
+            program: PROGRAM.into(),
+            ..Self::at_home(home)
+        }
+    }
+
     pub fn with_sudo(mut self) -> Self {
         self.program = format!("sudo {PROGRAM}{}", self.home_flag).into();
         self

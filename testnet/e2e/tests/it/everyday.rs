@@ -120,7 +120,7 @@ fn system_settings_require_root() {
     assert!(
         refused
             .stderr
-            .contains("sudo kreisnetz config set --system"),
+            .contains("sudo kreisnetz --home /nonexistent config set --system"),
         "{refused:?}"
     );
 }
