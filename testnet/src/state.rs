@@ -8,6 +8,7 @@ use std::io::{self, Write};
 use std::os::unix::fs::{DirBuilderExt, MetadataExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 
+use kreisnetz_home::SOCKET_PATH_BYTES_MAX;
 use serde::{Deserialize, Serialize};
 
 use crate::binary::{self, BuildError};
@@ -19,8 +20,6 @@ pub(crate) const FOLDER_VARIABLE: &str = "KREISNETZ_TESTNET_DIR";
 const FOLDER: &str = "kreisnetz-testnet";
 const FILE: &str = "state.json";
 const SCHEMA: &str = "kreisnetz-testnet.state/1";
-/// Maximum path length in `sockaddr_un`, excluding the terminator. See unix(7).
-const SOCKET_PATH_BYTES_MAX: usize = 107;
 /// Path of the control socket, relative to a home directory. It is the longest socket path that a
 /// node uses.
 const SOCKET: &str = "run/control.sock";

@@ -59,6 +59,9 @@ pub const SECRET_MODE: u32 = 0o600;
 /// Mode of files without secrets.
 pub const PLAIN_MODE: u32 = 0o644;
 
+/// Maximum length of a Unix socket path (`sun_path` in unix(7), excluding the trailing NUL).
+pub const SOCKET_PATH_BYTES_MAX: usize = 107;
+
 /// Name of the file with what 0.10.0 remembered of imported tables. The node deletes it.
 pub const IMPORTS_FILE: &str = "imports.json";
 /// Name of the private record of the releases that this home has saved or uses.

@@ -10,12 +10,10 @@ use std::time::Duration;
 use axum::serve::Listener;
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_home::{FOLDER_MODE, create_folder};
+use kreisnetz_home::{FOLDER_MODE, SOCKET_PATH_BYTES_MAX, create_folder};
 use tokio::net::{UnixListener, UnixStream};
 use tokio::time::{Interval, MissedTickBehavior, interval, sleep};
 
-/// Maximum length of a socket path: Linux's `sun_path` without the trailing NUL.
-const SOCKET_PATH_BYTES_MAX: usize = 107;
 /// File mode of a socket that its owner and its Unix group may use.
 pub(crate) const GROUP_MODE: u32 = 0o660;
 /// Interval for checking that the socket file still exists. Cleanup tools may delete it.

@@ -13,10 +13,8 @@ use super::layer::{Entry, Layers, unreadable};
 use super::location::{HomeLocation, SYSTEM_RUNTIME_DIR, find_home, first_folder};
 use super::settings::Config;
 use crate::clock::{Clock, InvalidClock, NOW_VARIABLE};
-use crate::{Home, Instance, SYSTEM_HOME, is_absent};
+use crate::{Home, Instance, SOCKET_PATH_BYTES_MAX, SYSTEM_HOME, is_absent};
 
-/// Maximum length of a Unix socket path (`sun_path` in unix(7), excluding the trailing NUL).
-const SOCKET_PATH_BYTES_MAX: usize = 107;
 /// File name of the read-only socket for the node's Unix group.
 const GROUP_SOCKET: &str = "read.sock";
 
