@@ -176,3 +176,26 @@ fn load_counties(home: &Home) -> Result<(), Failure> {
     };
     county::set_list(&text).map_err(invalid)
 }
+
+#[cfg(test)]
+mod tests {
+    use std::sync::mpsc;
+    use std::time::Duration;
+
+    use super::block_on;
+
+    /// Only a failing test waits this long.
+    const STALL_MAX: Duration = Duration::from_secs(60);
+
+    /// If `export site` cannot write, it blocks until its in-process node has stopped. That node
+    /// waits for a background task to close the connection.
+    #[test]
+    fn background_tasks_run_while_the_command_blocks() {
+        let received = block_on(async {
+            let (close, closed) = mpsc::channel();
+            tokio::spawn(async move { close.send(()) });
+            Ok(closed.recv_timeout(STALL_MAX))
+        });
+        assert_eq!(received.unwrap(), Ok(()));
+    }
+}
