@@ -97,15 +97,21 @@ impl Network {
     }
 
     fn spawn(&mut self, index: usize, variables: &[(&str, &str)]) -> Result<(), Failure> {
+        if let Ok(level) = std::env::var(LOG_LEVEL) {
+            self.testnet.nodes[index].log_level = Some(level);
+        }
         let member = &self.testnet.nodes[index];
+        let mut variables = variables.to_vec();
+        if let Some(level) = member.log_level.as_deref() {
+            variables.retain(|(name, _)| *name != LOG_LEVEL);
+            variables.push((LOG_LEVEL, level));
+        }
+
         wait_for_port(member)?;
         let mut command = self.node(member).command(["run"]);
         command.envs(variables.iter().copied());
-        if let Some(level) = std::env::var_os(LOG_LEVEL) {
-            command.env(LOG_LEVEL, level);
-        }
 
-        log_start(&member.log(), variables).map_err(Failure::at_file(member.log()))?;
+        log_start(&member.log(), &variables).map_err(Failure::at_file(member.log()))?;
         let process = ProcessId::spawn(command, &member.log())?;
         self.testnet.nodes[index].process = Some(process);
         Ok(())

@@ -60,6 +60,9 @@ pub struct Member {
     /// Whether a partition has cut this node off from the rest of the network.
     #[serde(default)]
     pub(crate) cut_off: bool,
+    /// The log level that the user last chose for this node. Later starts keep it.
+    #[serde(default)]
+    pub(crate) log_level: Option<String>,
     /// The county's publisher id. Empty until the county has created its keys.
     pub publisher: String,
     pub peer_id: String,

@@ -107,3 +107,21 @@ fn restart_runs_a_fresh_build() {
     assert_eq!(after.len(), 1);
     assert_ne!(after, before);
 }
+
+#[test]
+fn restart_keeps_the_chosen_log_level() {
+    let temporary = tempfile::tempdir().unwrap();
+    let folder = Folder::at(temporary.path());
+    let (network, _) = up::start(Terminal::detect(), folder, &counties::first(1), 9).unwrap();
+    let network = &mut Running(network).0;
+    // Whoever runs the tests may have chosen a level already.
+    let chosen = &mut network.testnet.nodes[0].log_level;
+    let level = chosen.get_or_insert_with(|| "trace".to_owned()).clone();
+
+    network.rebuild_and_restart(&[0]).unwrap();
+
+    let saved = network.folder.load().unwrap();
+    let log = std::fs::read_to_string(saved.nodes[0].log()).unwrap();
+    assert!(log.contains(&format!("LOG__LEVEL={level}\n")), "{log}");
+    assert_eq!(saved.nodes[0].log_level, Some(level));
+}
