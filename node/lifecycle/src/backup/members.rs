@@ -13,7 +13,7 @@ use kreisnetz_home::{
 };
 use kreisnetz_replica::index::SYNONYMS_FILE;
 
-/// The files at the top of the home that a backup contains.
+/// The files at the top of the home that a backup contains. Another one needs a new `SCHEMA`.
 const FILES: [&str; 6] = [
     "config.toml",
     SYNONYMS_FILE,

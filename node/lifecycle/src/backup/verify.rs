@@ -16,7 +16,7 @@ use super::FILES_PREFIX;
 use super::archive::{ArchiveError, read_bytes, read_string, walk};
 use super::foreign::ForeignSet;
 use super::members::is_restorable;
-use super::{CATALOG, IN_MEMORY_BYTES_MAX, METADATA, Metadata, SCHEMA};
+use super::{CATALOG, IN_MEMORY_BYTES_MAX, METADATA, Metadata, READABLE_SCHEMAS};
 use kreisnetz_entries::encoding::decode;
 use kreisnetz_home::{charter_file, io_failure, open_file};
 
@@ -274,7 +274,7 @@ fn parse_metadata(text: &str) -> Result<Metadata, WalkError> {
     // Another schema may have other fields, so it is compared first.
     if document["schema"]
         .as_str()
-        .is_some_and(|schema| schema != SCHEMA)
+        .is_some_and(|schema| !READABLE_SCHEMAS.contains(&schema))
     {
         let failure = Failure::new(
             ErrorCode::ImportInvalid,

@@ -1,5 +1,6 @@
 //! An earlier build of the program in one network with this one.
 
+use crate::charter::data;
 use crate::compromised_keys::{publish_asset, wait_version};
 use crate::release_names::{GUIDE, RECALLED_FILES, recall, share, shown};
 use crate::software::{
@@ -133,6 +134,10 @@ fn recalls_work_across_an_upgrade() {
     share(maker, "berichtigt", "--version 1.2.1").ok();
     wait_version(adopter, GUIDE, "1.2.1");
     adopter.run(&["adopt", GUIDE, "--update", "--yes"]).ok();
+    // Until 0.11, the update itself ended the warning.
+    if is_warned() {
+        adopter.run(&["resolve", GUIDE, "--gone", "--yes"]).ok();
+    }
     assert!(!is_warned());
 
     // The adopter is upgraded while it has an open warning.
@@ -153,6 +158,25 @@ fn recalls_work_across_an_upgrade() {
     );
     let adoptions = adopter.run(&["adoptions", "--json"]).ok().json();
     assert_eq!(adoptions["data"]["items"][0]["version"], "1.2.1");
+}
+
+#[test]
+#[ignore = "`.ci/long upgrade` builds the earlier program and runs this"]
+fn earlier_program_does_not_call_a_new_backup_damaged() {
+    let earlier = std::env::var_os("TEST_EARLIER_PROGRAM").expect("the earlier program's path");
+    let mut town = Town::started(2);
+    exchange(&town, 0);
+    let node = &mut town.nodes[0];
+    let backup = data(node, "backup create .");
+    let file = node.home.with_file_name(backup["file"].as_str().unwrap());
+    node.stop();
+
+    node.program = earlier.into();
+    node.uses_processes = true;
+    let verified = node.run(&["backup", "verify", file.to_str().unwrap()]);
+    if !verified.stderr.contains("written by a newer version") {
+        verified.ok();
+    }
 }
 
 /// Lets each county publish an asset, which the others adopt with its file. Returns the assets.
