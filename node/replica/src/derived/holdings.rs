@@ -269,3 +269,22 @@ pub fn pinned_entry(
     let bytes = reader.entry(&digest).map_err(read_failure)?;
     Ok(bytes.and_then(|bytes| Entry::parse(&bytes).ok()))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The fixtures of the releases contain only recalls.
+    #[test]
+    fn stored_names_of_objections_stay_readable() {
+        for (name, objection) in [
+            ("recall_by_withdrawal", Objection::RecallByWithdrawal),
+            ("erasure", Objection::Erasure),
+            ("entry_block", Objection::EntryBlock),
+            ("publisher_block", Objection::PublisherBlock),
+            ("hidden", Objection::Hidden),
+        ] {
+            assert_eq!(serde_json::from_value(name.into()).ok(), Some(objection));
+        }
+    }
+}
