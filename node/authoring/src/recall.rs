@@ -220,7 +220,7 @@ pub(super) fn plan(
             let mut body = recall_body(&about, &names, &reason);
             // The known digests change with the history. Repeating a recall must neither make
             // a second one of it, nor lose a digest.
-            let recall_slug = recall_slug(&about, &body);
+            let recall_slug = open_recall_slug(sources, &about, &body)?;
             let mut digests = signed_digests(sources, &recall_slug)?;
             digests.extend(history.digests(&names));
             set_digests(&mut body, digests);
@@ -381,6 +381,38 @@ fn recall_slug(about: &EntryRef, body: &TreeMap) -> String {
     let stem = stem[..stem.len().min(STEM_BYTES_MAX)].trim_end_matches('-');
     let digest = Digest::of(&Tree::Map(body.clone()).encode()).to_string();
     format!("rueckruf-{stem}-{}", &digest[..8])
+}
+
+/// Like [`recall_slug`], but skips the slugs of recalls that were lifted or withdrawn.
+///
+/// Nodes remember by its slug that a recall was resolved. A node that has missed the all-clear would
+/// not warn again if the slug were reused.
+fn open_recall_slug(
+    sources: &PlanSources,
+    about: &EntryRef,
+    body: &TreeMap,
+) -> Result<String, Failure> {
+    let mut hashed = body.clone();
+    let mut repetition = 0;
+    loop {
+        let slug = recall_slug(about, &hashed);
+        if !has_ended(sources, &slug)? {
+            return Ok(slug);
+        }
+        repetition += 1;
+        hashed.insert("repetition", Tree::Uint(repetition));
+    }
+}
+
+/// Whether our recall `slug` was published, and then lifted or withdrawn.
+fn has_ended(sources: &PlanSources, slug: &str) -> Result<bool, Failure> {
+    let slug: Slug = slug.parse().map_err(Failure::internal)?;
+    match sources.published(&slug)? {
+        Some(entry) => Ok(entry
+            .recall()
+            .is_some_and(|recall| recall.all_clear().is_some())),
+        None => Ok(sources.leaf(&slug)?.is_some()),
+    }
 }
 
 fn new_recall(slug: String, body: TreeMap, today: &Tree) -> TreeMap {

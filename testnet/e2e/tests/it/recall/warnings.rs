@@ -236,6 +236,24 @@ fn kept_release_needs_a_new_recall_to_warn_after_a_restore() {
 }
 
 #[test]
+fn repeated_recall_warns_who_missed_the_all_clear() {
+    let mut town = recalled();
+    for _ in 0..2 {
+        data(&town.nodes[1], "resolve uelzen/kuubu --keep");
+        recall(&town, "Unsicher");
+        assert!(!is_warned(&town.nodes[1]));
+
+        town.nodes[1].stop();
+        let maker = &town.nodes[0];
+        data(maker, "recall kuubu --all-clear Fehlalarm");
+        data(maker, "recall kuubu --versions =1.0 --reason Unsicher");
+        town.nodes[1].start();
+        settle(&town);
+        assert!(is_warned(&town.nodes[1]));
+    }
+}
+
+#[test]
 fn restored_copy_is_not_called_verified() {
     let mut town = published(2);
     data(&town.nodes[1], "adopt uelzen/kuubu");
