@@ -321,6 +321,15 @@ impl<'a> Interpreter<'a> {
         Ok(is_frequent || compound::consists_of_known_words(&word.surface))
     }
 
+    /// Whether the entries that have `typed` are likely to mean `other`.
+    fn is_better_spelling(&self, other: &Form, typed: &Form) -> tantivy::Result<bool> {
+        if is_inflection(other, typed) || !self.is_established(other)? {
+            return Ok(false);
+        }
+        let frequency = |form: &Form| self.corpus.frequency(&form.german.stem);
+        Ok(frequency(other)? >= frequency(typed)?)
+    }
+
     /// Returns the listed or indexed words that are one typing error from `typed`, one per stem.
     fn correction_candidates(&self, typed: &Form, is_found: bool) -> tantivy::Result<Vec<Form>> {
         let mut stems = BTreeSet::new();
@@ -342,7 +351,7 @@ impl<'a> Interpreter<'a> {
             if !exists {
                 continue;
             }
-            if is_found && (is_inflection(&other, typed) || !self.is_established(&other)?) {
+            if is_found && !self.is_better_spelling(&other, typed)? {
                 continue;
             }
             if stems.insert(german) {
@@ -420,8 +429,14 @@ impl<'a> Interpreter<'a> {
     }
 }
 
+/// Whether the two words differ only in their endings.
 fn is_inflection(other: &Form, typed: &Form) -> bool {
-    other.german.stem == typed.german.stem || other.english.stem == typed.english.stem
+    let mut without_last = typed.german.surface.chars();
+    without_last.next_back();
+
+    other.german.stem == typed.german.stem
+        || other.english.stem == typed.english.stem
+        || other.german.surface.starts_with(without_last.as_str())
 }
 
 fn term_query(class: &TextClass, term: &str, factor: f32) -> Box<dyn Query> {

@@ -126,6 +126,17 @@ fn published_typing_error_is_corrected_to_a_frequent_word() {
     }
 }
 
+#[test]
+fn published_word_is_not_corrected_to_a_rarer_one_or_to_its_stem() {
+    for entries in [
+        ["vernetzten", "vernetzten", "Verletzten"],
+        ["registered", "Register", "Register"],
+    ] {
+        let corrections = library(&entries).search(entries[0]).results.corrections;
+        assert!(corrections.is_empty(), "{corrections:?}");
+    }
+}
+
 const WORDS: [&str; 24] = [
     "Termin",
     "Termine",
