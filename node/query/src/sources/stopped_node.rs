@@ -53,7 +53,8 @@ impl StoppedNode {
     /// Says that what is missing may be newer than the data, in a home that relies on `sync`.
     fn suggest_sync(&self, failure: Failure) -> Failure {
         let relies_on_sync = self.home.is_reader() || !self.home.expects_service();
-        if failure.code() != ErrorCode::NotFound || !relies_on_sync {
+        let is_alone = self.catalogs.membership.is_alone();
+        if failure.code() != ErrorCode::NotFound || !relies_on_sync || is_alone {
             return failure;
         }
         let as_of = instant(self.catalogs.as_of, moment_of(self.catalogs.now));
