@@ -773,6 +773,7 @@ help-topic-glossary =
       Rückruf       Warnung des Herausgebers vor bestimmten Versionen
       Einladung     eine Zeile von einem Mitglied; sie genügt zum Lesen
       bürgen        für die Aufnahme bestätigen, wer ein neuer Kreis ist
+      Prüfziffern   Zahlen, die zwei Kreise am Telefon abgleichen
       Treuhänder    Kreise, deren Mehrheit aufnehmen und sperren kann
       Satzung       signierte Liste der Treuhänder und ihrer Sperren
       Bündel        alle Kataloge in einer Datei

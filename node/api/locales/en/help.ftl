@@ -753,6 +753,7 @@ help-topic-glossary =
       recall        a publisher's warning against versions of its entry
       invitation    one line from a member, with which anybody can read
       vouch         confirm who a newcomer is, so that it becomes a member
+      check digits  numbers that two counties compare by telephone
       trustees      the counties whose majority can admit and block
       charter       the signed list of the trustees and their blocks
       bundle        all catalogs in one file
