@@ -79,7 +79,6 @@ fn software_documents_and_services_of_each_release_stay_whole() {
 }
 
 #[test]
-#[ignore = "there is no fixture of 0.12.0 yet"]
 fn warnings_and_proposals_of_each_release_keep_their_state() {
     for fixture in Fixture::except(BEFORE_0_12) {
         let mut home = fixture.home();
@@ -98,7 +97,6 @@ fn warnings_and_proposals_of_each_release_keep_their_state() {
 }
 
 #[test]
-#[ignore = "there is no fixture of 0.12.0 yet"]
 fn digests_of_each_release_still_identify_recalled_files() {
     for fixture in Fixture::except(BEFORE_0_12) {
         let mut node = fixture.home();
