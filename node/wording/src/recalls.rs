@@ -30,7 +30,11 @@ pub fn beside_entry(language: Language, data: &ShowData) -> impl Iterator<Item =
                 .iter()
                 .all(|item| item.recall.as_ref() != Some(recall))
     };
-    let recalls = data.recalls.iter().filter(is_new);
+    // Beside an active recall, the all-clear of another would seem to lift it.
+    let is_recalled = data.recalls.iter().any(|recall| recall.all_clear.is_none());
+    let is_shown = move |recall: &&RecallInfo| recall.all_clear.is_none() || !is_recalled;
+
+    let recalls = data.recalls.iter().filter(is_new).filter(is_shown);
     warnings.chain(recalls.map(move |recall| (text(language, recall), recall.all_clear.is_none())))
 }
 

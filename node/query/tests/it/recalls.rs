@@ -159,6 +159,22 @@ fn recall_cancellation_notice_has_a_stable_id() {
 }
 
 #[test]
+fn recalled_release_shows_no_all_clear() {
+    let (mut world, about) = world();
+    let shows_all_clear = |world: &World| {
+        let data = show(world, "uelzen/kuubu").unwrap().data;
+        recalls::beside_entry(Language::English, &data).any(|(text, _)| text.contains("Fehlalarm"))
+    };
+    let words = tree(&json!({ "de": "Fehlalarm." }));
+    let cleared = with_field(recall("r", &about, "2.1.0"), "all_clear", words);
+    world.publish(UELZEN, vec![cleared]);
+    assert!(shows_all_clear(&world));
+
+    world.publish(UELZEN, vec![recall("s", &about, "2.1.0")]);
+    assert!(!shows_all_clear(&world));
+}
+
+#[test]
 fn merging_a_fork_preserves_recall_notices() {
     let mut world = World::new(UELZEN, &[UELZEN, COESFELD]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
