@@ -13,14 +13,13 @@ use std::path::PathBuf;
 
 use self::fixtures::{ADOPTED, ENTRIES, Fixture, OWN_ASSET, RECALLED, UNREACHABLE_RELAY, USE};
 use crate::charter::data;
-use crate::proposals::{approve_guide, assert_proposals_stay_closed, propose_guide};
+use crate::proposals::{approve_guide, assert_proposals_stay_closed};
 use crate::release_names::{RECALLED_FILES, recall, share};
 use crate::software::{self, assert_refused, assert_says, sh};
 use crate::town::{Node, wait_for};
 
-const BEFORE_0_12: &[&str] = &["0.10.0.tar.gz", "0.11.0.tar.gz"];
-
 #[test]
+#[ignore = "no release has written a fixture yet"]
 fn stopped_home_of_each_release_is_read() {
     for fixture in Fixture::all() {
         let node = fixture.home();
@@ -31,6 +30,7 @@ fn stopped_home_of_each_release_is_read() {
 }
 
 #[test]
+#[ignore = "no release has written a fixture yet"]
 fn home_of_each_release_runs_with_its_keys_and_memory() {
     for fixture in Fixture::all() {
         let mut node = fixture.home();
@@ -59,8 +59,9 @@ fn home_of_each_release_runs_with_its_keys_and_memory() {
 }
 
 #[test]
+#[ignore = "no release has written a fixture yet"]
 fn software_documents_and_services_of_each_release_stay_whole() {
-    for fixture in Fixture::except(&["0.10.0.tar.gz"]) {
+    for fixture in Fixture::all() {
         let mut node = fixture.home();
         node.start();
         node.wait_ready();
@@ -79,8 +80,9 @@ fn software_documents_and_services_of_each_release_stay_whole() {
 }
 
 #[test]
+#[ignore = "no release has written a fixture yet"]
 fn warnings_and_proposals_of_each_release_keep_their_state() {
-    for fixture in Fixture::except(BEFORE_0_12) {
+    for fixture in Fixture::all() {
         let mut home = fixture.home();
         home.start();
         home.wait_ready();
@@ -97,8 +99,9 @@ fn warnings_and_proposals_of_each_release_keep_their_state() {
 }
 
 #[test]
+#[ignore = "no release has written a fixture yet"]
 fn digests_of_each_release_still_identify_recalled_files() {
-    for fixture in Fixture::except(BEFORE_0_12) {
+    for fixture in Fixture::all() {
         let mut node = fixture.home();
         node.start();
         node.wait_ready();
@@ -116,6 +119,7 @@ fn digests_of_each_release_still_identify_recalled_files() {
 }
 
 #[test]
+#[ignore = "no release has written a fixture yet"]
 fn alarm_of_each_release_still_reverts_a_theft() {
     for fixture in Fixture::all() {
         let node = fixture.home();
@@ -128,6 +132,7 @@ fn alarm_of_each_release_still_reverts_a_theft() {
 }
 
 #[test]
+#[ignore = "no release has written a fixture yet"]
 fn backup_of_each_release_is_restored() {
     for fixture in Fixture::all() {
         let node = fixture.restored();
@@ -137,6 +142,7 @@ fn backup_of_each_release_is_restored() {
 }
 
 #[test]
+#[ignore = "no release has written a fixture yet"]
 fn bundle_of_each_release_is_read() {
     for fixture in Fixture::all() {
         let reader = fixture.node("reader");
@@ -148,6 +154,7 @@ fn bundle_of_each_release_is_read() {
 }
 
 #[test]
+#[ignore = "no release has written a fixture yet"]
 fn site_of_each_release_is_read_and_replaced() {
     for fixture in Fixture::all() {
         let site = fixture.path("site");
@@ -170,6 +177,7 @@ fn site_of_each_release_is_read_and_replaced() {
 }
 
 #[test]
+#[ignore = "no release has written a fixture yet"]
 fn settings_of_each_release_are_accepted() {
     for fixture in Fixture::all() {
         let node = fixture.node("configured");
@@ -204,7 +212,6 @@ fn assert_keeps_own_work(node: &Node) {
     );
 
     assert!(uses.iter().any(|item| item["title"] == "Deichbuch"));
-    assert!(!node.home.join("imports.json").exists());
 
     node.run(&["adopt", USE, "--stage", "ended", "--yes"]).ok();
     node.withdraw(USE, "mistake");
@@ -213,30 +220,9 @@ fn assert_keeps_own_work(node: &Node) {
 
     let log = || fs::read_to_string(node.home.join("proposals/log.jsonl")).unwrap_or_default();
     let earlier_log = log();
-    if !node.home.join("proposals/waiting").exists() {
-        assert!(earlier_log.contains("m.müller"));
-        delete_obsolete_proposal(node);
-        propose_guide(node);
-    }
     approve_guide(node);
     assert!(log().starts_with(&earlier_log));
     assert_eq!(node.title("uelzen/termine").as_deref(), Some("Termine"));
-}
-
-/// Does what `status` asks for the proposal that 0.10 or 0.11 has left.
-fn delete_obsolete_proposal(node: &Node) {
-    let is_asked = || {
-        node.failing_checks()
-            .contains(&"proposals_obsolete".to_owned())
-    };
-    let uploads = node.home.join("proposals/0123456789abcdef");
-    assert_eq!(node.status()["proposals"], 0);
-    assert!(is_asked());
-
-    fs::remove_file(uploads.with_extension("json")).unwrap();
-    assert!(is_asked());
-    fs::remove_dir_all(uploads).unwrap();
-    assert!(!is_asked());
 }
 
 /// Returns the text of an asset's one file.

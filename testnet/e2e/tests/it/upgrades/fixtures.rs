@@ -41,14 +41,9 @@ pub(super) struct Fixture(Town);
 
 impl Fixture {
     pub(super) fn all() -> impl Iterator<Item = Self> {
-        Self::except(&[])
-    }
-
-    pub(super) fn except(names: &[&str]) -> impl Iterator<Item = Self> {
         let archives: Vec<_> = fs::read_dir(RELEASES)
             .unwrap()
             .map(|archive| archive.unwrap().path())
-            .filter(|archive| !names.iter().any(|name| archive.ends_with(name)))
             .collect();
         assert!(!archives.is_empty());
         archives.into_iter().map(|archive| Self::unpack(&archive))
@@ -155,8 +150,8 @@ fn write_fixture_of_this_release() {
     );
 }
 
-/// Publishes what 0.10.0 could not: two releases from git with the recall of one, a document with its
-/// words, and a service that others can join.
+/// Publishes two releases from git with the recall of one, a document with its words, and a
+/// service that others can join.
 fn share(town: &Town) {
     let uelzen = &town.nodes[0];
     let source = checkout(town);

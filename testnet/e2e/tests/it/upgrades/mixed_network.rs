@@ -134,10 +134,7 @@ fn recalls_work_across_an_upgrade() {
     share(maker, "berichtigt", "--version 1.2.1").ok();
     wait_version(adopter, GUIDE, "1.2.1");
     adopter.run(&["adopt", GUIDE, "--update", "--yes"]).ok();
-    // Until 0.11, the update itself ended the warning.
-    if is_warned() {
-        adopter.run(&["resolve", GUIDE, "--gone", "--yes"]).ok();
-    }
+    adopter.run(&["resolve", GUIDE, "--gone", "--yes"]).ok();
     assert!(!is_warned());
 
     // The adopter is upgraded while it has an open warning.
@@ -174,7 +171,7 @@ fn earlier_program_does_not_call_a_new_backup_damaged() {
     node.program = earlier.into();
     node.uses_processes = true;
     let verified = node.run(&["backup", "verify", file.to_str().unwrap()]);
-    if !verified.stderr.contains("written by a newer version") {
+    if !verified.stderr.contains("written by another version") {
         verified.ok();
     }
 }
