@@ -7,6 +7,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_entries::county;
 use kreisnetz_home::config::{LoadedConfig, Sources, load};
+use kreisnetz_home::store::require_current_format;
 use kreisnetz_home::{Home, io_failure, is_absent, read_text};
 use tokio::runtime::Builder;
 
@@ -71,7 +72,18 @@ impl Invocation<'_, '_> {
     }
 
     /// Loads the settings using `load`. Also loads the home's county list.
+    ///
+    /// Refuses a home of another format, before the command can change anything in it.
     pub(crate) fn load_with(
+        &self,
+        load: impl FnOnce(Sources) -> Result<LoadedConfig, Failure>,
+    ) -> Result<LoadedConfig, Failure> {
+        require_current_format(&self.home())?;
+        self.load_in_any_format(load)
+    }
+
+    /// Like [`Self::load_with`], for a command that does not use the home's data.
+    pub(crate) fn load_in_any_format(
         &self,
         load: impl FnOnce(Sources) -> Result<LoadedConfig, Failure>,
     ) -> Result<LoadedConfig, Failure> {

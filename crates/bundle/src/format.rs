@@ -1,7 +1,7 @@
-//! The bundle format, version 1.
+//! The bundle format, version 2.
 //!
 //! ```text
-//! file     = "kreisnetz bundle 1\n", record…
+//! file     = "kreisnetz bundle 2\n", record…
 //! record   = length (u32, big-endian, up to 256 KiB), then deterministic CBOR: [type, body]
 //!
 //! begin    = [64, network]                               first record; 32-byte network ID
@@ -26,7 +26,7 @@ use kreisnetz_protocol::limits::FRAME_BYTES_MAX;
 /// The magic bytes at the start of every bundle, regardless of its version.
 pub const MAGIC: &[u8] = b"kreisnetz bundle ";
 /// The supported format version, as it appears after the magic bytes.
-pub const VERSION: &[u8] = b"1\n";
+pub const VERSION: &[u8] = b"2\n";
 pub const RECORD_BYTES_MAX: usize = FRAME_BYTES_MAX;
 /// Maximum size of an imported bundle, enough for about a million entries.
 pub const BUNDLE_BYTES_MAX: u64 = 8 * 1024 * 1024 * 1024;

@@ -85,9 +85,9 @@ pub enum Integrity {
 pub enum OpenError {
     #[error("file is not a bundle")]
     NotABundle,
-    /// The bundle uses a later format version.
-    #[error("the bundle needs a newer kreisnetz")]
-    NewerVersion,
+    /// The bundle uses another format version.
+    #[error("the bundle was written by another version of kreisnetz")]
+    OtherVersion,
     /// Reading failed.
     #[error(transparent)]
     Source(#[from] io::Error),
@@ -103,14 +103,14 @@ impl<R: Read> Reader<R> {
     ///
     /// # Errors
     ///
-    /// Fails if the source is not a bundle, has a later version or cannot be read.
+    /// Fails if the source is not a bundle, has another version or cannot be read.
     pub fn open(mut source: R) -> Result<Self, OpenError> {
         let mut prefix = [0; MAGIC.len() + VERSION.len()];
         if !frames::try_read_exact(&mut source, &mut prefix)? || !prefix.starts_with(MAGIC) {
             return Err(OpenError::NotABundle);
         }
         if !prefix.ends_with(VERSION) {
-            return Err(OpenError::NewerVersion);
+            return Err(OpenError::OtherVersion);
         }
 
         let mut checksum = RunningDigest::default();

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 /// Maximum size of a signed head. A typical head takes about 700 bytes. The rest is
 /// reserved for future additions, such as post-quantum signatures.
 pub const HEAD_BYTES_MAX: usize = 16 * 1024;
-const VERSION: u64 = 1;
+const VERSION: u64 = 2;
 
 /// The summary of a catalog that its publisher signs, including the Merkle root.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]

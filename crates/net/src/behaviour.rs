@@ -25,7 +25,7 @@ use super::streams::{ProtocolEvent, StreamEvent, StreamKind, Streams};
 use super::traffic::Traffic;
 
 /// The protocol version string sent in identify.
-const PROTOCOL_VERSION: &str = "/kreisnetz/1";
+const PROTOCOL_VERSION: &str = "/kreisnetz/2";
 
 #[derive(Debug)]
 pub struct BehaviourSettings<'a> {

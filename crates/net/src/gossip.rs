@@ -67,7 +67,7 @@ pub type Topic = IdentTopic;
 /// Returns the only topic of a network.
 pub fn topic(network: &NetworkId) -> Topic {
     let prefix: String = network.to_string().chars().take(16).collect();
-    Topic::new(format!("kreisnetz/1/{prefix}/heads"))
+    Topic::new(format!("kreisnetz/2/{prefix}/heads"))
 }
 
 /// The gossipsub configuration is invalid. Indicates a bug in this module.
@@ -191,7 +191,7 @@ mod tests {
 
     #[test]
     fn config_is_valid() {
-        let topic = Topic::new("kreisnetz/1/00/heads");
+        let topic = Topic::new("kreisnetz/2/00/heads");
         let gossip = build(&topic).unwrap();
         assert_eq!(gossip.topics().collect::<Vec<_>>(), [&topic.hash()]);
     }

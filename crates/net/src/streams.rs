@@ -1,4 +1,4 @@
-//! Streams for `/kreisnetz/sync/1` and `/kreisnetz/files/1` over existing connections.
+//! Streams for `/kreisnetz/sync/2` and `/kreisnetz/files/2` over existing connections.
 //!
 //! This replaces `libp2p-stream`, which leaks a channel per connection (so reconnecting exhausts
 //! memory), dials disconnected peers implicitly, picks a connection at random, and drops inbound
@@ -39,8 +39,8 @@ pub enum StreamKind {
 impl StreamKind {
     pub const fn protocol(self) -> StreamProtocol {
         match self {
-            Self::Sync => StreamProtocol::new("/kreisnetz/sync/1"),
-            Self::Files => StreamProtocol::new("/kreisnetz/files/1"),
+            Self::Sync => StreamProtocol::new("/kreisnetz/sync/2"),
+            Self::Files => StreamProtocol::new("/kreisnetz/files/2"),
         }
     }
 }

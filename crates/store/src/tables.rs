@@ -110,7 +110,7 @@ pub(crate) const META_OWN: &str = "own";
 pub(crate) const META_REFERENCES: &str = "references";
 
 /// Current layout version.
-pub const FORMAT: u64 = 5;
+pub const FORMAT: u64 = 6;
 
 /// Maximum number of heads retained per remote publisher.
 pub const HISTORY_HEADS_MAX: usize = 64;

@@ -175,6 +175,12 @@ impl Home {
         self.root.join("store.redb")
     }
 
+    /// Path of the empty file whose name says that the home has this version's format.
+    pub fn format_marker(&self) -> PathBuf {
+        self.root
+            .join(format!("format-{}", kreisnetz_store::FORMAT))
+    }
+
     /// Path of the county's signed inception, which is public.
     pub fn identity(&self) -> PathBuf {
         self.root.join("identity.cbor")

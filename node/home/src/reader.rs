@@ -51,6 +51,7 @@ pub fn create(home: &Home, charter: &Chain) -> Result<(), Failure> {
     remove_file(&home.sync_record())?;
     replace(&home.charter(), PLAIN_MODE, &charter.encode())?;
     replace(&home.reader_marker(), PLAIN_MODE, b"")?;
+    crate::store::mark_format(home)?;
 
     Store::create(&unfinished, charter.network())
         .map(drop)
@@ -64,6 +65,7 @@ pub fn create(home: &Home, charter: &Chain) -> Result<(), Failure> {
 pub fn absent_paths(home: &Home) -> Vec<PathBuf> {
     let mut paths = vec![
         home.store(),
+        home.format_marker(),
         home.sync_record(),
         home.reserve(),
         home.charter(),

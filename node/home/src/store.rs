@@ -11,7 +11,24 @@ use kreisnetz_identity::Identity;
 use kreisnetz_store::{FORMAT, OpenError, ReadError, StorageError, Store, StoreReader};
 
 use crate::panics::catch_silently;
-use crate::{Home, HomeLock};
+use crate::{Home, HomeLock, PLAIN_MODE, replace};
+
+/// Fails with `store_incompatible` if a version with another format has set up `home`.
+///
+/// The store records its format too, but cannot be read while a node runs, and is changed by being
+/// opened after a crash.
+pub fn require_current_format(home: &Home) -> Result<(), Failure> {
+    if home.store().exists() && !home.format_marker().exists() {
+        let message = msg!("error-store_incompatible-home", home = home.root());
+        return Err(Failure::new(ErrorCode::StoreIncompatible, message));
+    }
+    Ok(())
+}
+
+/// Records the format of `home`. This must precede the creation of its store.
+pub fn mark_format(home: &Home) -> Result<(), Failure> {
+    replace(&home.format_marker(), PLAIN_MODE, b"")
+}
 
 /// Opens the store for writing. The caller must hold the home lock.
 pub fn open(home: &Home) -> Result<Store, Failure> {
@@ -99,6 +116,8 @@ pub fn create(home: &Home, identity: &Identity) -> Result<Store, Failure> {
     if marker.exists() && !path.exists() {
         std::fs::remove_file(&marker).map_err(|error| crate::io_failure(&marker, &error))?;
     }
+
+    mark_format(home)?;
     let mut store =
         Store::create(&path, identity.network()).map_err(|error| open_failure(&path, &error))?;
     store

@@ -37,9 +37,7 @@ const CATALOG: &str = "catalog.bundle";
 const FILES_PREFIX: &str = "blobs/";
 /// Name of the checksum file in the archive.
 const SUMS: &str = "SHA256SUMS";
-/// Schema 2 adds `holdings.cbor`, which a version before 0.12 would take for damage.
-const SCHEMA: &str = "kreisnetz.backup-file/2";
-const READABLE_SCHEMAS: [&str; 2] = ["kreisnetz.backup-file/1", SCHEMA];
+const SCHEMA: &str = "kreisnetz.backup-file/3";
 /// Maximum size of an archived file that is read into memory.
 const IN_MEMORY_BYTES_MAX: u64 = 4 * 1024 * 1024;
 /// Maximum number of files in a backup.

@@ -293,11 +293,11 @@ fn open_bundle(path: &Path) -> Result<Reader<BufReader<std::fs::File>>, Failure>
             msg!("error-import_invalid-bundle"),
         )
         .hint(msg!("hint-import_invalid-bundle")),
-        OpenError::NewerVersion => Failure::new(
+        OpenError::OtherVersion => Failure::new(
             ErrorCode::ImportInvalid,
-            msg!("error-import_invalid-bundle_newer"),
+            msg!("error-import_invalid-bundle_version"),
         )
-        .hint(msg!("hint-import_invalid-bundle_newer")),
+        .hint(msg!("hint-import_invalid-bundle_version")),
     })
 }
 

@@ -69,7 +69,16 @@ enum BackupAction {
 /// A faulty setting must not also stop the backups.
 pub(super) fn main(mut invocation: Invocation<'_, '_>, args: BackupArgs) -> Result<u8, Failure> {
     invocation.drop_root_for_user()?;
-    let loaded = invocation.load_with(load_lenient)?;
+    let loaded = match args.action {
+        // Whoever returns to an earlier release needs these in the home of the later one.
+        None
+        | Some(
+            BackupAction::List { .. }
+            | BackupAction::Verify { .. }
+            | BackupAction::Restore { replace: true, .. },
+        ) => invocation.load_in_any_format(load_lenient)?,
+        _ => invocation.load_with(load_lenient)?,
+    };
     invocation.with_settings(&loaded, |session| block_on(run(session, args)))
 }
 

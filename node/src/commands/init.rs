@@ -96,6 +96,8 @@ impl InitArgs {
 
 pub(super) fn main(mut invocation: Invocation<'_, '_>, args: InitArgs) -> Result<u8, Failure> {
     let home = invocation.home();
+    // Root asks its questions before the session begins.
+    kreisnetz_home::store::require_current_format(&home)?;
     home.chown_to_service_user()?;
     let mut flags = Vec::new();
     if home.is_used_by_root() {

@@ -3,6 +3,7 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{AnswerSource, ApiResponse, VersionData};
+use kreisnetz_home::config::load_lenient;
 
 use crate::invocation::Invocation;
 use crate::render::screen::Screen;
@@ -14,7 +15,8 @@ pub(super) struct VersionArgs {}
 pub(super) fn main(mut invocation: Invocation<'_, '_>, _: VersionArgs) -> Result<u8, Failure> {
     // Unlike `drop_root`, this never changes the home's ownership.
     invocation.home().become_owner(&[])?;
-    invocation.with_session(|session| {
+    let loaded = invocation.load_in_any_format(load_lenient)?;
+    invocation.with_settings(&loaded, |session| {
         let response = ApiResponse::new(
             VersionData::current(),
             session.output.now,

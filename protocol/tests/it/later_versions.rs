@@ -32,7 +32,7 @@ impl cose::Payload for Later {
 
 fn later(bytes: usize) -> Vec<u8> {
     let new = ByteBuf::from(vec![0; bytes]);
-    cose::sign1(&Later { v: 2, new }, &key(1))
+    cose::sign1(&Later { v: 3, new }, &key(1))
 }
 
 fn coesfeld() -> PublisherId {

@@ -82,7 +82,7 @@ def verify_head(data, signed_inception):
     require(tagged.tag == 18 and tagged.value[0] == b"\xa1\x01\x32" and tagged.value[1] == {}, "not the one form of a head")
     payload = tagged.value[2]
     claims = loads(payload, "a head's payload")
-    require(claims["v"] == 1, "a head of another version")
+    require(claims["v"] == 2, "a head of another version")
     require(("prev" in claims) == (claims["seq"] > 1), "a head whose prev does not fit its number")
     require(0 <= claims["purge_floor"] < claims["seq"] and claims["count"] <= 10_000 and claims["bytes"] <= 8 << 20, "a head out of bounds")
     inception = identity(signed_inception, claims["network"])

@@ -66,6 +66,7 @@ impl World {
         let charter = Arc::new(charter("testnet", &founders, 1));
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
+        kreisnetz_home::store::mark_format(&home).unwrap();
         let mut store = Store::create(&home.store(), network()).unwrap();
         store.put_identity(publishers[own].identity()).unwrap();
         store
@@ -274,6 +275,7 @@ impl World {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
         std::fs::create_dir_all(home.keys()).unwrap();
+        kreisnetz_home::store::mark_format(&home).unwrap();
         std::fs::copy(self.home().store(), home.store()).unwrap();
         home.write_signer(&self.publishers[self.own]).unwrap();
         std::fs::write(home.charter(), self.charter.encode()).unwrap();

@@ -94,11 +94,11 @@ fn distinguishes_newer_format_from_invalid_input() {
     assert!(matches!(open(b""), OpenError::NotABundle));
     assert!(matches!(open(&[7; 4096]), OpenError::NotABundle));
     assert!(matches!(
-        open(b"kreisnetz bundle 2\nwhatever"),
-        OpenError::NewerVersion
+        open(b"kreisnetz bundle 3\nwhatever"),
+        OpenError::OtherVersion
     ));
     assert!(matches!(
-        open(b"kreisnetz bundle 1\n"),
+        open(b"kreisnetz bundle 2\n"),
         OpenError::NotABundle
     ));
 }

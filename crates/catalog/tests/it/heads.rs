@@ -90,7 +90,7 @@ fn later_version() -> Vec<u8> {
         const DOMAIN: &'static str = "kreisnetz/head/1";
         const BYTES_MAX: usize = HEAD_BYTES_MAX;
     }
-    cose::sign1(&Later { v: 2, next: 1 }, &key(7))
+    cose::sign1(&Later { v: 3, next: 1 }, &key(7))
 }
 
 fn invalid() -> Vec<(&'static str, Vec<u8>, Invalid)> {
@@ -142,7 +142,7 @@ fn invalid() -> Vec<(&'static str, Vec<u8>, Invalid)> {
         (
             "a later version",
             later_version(),
-            Invalid::Form(HeadError::UnknownVersion(cose::Unsupported::Version(2))),
+            Invalid::Form(HeadError::UnknownVersion(cose::Unsupported::Version(3))),
         ),
         refused(
             "another network",

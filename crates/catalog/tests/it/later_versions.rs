@@ -166,13 +166,13 @@ fn distinguishes_newer_formats_from_malformed_data() {
             .map(|_| panic!("head should not parse"))
             .unwrap_or(None),
     };
-    let v2 = || ("v", Value::from(2));
-    let retyped = head_with(&county, [v2(), ("seq", "two".into()), filler(60_000)]);
-    assert_eq!(later(&retyped), Some(Unsupported::Version(2)));
-    let delegation = ("delegation", delegation_with(&county, v2()).into());
+    let v3 = || ("v", Value::from(3));
+    let retyped = head_with(&county, [v3(), ("seq", "two".into()), filler(60_000)]);
+    assert_eq!(later(&retyped), Some(Unsupported::Version(3)));
+    let delegation = ("delegation", delegation_with(&county, v3()).into());
     assert_eq!(
         later(&head_with(&county, [delegation])),
-        Some(Unsupported::Version(2))
+        Some(Unsupported::Version(3))
     );
     let resigned = edited(county.head().bytes(), |parts| {
         (parts[0], parts[3]) = (other_algorithm(), large_value());
@@ -180,8 +180,8 @@ fn distinguishes_newer_formats_from_malformed_data() {
     assert_eq!(later(&resigned), Some(Unsupported::Algorithm));
     let large = head_with(&county, [filler(20_000)]);
     assert_eq!(later(&large), Some(Unsupported::Size(large.len())));
-    assert_eq!(later(&head_with(&county, [v2(), filler(66_000)])), None);
-    assert_eq!(later(&head_with(&county, [("v", 0.into())])), None);
+    assert_eq!(later(&head_with(&county, [v3(), filler(66_000)])), None);
+    assert_eq!(later(&head_with(&county, [("v", 1.into())])), None);
 }
 
 #[test]

@@ -29,7 +29,7 @@ async fn subscribed(first: &mut Node, second: &mut Node) -> gossipsub::TopicHash
 #[tokio::test]
 async fn subscription_to_other_topic_is_ignored() {
     let mut foreign = settings("Hostile", &["/ip4/127.0.0.1/tcp/0"]);
-    foreign.topic = IdentTopic::new("kreisnetz/1/ffffffffffffffff/heads");
+    foreign.topic = IdentTopic::new("kreisnetz/2/ffffffffffffffff/heads");
     let mut hostile = Node::new(foreign);
     let mut uelzen = Node::tcp("Uelzen");
     connect(&mut uelzen, &mut hostile).await;
@@ -42,7 +42,7 @@ async fn subscription_to_other_topic_is_ignored() {
         },
     )
     .await;
-    let foreign = IdentTopic::new("kreisnetz/1/ffffffffffffffff/heads");
+    let foreign = IdentTopic::new("kreisnetz/2/ffffffffffffffff/heads");
     let sent = uelzen.swarm.behaviour_mut().announce(&foreign, vec![1]);
     assert_ne!(sent, Announced::Sent);
 }

@@ -50,7 +50,7 @@ pub(super) fn settings(county: &str, listen: &[&str]) -> NetworkSettings {
 }
 
 pub(super) fn topic() -> Topic {
-    Topic::new("kreisnetz/1/0123456789abcdef/heads")
+    Topic::new("kreisnetz/2/0123456789abcdef/heads")
 }
 
 impl Node {

@@ -107,11 +107,11 @@ error-import_invalid = Die Datei lässt sich nicht übernehmen
 error-import_invalid-absent_entries = Der Katalog nennt Einträge, deren Inhalt fehlt und die die Satzung nicht sperrt ({ $missing }): { $slugs }
 error-import_invalid-application = Die Bitte um Bürgschaft ist unvollständig, verändert oder für ein anderes Netz bestimmt
 error-import_invalid-backup = { $file } ist keine Sicherung: { $why }
-error-import_invalid-backup_newer = Die Sicherung stammt von einer neueren Programmversion
+error-import_invalid-backup_version = Die Sicherung stammt von einer anderen Programmversion, deren Format diese Version nicht lesen kann
 error-import_invalid-bare = { $file } gehört zu einem Git-Repository ohne Arbeitsverzeichnis; die gesamte Versionsgeschichte würde öffentlich
 error-import_invalid-bundle = Die Datei ist kein Bündel
 error-import_invalid-bundle_charter = { $file } enthält keine Satzung, die diese Version lesen kann
-error-import_invalid-bundle_newer = Das Bündel stammt von einer neueren Version
+error-import_invalid-bundle_version = Das Bündel stammt von einer anderen Programmversion, deren Format diese Version nicht lesen kann
 error-import_invalid-charter = { $file } ist keine Satzungsdatei: { $why }
 error-import_invalid-charter_incomplete = In der Datei fehlt eine der abgelösten Fassungen; die Änderungen lassen sich nicht vollständig anzeigen
 error-import_invalid-charter_irregular = Der Vorschlag enthält Angaben, die sich nicht anzeigen lassen oder nicht zulässig sind
@@ -172,7 +172,6 @@ error-network_mismatch = Der Ordner gehört zu einem anderen Netz
 error-network_mismatch-bundle = Das Bündel gehört zum Netz { $bundle }, dieser Knoten zu { $expected }
 error-network_mismatch-connect = { $home } gehört nicht zum Netz „{ $name }“; nichts wurde geändert
 error-network_mismatch-found = Die Satzung hat die Kennung { $found }, der Ordner gehört zu { $expected }
-
 
 error-no_holder = Von hier aus ist kein Mitglied erreichbar, das die Dateien hat
 error-no_holder-undelivered = Die Dateien wurden nicht geliefert
@@ -293,6 +292,7 @@ error-store_damaged-why = Die Datenbank ist beschädigt: { $why }
 error-store_incompatible = Die Datenbank stammt von einer anderen Programmversion
 
 error-store_incompatible-found = Die Datenbank { $path } stammt von einer anderen Programmversion: Sie hat Format { $found }, diese Version verwendet Format { $known }
+error-store_incompatible-home = Der Datenordner { $home } stammt von einer anderen Programmversion, deren Format diese Version nicht lesen kann
 error-store_incompatible-path = Die Datenbank { $path } stammt von einer anderen Programmversion
 error-terminated = Vom System beendet
 

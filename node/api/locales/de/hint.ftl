@@ -94,14 +94,14 @@ hint-import_invalid = korrigieren Sie die Datei an der genannten Stelle
 hint-import_invalid-absent_entries = mit --from eine andere Sicherung oder ein anderes Bündel angeben, oder mit --network eine neuere Satzung; um einen Eintrag aufzugeben, ihn mit --drop nennen
 hint-import_invalid-application = den ganzen Befehl aus der E-Mail kopieren, mit beiden Anführungszeichen
 hint-import_invalid-backup = eine Sicherung erstellen: { $kreisnetz } backup create ORDNER
-hint-import_invalid-backup_newer = die neuere Version installieren oder eine frühere Sicherung wählen
+hint-import_invalid-backup_version = eine andere Sicherung wählen oder die Programmversion installieren, mit der diese erstellt wurde; die Daten sind unverändert
 hint-import_invalid-bare = erstellen Sie mit git clone ein Arbeitsverzeichnis und veröffentlichen Sie dieses
 hint-import_invalid-bundle =
     ein anderer Kreis erstellt es mit: kreisnetz export bundle -o DATEI
     eigene Software beschreiben: { $kreisnetz } neu Dienst
     eine publiccode.yml einlesen: { $kreisnetz } veroeffentlichen DATEI
 hint-import_invalid-bundle_charter = ein Mitglied um ein neues Bündel oder eine Einladung bitten
-hint-import_invalid-bundle_newer = das neuere kreisnetz installieren
+hint-import_invalid-bundle_version = auf beiden Rechnern dieselbe Programmversion installieren und das Bündel neu erstellen
 hint-import_invalid-charter = ein Mitglied erstellt sie mit: kreisnetz satzung zeigen -o DATEI
 hint-import_invalid-charter_incomplete = nicht unterzeichnen, sondern einen neuen Vorschlag anfordern
 hint-import_invalid-charter_irregular = nicht unterzeichnen; kreisnetz aktualisieren oder einen neuen Vorschlag anfordern
@@ -270,7 +270,6 @@ hint-permission_denied-system = die Einstellungen des Rechners gehören root: su
 
 hint-quota = { $kreisnetz } config show
 
-
 hint-recalled = fragen Sie den Herausgeber; der Kontakt steht in der Anzeige
 hint-recalled-release =
     Grund und Kontakt: { $kreisnetz } zeige { $ref }
@@ -297,7 +296,7 @@ hint-store_damaged-lost = die Datei wiederherstellen und den Knoten neu starten;
 hint-store_damaged-missing = die Datei zurücklegen; falls sie verloren ist: { $kreisnetz } recover
 hint-store_damaged-why = den Datenträger und das Protokoll des Knotens prüfen und es erneut versuchen; bleibt der Fehler: { $kreisnetz } backup restore --replace DATEI
 
-hint-store_incompatible = die zuletzt hier eingesetzte oder eine neuere Programmversion installieren; die Daten sind unverändert
+hint-store_incompatible = die zuletzt hier eingesetzte Programmversion installieren oder den Datenordner verschieben und neu beginnen; die Daten sind unverändert
 hint-terminated = noch einmal ausführen; Erledigtes bleibt erhalten
 
 hint-timeout =

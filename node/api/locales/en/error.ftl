@@ -107,11 +107,11 @@ error-import_invalid = the file cannot be imported
 error-import_invalid-absent_entries = the catalog lists entries whose content is missing and that the charter does not block ({ $missing }): { $slugs }
 error-import_invalid-application = the request for a vouch is incomplete, altered, or meant for another network
 error-import_invalid-backup = { $file } is not a backup: { $why }
-error-import_invalid-backup_newer = the backup was written by a newer version
+error-import_invalid-backup_version = the backup was written by another version of kreisnetz, whose format this version cannot read
 error-import_invalid-bare = { $file } belongs to a bare git repository, whose whole history would become public
 error-import_invalid-bundle = the file is not a bundle
 error-import_invalid-bundle_charter = { $file } contains no charter that this version can read
-error-import_invalid-bundle_newer = the bundle was written by a newer version
+error-import_invalid-bundle_version = the bundle was written by another version of kreisnetz, whose format this version cannot read
 error-import_invalid-charter = { $file } is not a charter file: { $why }
 error-import_invalid-charter_incomplete = the file lacks a version that it succeeds, so not all of its changes can be shown
 error-import_invalid-charter_irregular = the proposal has content that cannot be shown or is not allowed
@@ -172,7 +172,6 @@ error-network_mismatch = the home belongs to another network
 error-network_mismatch-bundle = the bundle is of the network { $bundle }, this node of { $expected }
 error-network_mismatch-connect = { $home } does not belong to the network "{ $name }"; nothing was changed
 error-network_mismatch-found = the charter has the id { $found }, the home belongs to { $expected }
-
 
 error-no_holder = no holder of the files can be reached from here
 error-no_holder-undelivered = the files were not delivered
@@ -293,6 +292,7 @@ error-store_damaged-why = the store is damaged: { $why }
 error-store_incompatible = the store was written by another version of the program
 
 error-store_incompatible-found = the store { $path } was written by another version of the program: it has format { $found }, and this version uses { $known }
+error-store_incompatible-home = the data folder { $home } was written by another version of kreisnetz, whose format this version cannot read
 error-store_incompatible-path = the store { $path } was written by another version of the program
 error-terminated = ended by the system
 

@@ -94,14 +94,14 @@ hint-import_invalid = correct the file at the reported position
 hint-import_invalid-absent_entries = take another backup or bundle with --from, or a newer charter with --network; to give an entry up, name it with --drop
 hint-import_invalid-application = copy the whole command from the e-mail, with both quotation marks
 hint-import_invalid-backup = { $kreisnetz } backup create DIR makes one
-hint-import_invalid-backup_newer = install the newer kreisnetz, or choose an earlier backup
+hint-import_invalid-backup_version = choose another backup, or install the version that wrote this one; no data was changed
 hint-import_invalid-bare = make a checkout with git clone, and publish that
 hint-import_invalid-bundle =
     kreisnetz export bundle -o FILE makes one, at another county
     to describe your own software: { $kreisnetz } new service
     to import a publiccode.yml: { $kreisnetz } publish FILE
 hint-import_invalid-bundle_charter = ask a member for a new bundle or an invitation
-hint-import_invalid-bundle_newer = install the newer kreisnetz
+hint-import_invalid-bundle_version = install the same version of kreisnetz on both machines, and export the bundle again
 hint-import_invalid-charter = a member writes one with: kreisnetz charter show -o FILE
 hint-import_invalid-charter_incomplete = do not sign it; ask for a new proposal
 hint-import_invalid-charter_irregular = do not sign it; update kreisnetz or ask for a new proposal
@@ -270,7 +270,6 @@ hint-permission_denied-system = only root can change the system settings: sudo k
 
 hint-quota = { $kreisnetz } config show
 
-
 hint-recalled = ask its publisher; `show` names the contact
 hint-recalled-release =
     for the reason and a contact: { $kreisnetz } show { $ref }
@@ -297,7 +296,7 @@ hint-store_damaged-lost = put the file back and restart the node; if it is lost:
 hint-store_damaged-missing = put the file back; if it is lost: { $kreisnetz } recover
 hint-store_damaged-why = check the disk and the node's log, then try again; if it persists: { $kreisnetz } backup restore --replace FILE
 
-hint-store_incompatible = install the version that last ran here, or a later one; no data was changed
+hint-store_incompatible = install the version that last ran here, or move the data folder away to start afresh; no data was changed
 hint-terminated = run it again; completed work is kept
 
 hint-timeout =

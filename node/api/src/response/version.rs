@@ -28,7 +28,7 @@ impl Document for VersionData {
 }
 
 /// Version of the signed formats that this program writes.
-const FORMAT: u64 = 1;
+const FORMAT: u64 = 2;
 
 impl VersionData {
     /// Returns the version information of this build.

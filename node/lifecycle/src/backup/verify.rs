@@ -16,7 +16,7 @@ use super::FILES_PREFIX;
 use super::archive::{ArchiveError, read_bytes, read_string, walk};
 use super::foreign::ForeignSet;
 use super::members::is_restorable;
-use super::{CATALOG, IN_MEMORY_BYTES_MAX, METADATA, Metadata, READABLE_SCHEMAS};
+use super::{CATALOG, IN_MEMORY_BYTES_MAX, METADATA, Metadata, SCHEMA};
 use kreisnetz_entries::encoding::decode;
 use kreisnetz_home::{charter_file, io_failure, open_file};
 
@@ -274,13 +274,13 @@ fn parse_metadata(text: &str) -> Result<Metadata, WalkError> {
     // Another schema may have other fields, so it is compared first.
     if document["schema"]
         .as_str()
-        .is_some_and(|schema| !READABLE_SCHEMAS.contains(&schema))
+        .is_some_and(|schema| schema != SCHEMA)
     {
         let failure = Failure::new(
             ErrorCode::ImportInvalid,
-            msg!("error-import_invalid-backup_newer"),
+            msg!("error-import_invalid-backup_version"),
         )
-        .hint(msg!("hint-import_invalid-backup_newer"));
+        .hint(msg!("hint-import_invalid-backup_version"));
         return Err(failure.into());
     }
     Ok(serde_json::from_value(document).map_err(malformed)?)

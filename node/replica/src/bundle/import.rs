@@ -464,11 +464,11 @@ fn open_failure(error: OpenError) -> Failure {
             msg!("error-import_invalid-bundle"),
         )
         .hint(msg!("hint-import_invalid-bundle")),
-        OpenError::NewerVersion => Failure::new(
+        OpenError::OtherVersion => Failure::new(
             ErrorCode::ImportInvalid,
-            msg!("error-import_invalid-bundle_newer"),
+            msg!("error-import_invalid-bundle_version"),
         )
-        .hint(msg!("hint-import_invalid-bundle_newer")),
+        .hint(msg!("hint-import_invalid-bundle_version")),
         OpenError::Source(error) => chunks::into_failure(error, "reading the bundle"),
     }
 }

@@ -13,6 +13,7 @@ fn imported() -> ImportData {
     let newer = serde_json::json!({
         "message": "a newer node says more\u{1b}[2J",
         "message_key": "refused-moon_phase",
+        "args": {},
     });
     let refused = |publisher, reason: &str, message| RejectedCatalog {
         publisher,

@@ -14,7 +14,7 @@ use super::observer::observe;
 use super::stage::{Count, Stage};
 use super::victims::Victims;
 
-const PROTOCOL: &str = "/kreisnetz/files/1";
+const PROTOCOL: &str = "/kreisnetz/files/2";
 /// Number of attacking peers. With two streams each, they exceed the node's limit of 32 streams.
 const GUESTS: u16 = 20;
 /// Time that the attackers get to open their streams.

@@ -233,7 +233,7 @@ fn import_rejects_invalid_bundles() {
         .fails(7, "import_invalid");
     node.start();
     node.wait_ready();
-    fs::write(path, [&b"kreisnetz bundle 1\n"[..], &[7; 4096]].concat()).unwrap();
+    fs::write(path, [&b"kreisnetz bundle 2\n"[..], &[7; 4096]].concat()).unwrap();
     node.run(&["import", path, "--json"])
         .fails(7, "import_invalid");
     let other = kreisnetz_identity::NetworkId::derive("other", &[9; 16]);

@@ -157,7 +157,8 @@ fn ban(node: &Node, peer: &Value) {
     let standing = serde_json::json!({
         "peer": peer, "points": 0.0, "at_ms": 0, "refusals": 1, "refused_until_ms": u64::MAX,
     });
-    let memory = serde_json::json!({"standing": [standing], "anchors": []}).to_string();
+    let memory =
+        serde_json::json!({"standing": [standing], "anchors": [], "addresses": []}).to_string();
     let database = redb::Database::open(Home::new(&node.home).store()).unwrap();
     let transaction = database.begin_write().unwrap();
     let table = redb::TableDefinition::<&str, &[u8]>::new("peer_memory_1");

@@ -140,7 +140,7 @@ fn js_libp2p_client_replicates_catalog() {
         output
     };
     let head = || hex::encode(curl(node, "/v1/publishers/uelzen/head"));
-    assert_eq!(next("identified")["protocolVersion"], "/kreisnetz/1");
+    assert_eq!(next("identified")["protocolVersion"], "/kreisnetz/2");
     next("pinged");
     assert_eq!(next("greeted")["sameNetwork"], true);
     let verified = next("verified");

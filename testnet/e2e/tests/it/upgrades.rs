@@ -16,7 +16,36 @@ use crate::charter::data;
 use crate::proposals::{approve_guide, assert_proposals_stay_closed};
 use crate::release_names::{RECALLED_FILES, recall, share};
 use crate::software::{self, assert_refused, assert_says, sh};
-use crate::town::{Node, wait_for};
+use crate::town::{Node, Town, wait_for};
+
+#[test]
+fn home_of_another_format_is_refused_and_left_unchanged() {
+    let town = Town::founded(1);
+    let node = &town.nodes[0];
+    node.publish_service("bus", "Rufbus");
+    let folder = town.folder().to_str().unwrap();
+    let backup = data(node, &format!("backup create {folder}"));
+    let backup = backup["file"].as_str().unwrap();
+    fs::remove_file(kreisnetz_home::Home::new(&node.home).format_marker()).unwrap();
+
+    let checksums = "find . -type f -exec sha256sum {} + | sort";
+    sh(&node.home, &format!("{checksums} >{folder}/before"));
+    for command in [
+        &["status"][..],
+        &["withdraw", "bus", "--reason", "mistake", "--yes"],
+        &["config", "set", "backup.keep", "3"],
+        &["backup", "restore", backup, "--files-only"],
+    ] {
+        node.run(&[command, &["--json"]].concat())
+            .fails(41, "store_incompatible");
+    }
+    sh(&node.home, &format!("{checksums} | cmp {folder}/before"));
+
+    node.run(&["version"]).ok();
+    node.run(&["backup", "restore", backup, "--replace", "--yes"])
+        .ok();
+    assert_eq!(node.title("uelzen/bus").as_deref(), Some("Rufbus"));
+}
 
 #[test]
 #[ignore = "no release has written a fixture yet"]

@@ -10,7 +10,7 @@ use serde::Serialize;
 /// It consists of the length prefix (2) and the protobuf headers of `publish` (3), `data` (3) and
 /// `topic` (2). See gossipsub's `rpc.proto`.
 const GOSSIP_FIELDS: u64 = 2 + 3 + 3 + 2;
-/// Length of the topic name, `kreisnetz/1/<16 digits>/heads`.
+/// Length of the topic name, `kreisnetz/2/<16 digits>/heads`.
 const TOPIC: u64 = 34;
 /// Size of the length prefix of each request and frame.
 const FRAME_LENGTH: u64 = 4;
@@ -107,7 +107,7 @@ mod tests {
 
     #[test]
     fn gossip_overhead_is_44_bytes() {
-        assert_eq!("kreisnetz/1/0123456789abcdef/heads".len() as u64, TOPIC);
+        assert_eq!("kreisnetz/2/0123456789abcdef/heads".len() as u64, TOPIC);
         assert_eq!(gossip_bytes(415), 459);
     }
 

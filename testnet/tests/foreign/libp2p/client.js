@@ -40,7 +40,7 @@ function fail (problem) {
 }
 
 async function ask (connection, type, body) {
-  const stream = await connection.newStream('/kreisnetz/sync/1')
+  const stream = await connection.newStream('/kreisnetz/sync/2')
   const request = encode([type, body])
   const length = Buffer.alloc(4)
   length.writeUInt32BE(request.length)
@@ -73,7 +73,7 @@ const bodies = (frames, wanted) => frames.filter(([type]) => type === wanted).ma
 
 async function run (address, network, publisher) {
   const prefix = hex(network.subarray(0, 8))
-  const topic = `kreisnetz/1/${prefix}/heads`
+  const topic = `kreisnetz/2/${prefix}/heads`
   const node = await createLibp2p({
     transports: [tcp()],
     connectionEncrypters: [tls()],

@@ -118,7 +118,7 @@ export function readHead (bytes, identity) {
 
   const head = read(payload)
   checkFields(head, 'v seq root bytes count epoch issued network publisher delegation purge_floor')
-  check(head.v === 1 && head.seq >= 1 && (head.seq === 1) === !head.prev && head.purge_floor < head.seq, 'head is malformed')
+  check(head.v === 2 && head.seq >= 1 && (head.seq === 1) === !head.prev && head.purge_floor < head.seq, 'head is malformed')
   check(head.count <= 10000 && head.bytes <= MAX_BYTES, 'head promises too much')
   check(hex(head.network) === hex(identity.network), 'head is of another network')
   check(hex(head.publisher) === hex(identity.publisher), 'head is of another publisher')

@@ -1,4 +1,4 @@
-//! The `/kreisnetz/files/1` protocol, and a member that publishes and serves single-file assets.
+//! The `/kreisnetz/files/2` protocol, and a member that publishes and serves single-file assets.
 
 use std::collections::HashMap;
 use std::io;

@@ -26,7 +26,7 @@ impl Gossip {
     pub(crate) async fn join(connection: &Connection, network: &Id) -> io::Result<Self> {
         let mut gossip = Self {
             stream: connection.stream(GOSSIP).await?,
-            topic: format!("kreisnetz/1/{}/heads", hex::encode(&network[..8])),
+            topic: format!("kreisnetz/2/{}/heads", hex::encode(&network[..8])),
         };
         // `RPC.subscriptions`: `SubOpts { subscribe: true, topic_id }`.
         let options = [&[0x08, 1][..], &field(2, gossip.topic.as_bytes())].concat();

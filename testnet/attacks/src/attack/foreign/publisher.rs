@@ -163,7 +163,7 @@ fn head(
     catalog: Summary,
 ) -> Value {
     let mut fields = vec![
-        ("v", 1.into()),
+        ("v", 2.into()),
         ("seq", seq.into()),
         ("root", cbor::bytes(catalog.root)),
         ("bytes", catalog.bytes.into()),

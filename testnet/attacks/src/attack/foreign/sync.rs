@@ -1,4 +1,4 @@
-//! Messages of `/kreisnetz/sync/1`. Each frame is `[type, body]` in deterministic CBOR, prefixed
+//! Messages of `/kreisnetz/sync/2`. Each frame is `[type, body]` in deterministic CBOR, prefixed
 //! with its length as a big-endian `u32`.
 
 use std::io;
@@ -11,7 +11,7 @@ use futures::{AsyncReadExt, AsyncWriteExt};
 
 use super::{Id, Stream, Target, cbor};
 
-pub(crate) const PROTOCOL: &str = "/kreisnetz/sync/1";
+pub(crate) const PROTOCOL: &str = "/kreisnetz/sync/2";
 
 /// Message types. A request and its first response frame often have the same type.
 pub(crate) const HELLO: u64 = 0;

@@ -158,7 +158,7 @@ pub(super) fn count_served(node: &Node, reference: &str, manifest: &Manifest) ->
 
         let mut count = 0;
         for (stream, request) in streams.into_iter().zip(requests) {
-            let selected = dialer_select_proto(stream, ["/kreisnetz/files/1"], Version::V1).await;
+            let selected = dialer_select_proto(stream, ["/kreisnetz/files/2"], Version::V1).await;
             let (_, mut stream) = selected.unwrap();
             let deadline = tokio::time::Instant::now() + STALL_TIMEOUT;
             frames::write(&mut stream, &request.encode(), 1024, deadline)

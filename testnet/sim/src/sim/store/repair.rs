@@ -136,11 +136,17 @@ mod tests {
                     .collect(),
             };
             kreisnetz_store::repair(&mut self.real, signer, delta, START).unwrap();
-            let (repair, lost) = if self.simulated.is_unmerged(signer, &foreign.head) {
+            let (repair, mut lost) = if self.simulated.is_unmerged(signer, &foreign.head) {
                 self.simulated.repair((UELZEN, signer), &foreign, START)
             } else {
                 (Repair::Unchanged, Vec::new())
             };
+            // What was erased is discarded on purpose, so the real store does not report it.
+            let merged = self.real.reader().catalog(&signer.publisher()).unwrap();
+            for erased in merged.leaves().iter().filter(|leaf| leaf.is_erased()) {
+                lost.retain(|leaf| leaf.slug() != erased.slug());
+            }
+
             let drafts = self.real.reader().lost_entries().unwrap();
             let digests = |leaves: &[Leaf]| {
                 leaves

@@ -44,7 +44,7 @@ impl Publisher {
     /// Signs a head in the future format version 2. The head is almost 64 KiB long.
     pub(crate) fn head_of_version_2(&self) -> Vec<u8> {
         let filling = cbor::bytes(vec![2; 65_000]);
-        self.sign_head(&cbor::map([("v", 2.into()), ("catalog", filling)]))
+        self.sign_head(&cbor::map([("v", 3.into()), ("catalog", filling)]))
     }
 
     /// Returns a catalog's initial head, with ML-DSA as its only signature algorithm.
