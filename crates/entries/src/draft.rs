@@ -313,7 +313,6 @@ impl Draft {
 /// Resolves the references of one draft, and records what they say about the author's version.
 struct Resolver<'a> {
     context: &'a dyn Context,
-    slug: &'a Slug,
     kind: Kind,
     /// The draft's `version` field.
     stated_version: Option<&'a str>,
@@ -333,7 +332,6 @@ impl<'a> Resolver<'a> {
             .unwrap_or_default();
         Self {
             context,
-            slug: &draft.slug,
             kind,
             stated_version: draft.source.text("version"),
             published,
@@ -366,10 +364,6 @@ impl<'a> Resolver<'a> {
             return self.resolve_unpinned(reference, kinds);
         }
 
-        // An entry of 0.11 or earlier can have `continues`, whose target may be gone by now.
-        if *path == Path::from_key("continues") {
-            return self.continued_before(reference).ok_or(error);
-        }
         Err(error)
     }
 
@@ -392,12 +386,6 @@ impl<'a> Resolver<'a> {
         let publisher = reference.publisher().map(str::to_owned);
         let current = Reference::new(publisher, reference.slug().clone());
         Ok(self.context.resolve_ref(&current, kinds)?.with_pin(None))
-    }
-
-    /// Returns what the entry's previous version continues, if that has the slug of `reference`.
-    fn continued_before(&self, reference: &Reference) -> Option<EntryRef> {
-        let continued = self.context.previous(self.slug)?.continues();
-        continued.filter(|continued| continued.slug() == reference.slug())
     }
 }
 

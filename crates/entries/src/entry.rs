@@ -358,11 +358,6 @@ impl Entry {
             .filter_map(|item| EntryRef::from_map(item.as_map()?))
     }
 
-    /// Returns the predecessor county's entry that this entry continues.
-    pub(crate) fn continues(&self) -> Option<EntryRef> {
-        EntryRef::from_map(self.root.map("continues")?)
-    }
-
     /// Whether the publisher has discontinued this asset or service.
     pub fn is_discontinued(&self) -> bool {
         self.state() == Some(State::Discontinued)
@@ -393,14 +388,6 @@ impl Entry {
             let facets = schema.facets.iter();
             facets.map(move |facet| (facet.name, facet.extract(body)))
         })
-    }
-
-    /// Whether `part`, the text after `#` in a reference, is a listed file or lies in a listed folder.
-    pub fn has_part(&self, part: &str) -> bool {
-        let mut rests = self
-            .files()
-            .filter_map(|file| part.strip_prefix(file.path()?));
-        rests.any(|rest| rest.is_empty() || rest.starts_with('/'))
     }
 
     /// Returns the top-level map, including `body`.

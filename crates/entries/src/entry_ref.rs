@@ -7,10 +7,7 @@ use crate::ProductKey;
 use crate::Slug;
 use crate::tree::{Tree, TreeMap};
 
-/// Maximum length of `part` in bytes, the same as for a file path.
-const PART_BYTES_MAX: usize = 800;
-
-/// A reference to an entry, encoded as `{publisher, ags?, slug, seq?, digest?, part?}`.
+/// A reference to an entry, encoded as `{publisher, ags?, slug, seq?, digest?, product?}`.
 ///
 /// The optional `seq` and `digest` pin one version of the entry. They are included only if the
 /// author explicitly asks for a version, because they can reveal which version the author runs.
@@ -20,7 +17,6 @@ pub struct EntryRef {
     ags: Option<Ags>,
     slug: Slug,
     pin: Option<(u64, Digest)>,
-    part: Option<String>,
     product: Option<ProductKey>,
 }
 
@@ -31,7 +27,6 @@ impl EntryRef {
             ags: None,
             slug,
             pin: Some((seq, digest)),
-            part: None,
             product: None,
         }
     }
@@ -43,18 +38,12 @@ impl EntryRef {
             ags: None,
             slug,
             pin: None,
-            part: None,
             product: None,
         }
     }
 
     pub fn with_pin(self, pin: Option<(u64, Digest)>) -> Self {
         Self { pin, ..self }
-    }
-
-    /// Narrows the reference to a part of the entry, such as a file, goal or measure.
-    pub fn with_part(self, part: Option<String>) -> Self {
-        Self { part, ..self }
     }
 
     pub fn with_product(self, product: Option<ProductKey>) -> Self {
@@ -91,21 +80,8 @@ impl EntryRef {
         self.pin
     }
 
-    /// Returns the referenced part of the entry, if any.
-    pub fn part(&self) -> Option<&str> {
-        self.part.as_deref()
-    }
-
     /// Parses a reference, returning `None` if the map is malformed.
     pub fn from_map(map: &TreeMap) -> Option<Self> {
-        let is_part = |part: &str| {
-            part.len() <= PART_BYTES_MAX && !part.chars().any(crate::text::is_forbidden)
-        };
-        let part = match map.get("part") {
-            Some(part) => Some(part.as_text().filter(|part| is_part(part))?.to_owned()),
-            None => None,
-        };
-
         let pin = match (map.get("seq"), map.get("digest")) {
             (None, None) => None,
             (_, digest) => Some((
@@ -119,7 +95,6 @@ impl EntryRef {
             ags: map.text("ags").and_then(|ags| ags.parse().ok()),
             slug: map.text("slug")?.parse().ok()?,
             pin,
-            part,
             product: map.text("product").and_then(ProductKey::from_address),
         })
     }
@@ -139,9 +114,6 @@ impl EntryRef {
         }
         if let Some(ags) = self.ags {
             map.insert("ags", Tree::from(ags.to_string()));
-        }
-        if let Some(part) = &self.part {
-            map.insert("part", Tree::from(part.as_str()));
         }
         if let Some(product) = &self.product {
             map.insert("product", Tree::from(product.to_string()));
@@ -166,8 +138,7 @@ mod tests {
         for reference in [
             reference.clone(),
             reference.clone().with_pin(None),
-            reference.clone().with_ags("03360".parse().ok()),
-            reference.with_part(Some("docs/a.pdf".to_owned())),
+            reference.with_ags("03360".parse().ok()),
         ] {
             assert_eq!(
                 EntryRef::from_map(reference.to_tree().as_map().unwrap()),

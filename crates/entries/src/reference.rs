@@ -1,4 +1,4 @@
-//! User-written references of the form `[county/]slug[@version or @seq][#part]`.
+//! User-written references of the form `[county/]slug[@version or @seq]`.
 //!
 //! A [`Reference`] is only parsed text. Resolving it to an [`EntryRef`](crate::entry::EntryRef)
 //! requires access to the catalogs.
@@ -11,9 +11,6 @@ use crate::entry::Version;
 
 /// Maximum length of the publisher name in characters. Official county names have up to 40.
 pub const PUBLISHER_CHARS_MAX: usize = 100;
-/// Maximum length in bytes of the text after `#` in a reference. It equals the limit for a file
-/// path.
-const PART_BYTES_MAX: usize = 800;
 
 /// An unresolved reference to an entry.
 #[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
@@ -21,7 +18,6 @@ pub struct Reference {
     publisher: Option<String>,
     slug: Slug,
     pin: Option<Pin>,
-    part: Option<String>,
 }
 
 /// The version name or sequence number after the `@` in a reference.
@@ -55,9 +51,6 @@ pub enum ReferenceError {
     /// The text after `@` is neither a version nor a number.
     #[error("invalid version after `@`")]
     Pin,
-    /// The text after `#` is empty, too long or contains forbidden characters.
-    #[error("invalid part after `#`")]
-    Part,
 }
 
 impl Reference {
@@ -67,7 +60,6 @@ impl Reference {
             publisher,
             slug,
             pin: None,
-            part: None,
         }
     }
 
@@ -83,11 +75,6 @@ impl Reference {
     /// Returns the version name or sequence number that follows the `@`, if any.
     pub const fn pin(&self) -> Option<&Pin> {
         self.pin.as_ref()
-    }
-
-    /// Returns the requested part: a file path, or the id of a goal or measure.
-    pub fn part(&self) -> Option<&str> {
-        self.part.as_deref()
     }
 }
 
@@ -111,8 +98,11 @@ impl FromStr for Reference {
 
     fn from_str(text: &str) -> Result<Self, ReferenceError> {
         let from_url = from_page_url(text);
-        let (rest, part) = split_suffix(from_url.as_deref().unwrap_or(text), '#');
-        let (rest, pin) = split_suffix(rest, '@');
+        let text = from_url.as_deref().unwrap_or(text);
+        let (rest, pin) = match text.split_once('@') {
+            Some((rest, pin)) => (rest, Some(pin)),
+            None => (text, None),
+        };
         let (publisher, slug) = match rest.rsplit_once('/') {
             Some((publisher, slug)) => (Some(publisher), slug),
             None => (None, rest),
@@ -120,9 +110,6 @@ impl FromStr for Reference {
 
         if publisher.is_some_and(|publisher| !is_publisher(publisher)) {
             return Err(ReferenceError::Publisher);
-        }
-        if part.is_some_and(|part| !is_part(part)) {
-            return Err(ReferenceError::Part);
         }
         let slug = slug.parse().map_err(|_| ReferenceError::Slug)?;
         let pin = pin
@@ -134,18 +121,8 @@ impl FromStr for Reference {
             publisher: publisher.map(str::to_owned),
             slug,
             pin,
-            part: part.map(str::to_owned),
         })
     }
-}
-
-fn is_part(text: &str) -> bool {
-    (1..=PART_BYTES_MAX).contains(&text.len()) && !text.chars().any(crate::text::is_forbidden)
-}
-
-fn split_suffix(text: &str, separator: char) -> (&str, Option<&str>) {
-    text.split_once(separator)
-        .map_or((text, None), |(before, after)| (before, Some(after)))
 }
 
 fn is_publisher(text: &str) -> bool {
@@ -162,9 +139,6 @@ impl fmt::Display for Reference {
         write!(formatter, "{}", self.slug)?;
         if let Some(pin) = &self.pin {
             write!(formatter, "@{}", pin.version())?;
-        }
-        if let Some(part) = &self.part {
-            write!(formatter, "#{part}")?;
         }
         Ok(())
     }
@@ -189,16 +163,11 @@ mod tests {
             "03360/kuubu",
             "Uelzen/kuubu@2.1.0",
             "kuubu@17",
-            "a/b@1#docs/Übersicht.pdf",
-            "plan#m2",
         ] {
             assert_eq!(text.parse::<Reference>().unwrap().to_string(), text);
         }
-        let reference: Reference = "uelzen/kuubu@2.1.0#src/main.rs".parse().unwrap();
-        assert_eq!(
-            (reference.publisher(), reference.part()),
-            (Some("uelzen"), Some("src/main.rs"))
-        );
+        let reference: Reference = "uelzen/kuubu@2.1.0".parse().unwrap();
+        assert_eq!(reference.publisher(), Some("uelzen"));
         assert_eq!(reference.pin().unwrap().seq(), None);
         assert_eq!(
             "kuubu@17"
@@ -223,7 +192,7 @@ mod tests {
             ("kuubu@", E::Pin),
             ("kuubu@a b", E::Pin),
             ("kuubu@1@2", E::Pin),
-            ("kuubu#", E::Part),
+            ("kuubu#a", E::Slug),
         ] {
             assert_eq!(text.parse::<Reference>(), Err(error), "{text:?}");
         }

@@ -126,9 +126,6 @@ pub struct Schema {
     pub singleton: bool,
     /// Whether entries of this kind have a `title` field.
     pub has_title: bool,
-    /// Whether entries of this kind have a `continues` field. That field refers to the entry's
-    /// predecessor in a former county's catalog.
-    pub continuable: bool,
     /// Maximum number of tasks.
     pub tasks_max: usize,
     /// Whether the `contact` field is required.
@@ -167,7 +164,6 @@ impl Schema {
         origin: Origin::Draft,
         singleton: false,
         has_title: true,
-        continuable: true,
         tasks_max: crate::task::TASKS_MAX,
         contact: Presence::Optional,
         body: &[],

@@ -8,10 +8,10 @@
 use schemars::Schema;
 use serde_json::Value;
 
-/// Regular expression for `slug[@version][#part]`.
-pub(crate) const SLUG_PATTERN: &str = "^[a-z0-9]+(-[a-z0-9]+)*([@#].+)?$";
-/// Regular expression for `[county/]slug[@version][#part]`.
-const REFERENCE_PATTERN: &str = "^([^/@#]+/)?[a-z0-9]+(-[a-z0-9]+)*([@#].+)?$";
+/// Regular expression for `slug[@version]`.
+pub(crate) const SLUG_PATTERN: &str = "^[a-z0-9]+(-[a-z0-9]+)*(@.+)?$";
+/// Regular expression for `[county/]slug[@version]`.
+const REFERENCE_PATTERN: &str = "^([^/@]+/)?[a-z0-9]+(-[a-z0-9]+)*(@.+)?$";
 
 /// Restricts a field to `values`.
 pub(crate) fn one_of(values: impl IntoIterator<Item = &'static str>) -> impl FnMut(&mut Schema) {

@@ -293,9 +293,6 @@ impl Converter<'_> {
         if let Some(seq) = seq {
             text.push_str(&format!("@{seq}"));
         }
-        if let Some(part) = to.part() {
-            text.push_str(&format!("#{part}"));
-        }
         text
     }
 }

@@ -186,7 +186,7 @@ fn spell(value: &Value, shape: &Shape) -> String {
             0 => (cents / 100).to_string(),
             rest => format!("{},{rest:02}", cents / 100),
         }),
-        Shape::Ags | Shape::CountyAgs => county_name(&text),
+        Shape::Ags => county_name(&text),
         _ => None,
     };
     spelled.unwrap_or(text)
@@ -203,7 +203,7 @@ fn county_name(ags: &str) -> Option<String> {
 pub const fn is_multiline(element: &Shape) -> bool {
     matches!(
         element,
-        Shape::Line { .. } | Shape::Ags | Shape::CountyAgs | Shape::Version | Shape::Url
+        Shape::Line { .. } | Shape::Ags | Shape::Version | Shape::Url
     )
 }
 

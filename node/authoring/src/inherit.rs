@@ -357,8 +357,7 @@ impl Copier<'_> {
         }
 
         let pin = to.pin().and(new.pin());
-        let part = to.part().map(str::to_owned);
-        Some(new.clone().with_pin(pin).with_part(part))
+        Some(new.clone().with_pin(pin))
     }
 }
 

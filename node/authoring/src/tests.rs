@@ -888,6 +888,15 @@ fn own_entry(node: &TestNode, slug: &str) -> Entry {
         .unwrap()
 }
 
+async fn withdraw(node: &TestNode, slug: &str, reason: &str) {
+    let request = WithdrawRequest {
+        slugs: vec![slug.into()],
+        reason: reason.into(),
+        ..WithdrawRequest::default()
+    };
+    node.authoring.withdraw(request).await.unwrap();
+}
+
 /// Signs a withdrawal with the reason `recall`, as 0.11 did.
 async fn recall_by_withdrawal(node: &TestNode, slug: &str) {
     let view = node.authoring.sources.view();

@@ -131,7 +131,7 @@ fn default_folder(typed: &str, fetched: &FetchData) -> PathBuf {
 }
 
 fn slug_in(reference: &str) -> String {
-    let entry = reference.split(['@', '#']).next().unwrap_or_default();
+    let entry = reference.split('@').next().unwrap_or_default();
     let slug = entry.rsplit('/').map(slugify).find(|slug| !slug.is_empty());
     slug.unwrap_or_else(|| "download".to_owned())
 }

@@ -111,7 +111,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
     };
     let backend = open(session).await?;
     let name = &request.reference;
-    let is_bare = !name.contains(['/', '@', '#']) && !args.wants_entry();
+    let is_bare = !name.contains(['/', '@']) && !args.wants_entry();
 
     // An own entry wins, so that no publisher can take over a name by joining.
     let response = match backend.call(&request).await {

@@ -248,7 +248,7 @@ fn table(language: Language, name: &str, fields: &[Field], map: &Map<String, Val
 }
 
 fn reference(to: &Value) -> String {
-    join_nonempty([text(to.get("ref")), text(to.get("part"))], "#")
+    text(to.get("ref")).unwrap_or_default()
 }
 
 fn date(value: Option<&Value>) -> Option<Day> {

@@ -1,7 +1,6 @@
 //! A stub context for resolving drafts. In this context, every reference resolves and every file
 //! exists.
 
-
 use jiff::civil::{Date, date};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::draft::{Context, RefError};
@@ -13,8 +12,7 @@ use kreisnetz_identity::{Class, Digest, PublisherId};
 
 /// A stub context in which drafts are resolved on behalf of a fixed county.
 #[derive(Debug, Default)]
-pub struct Author {
-}
+pub struct Author {}
 
 impl Context for Author {
     fn author(&self) -> Writer {
@@ -39,11 +37,10 @@ impl Context for Author {
             3,
             Digest::of(b"entry"),
         );
-        Ok(named.with_part(reference.part().map(str::to_owned)))
+        Ok(named)
     }
 
     fn files(&self, _: &Slug, path: &SafePath) -> Vec<ManifestFile> {
         vec![ManifestFile::new(path.clone(), 1_000, [7; 32], [8; 32])]
     }
-
 }

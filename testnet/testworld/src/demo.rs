@@ -106,10 +106,7 @@ impl Context for Author<'_> {
             .reader()
             .leaf(&self.world.id(&ags), reference.slug());
         leaf.unwrap().ok_or(RefError::NotFound)?;
-        Ok(self
-            .world
-            .entry_ref(&ags, reference.slug().as_str())
-            .with_part(reference.part().map(str::to_owned)))
+        Ok(self.world.entry_ref(&ags, reference.slug().as_str()))
     }
 
     fn files(&self, _: &Slug, path: &SafePath) -> Vec<ManifestFile> {

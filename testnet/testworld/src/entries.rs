@@ -63,13 +63,10 @@ pub fn dataset(slug: &str) -> Change {
 
 /// An adoption that reached `stage` on 2026-01-01.
 pub fn adoption(slug: &str, about: &EntryRef, stage: &str) -> Change {
-    let mut body = json!({
+    let body = json!({
         "stage": stage, "since": "2026-01-01", "operating_model": "it-provider", "effort_days": 15,
         "costs": { "yearly": 390_000 },
     });
-    if stage == "operation" {
-        body["confirmed_on"] = json!("2026-11-01");
-    }
 
     let root = json!({
         "kind": "adoption", "description": { "de": "mit dem Freiwilligenverband" },
@@ -133,8 +130,7 @@ pub fn product(name: &str, vendor: &str, task: &str) -> Change {
 
 /// What adopting a mirror signs. `vendor` may be empty, and `euros` is the yearly amount.
 pub fn product_use(slug: &str, name: &str, vendor: &str, euros: Option<u64>) -> Change {
-    let mut body =
-        json!({ "product": { "name": name }, "stage": "operation", "confirmed_on": "2026-11-01" });
+    let mut body = json!({ "product": { "name": name }, "stage": "operation" });
     if !vendor.is_empty() {
         body["product"]["vendor"] = json!(vendor);
     }

@@ -20,8 +20,7 @@ pub trait Context {
     /// Returns the currently published entry for `slug`, if any.
     fn previous(&self, slug: &Slug) -> Option<Entry>;
 
-    /// Looks up the known entry or other draft that `reference` points to. Any `#part` suffix is
-    /// preserved.
+    /// Looks up the known entry or other draft that `reference` points to.
     ///
     /// `kinds` lists the allowed kinds. An empty list allows all kinds.
     fn resolve_ref(&self, reference: &Reference, kinds: &[&str]) -> Result<EntryRef, RefError>;
@@ -79,7 +78,4 @@ pub enum RefError {
     /// The entry has the wrong kind. Contains its actual kind.
     #[error("wrong kind of entry: {0}")]
     Kind(String),
-    /// The entry has no part with the requested name.
-    #[error("no such part")]
-    Part,
 }

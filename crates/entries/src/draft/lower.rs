@@ -299,7 +299,6 @@ impl<'r> Lowering<'r> {
             ),
             RefError::Version => self.fail(path, slug::REF_VERSION, [actual]),
             RefError::Withdrawn => self.fail(path, slug::REF_WITHDRAWN, [actual]),
-            RefError::Part => self.fail(path, slug::REF_PART, [actual]),
             RefError::Kind(kind) => self.fail(
                 path,
                 slug::REF_KIND,
@@ -365,12 +364,10 @@ fn lenient_text(shape: &Shape, text: &str) -> Option<Converted> {
         Shape::Phone => text_value(text.trim()),
         Shape::Email => text_value(&text.to_lowercase()),
         Shape::Url => text_value(&lenient::url(text)),
-        Shape::Ags | Shape::CountyAgs if text.contains(char::is_alphabetic) => {
-            match county::find(text) {
-                Ok(county) => text_value(&county.ags().to_string()),
-                Err(_) => text_value(text),
-            }
-        }
+        Shape::Ags if text.contains(char::is_alphabetic) => match county::find(text) {
+            Ok(county) => text_value(&county.ags().to_string()),
+            Err(_) => text_value(text),
+        },
         _ if type_name(shape) == "text" => text_value(text),
         _ => return None,
     })

@@ -8,7 +8,7 @@
 use super::check::Check;
 use super::envelope::{COSTS, FILES, MANIFEST};
 use super::{Facet, Field, Label, Listing, Origin, Path, Schema, Shape, Targets, WITH_AGS, slug};
-use crate::vocabulary::{OPERATING_MODEL, PROCUREMENT, STAGE};
+use crate::vocabulary::{OPERATING_MODEL, STAGE};
 
 pub(super) const ADOPTION: Schema = Schema {
     name: "adoption",
@@ -26,8 +26,6 @@ pub(super) const ADOPTION: Schema = Schema {
         "since",
         "operating_model",
         "provider",
-        "procurement",
-        "contract_until",
         "costs",
         "effort_days",
         "experience",
@@ -60,20 +58,6 @@ pub(super) const ADOPTION: Schema = Schema {
             "Betriebsmodell",
             "operating model",
         ),
-        Field::optional(
-            "procurement",
-            Shape::Term(&PROCUREMENT),
-            "Beschaffung; nur in Einträgen bis Version 0.11",
-            "procurement; only in entries of 0.11 and earlier",
-        )
-        .set_by_command(),
-        Field::optional(
-            "contract_until",
-            Shape::Date,
-            "Vertrag bis; nur in Einträgen bis Version 0.11",
-            "contract until; only in entries of 0.11 and earlier",
-        )
-        .set_by_command(),
         COSTS,
         Field::optional(
             "effort_days",
@@ -96,13 +80,6 @@ pub(super) const ADOPTION: Schema = Schema {
             "version in use; becomes public, better left out",
         )
         .set_by_command(),
-        Field::optional(
-            "confirmed_on",
-            Shape::PastDate,
-            "zuletzt bestätigt am; wird nicht mehr verwendet",
-            "last confirmed on; no longer used",
-        )
-        .set_by_command(),
     ],
     rules,
     ..Schema::DEFAULT
@@ -111,7 +88,6 @@ pub(super) const ADOPTION: Schema = Schema {
 const PRODUCT: Shape = Shape::Table(&[
     Field::required("name", Shape::Line { max: 100 }, "Name", "name"),
     Field::optional("vendor", Shape::Line { max: 100 }, "Hersteller", "vendor"),
-    Field::optional("url", Shape::Url, "Adresse", "address"),
 ]);
 
 fn rules(check: &mut Check<'_>) {

@@ -12,7 +12,6 @@ pub(super) const COUNTY: Schema = Schema {
     en: Label::new("county profile", "Counties"),
     contact: Presence::Required,
     singleton: true,
-    continuable: false,
     listing: Listing::Search,
     overview: &["population"],
     body: &[
@@ -25,20 +24,6 @@ pub(super) const COUNTY: Schema = Schema {
             "Einwohner",
             "inhabitants",
         ),
-        Field::optional(
-            "predecessors",
-            Shape::list(&Shape::CountyAgs, 16),
-            "Rechtsvorgänger, amtliche Schlüssel; wird nicht mehr verwendet",
-            "predecessors, official keys; no longer used",
-        )
-        .set_by_command(),
-        Field::optional(
-            "successors",
-            Shape::list(&Shape::CountyAgs, 16),
-            "Rechtsnachfolger, amtliche Schlüssel; wird nicht mehr verwendet",
-            "successors, official keys; no longer used",
-        )
-        .set_by_command(),
         FILES,
         MANIFEST,
         Field::optional(
@@ -46,13 +31,6 @@ pub(super) const COUNTY: Schema = Schema {
             Shape::PastDate,
             "ausgetreten am; setzt kreisnetz leave",
             "left on; set by kreisnetz leave",
-        )
-        .set_by_command(),
-        Field::optional(
-            "confirmed_on",
-            Shape::PastDate,
-            "Einträge bestätigt am; wird nicht mehr verwendet",
-            "entries confirmed on; no longer used",
         )
         .set_by_command(),
     ],

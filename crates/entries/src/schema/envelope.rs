@@ -220,13 +220,6 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
             "Förderprogramme",
             "programmes",
         ),
-        Field::optional(
-            "continues",
-            Shape::Ref(Targets::Any),
-            "Fortführung von, Eintrag eines Rechtsvorgängers; wird nicht mehr verwendet",
-            "continues, an entry of a predecessor county; no longer used",
-        )
-        .set_by_command(),
         Field::required(
             "issued",
             Shape::Date,
@@ -238,11 +231,7 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
             .set_on_publish(),
     ];
 
-    fields.retain(|field| match field.name {
-        "title" => schema.has_title,
-        "continues" => schema.continuable,
-        _ => true,
-    });
+    fields.retain(|field| field.name != "title" || schema.has_title);
     fields
 }
 

@@ -82,8 +82,6 @@ pub enum Shape {
     Ref(Targets),
     /// The official code of a county or municipality (`ags`).
     Ags,
-    /// A five-digit AGS, which does not have to be in the official list.
-    CountyAgs,
     /// An SPDX licence expression.
     Spdx,
     Slug,

@@ -15,17 +15,9 @@ pub(super) const NODE: Schema = Schema {
     en: Label::new("node", "Nodes"),
     origin: Origin::Node,
     singleton: true,
-    continuable: false,
     listing: Listing::Hidden,
     overview: &["nodes"],
     body: &[
-        Field::optional(
-            "export_url",
-            Shape::Url,
-            "Adresse früherer Exporte; wird nicht mehr verwendet",
-            "URL of former exports; no longer used",
-        )
-        .set_by_command(),
         Field::optional("page", Shape::Url, "öffentliche Seite", "public page").set_on_publish(),
         Field::required("nodes", Shape::list(&PEER, NODES_MAX), "Knoten", "nodes"),
     ],

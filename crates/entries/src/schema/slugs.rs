@@ -113,7 +113,6 @@ problems! {
     REF_VERSION = "ref_version" ["actual"] "The entry has no such version.";
     REF_WITHDRAWN = "ref_withdrawn" ["actual"] "The entry was withdrawn.";
     REF_KIND = "ref_kind" ["allowed", "actual"] "An entry of another kind.";
-    REF_PART = "ref_part" ["actual"] "The entry has no such part.";
     REF_CIRCLE = "ref_circle" ["slugs"] "A reference cycle among new drafts.";
 
     // Kind and slug.

@@ -11,15 +11,7 @@ use crate::text::{self, TextError, TextFormat};
 use crate::tree::{Tree, TreeMap};
 use crate::vocabulary::Vocabulary;
 
-pub(super) const REF_KEYS: &[&str] = &[
-    "publisher",
-    "ags",
-    "slug",
-    "seq",
-    "digest",
-    "part",
-    "product",
-];
+pub(super) const REF_KEYS: &[&str] = &["publisher", "ags", "slug", "seq", "digest", "product"];
 
 impl<'a> Check<'a> {
     pub(super) fn value(&mut self, value: &'a Tree, shape: &Shape) {
@@ -91,10 +83,6 @@ impl<'a> Check<'a> {
     /// Checks the syntax of a string value, such as a URL or a phone number.
     fn syntax(&mut self, value: &str, shape: &Shape) {
         let (ok, error_slug) = match shape {
-            Shape::CountyAgs => (
-                value.len() == 5 && value.parse::<kreisnetz_identity::Ags>().is_ok(),
-                slug::BAD_AGS,
-            ),
             Shape::Slug => (value.parse::<crate::Slug>().is_ok(), slug::BAD_SLUG),
             Shape::Version => (
                 value.parse::<crate::version::Version>().is_ok(),

@@ -13,7 +13,6 @@ pub(super) const VOUCH: Schema = Schema {
     en: Label::new("vouch", "Vouches"),
     writers: &[Class::County],
     origin: Origin::Command,
-    continuable: false,
     listing: Listing::Hidden,
     overview: &["class", "ags"],
     body: &[

@@ -170,22 +170,6 @@ pub const PAPER_ROLES: &[&str] = &[
     "accessibility-report",
 ];
 
-/// Procedures by which a county obtained a solution.
-pub const PROCUREMENT: Vocabulary = Vocabulary {
-    name: "procurement",
-    terms: &[
-        term("in-house", "Inhouse-Vergabe", "in-house award"),
-        term("cooperation", "Kooperation", "cooperation"),
-        term("framework-contract", "Rahmenvertrag", "framework contract"),
-        term("direct-award", "Direktauftrag", "direct award"),
-        term(
-            "tender",
-            "Ausschreibung oder Verhandlungsvergabe",
-            "tender or negotiated award",
-        ),
-    ],
-};
-
 /// Link relations.
 pub const REL: Vocabulary = Vocabulary {
     name: "rel",
@@ -374,7 +358,6 @@ pub const ALL: &[&Vocabulary] = &[
     &FILE_ROLE,
     &REL,
     &OPERATING_MODEL,
-    &PROCUREMENT,
     &PRIVACY,
     &ACCESSIBILITY,
     &AUDIENCE,

@@ -75,7 +75,6 @@ fn enforces_list_limits() {
         let item = |n: usize| match (element, field.name) {
             (Shape::Line { .. } | Shape::LangLine { .. }, _) => Some(format!("\"x{n}\"")),
             (Shape::Ref(_), _) => Some(format!("\"loerrach/a{n}\"")),
-            (Shape::CountyAgs, _) => Some(format!("\"16{n:03}\"")),
             (_, "files") => Some(format!("{{ path = \"f{n}\", role = \"main\" }}")),
             (_, "links") => Some(format!(
                 "{{ rel = \"other\", url = \"https://a.example/{n}\" }}"

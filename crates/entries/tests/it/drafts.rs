@@ -316,9 +316,9 @@ fn rejects_inconsistent_usage_records() {
 
     luechow.assert_problem(
         slug,
-        &edit(ADOPTION, "confirmed_on", Some("2026-11-25")),
+        &edit(ADOPTION, "since", Some("2026-11-25")),
         "date_in_future",
-        "confirmed_on",
+        "since",
     );
 }
 

@@ -20,7 +20,6 @@ funding = ["slr-modellregion"]
 /// Example draft of a `node` entry.
 pub(crate) const NODE: &str = r#"kind = "node"
 title = "Knoten des Kreises Coesfeld"
-export_url = "https://offenedaten.kreis-coesfeld.example/kreisnetz/"
 [[nodes]]
 peer_id = "12D3KooWM148GCQ9UVYvzSvYDPUxFBwGZMARkydt74BKdRbsZCRN"
 addresses = ["/ip4/203.0.113.10/tcp/4480"]
@@ -64,7 +63,6 @@ summary = "Einführung mit dem Freiwilligenverband, Betrieb beim kommunalen IT-D
 about = "uelzen/kuubu"
 stage = "operation"
 since = 2026-09-01
-confirmed_on = 2026-11-20
 operating_model = "it-provider"
 costs = { yearly = 3900, covers = "Betrieb" }
 "#;

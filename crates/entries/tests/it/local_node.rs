@@ -72,7 +72,7 @@ fn local_addresses_override_those_in_the_draft() {
         .collect();
     assert_eq!(
         warnings,
-        [("kept_addresses", "nodes[0].addresses", 6)],
+        [("kept_addresses", "nodes[0].addresses", 5)],
         "ignored addresses cause a warning"
     );
     // An outbound-only node has no addresses.
@@ -87,7 +87,7 @@ fn local_addresses_override_those_in_the_draft() {
 }
 
 #[test]
-fn updating_a_node_entry_preserves_title_and_export_url() {
+fn updating_a_node_entry_preserves_title() {
     let mut before = county("coesfeld");
     let entry = before.publish_and_store(
         "node",
@@ -98,13 +98,7 @@ fn updating_a_node_entry_preserves_title_and_export_url() {
         nodes(&corrected),
         [(moved_node().peer_id, moved_node().addresses, None)]
     );
-    assert_eq!(
-        (
-            corrected.title(),
-            corrected.body().unwrap().text("export_url")
-        ),
-        (entry.title(), entry.body().unwrap().text("export_url"))
-    );
+    assert_eq!(corrected.title(), entry.title());
     assert_eq!(
         moved_node().update_entry(&corrected, before.today),
         None,

@@ -139,7 +139,7 @@ fn reports_why_an_entry_is_invalid() {
 fn validation_ignores_current_date() {
     let mut author = county("luechow-dannenberg");
     author.today = date(2090, 1, 1);
-    let toml = ADOPTION.replace("2026-11-20", "2090-01-02");
+    let toml = ADOPTION.replace("2026-09-01", "2090-01-02");
     assert_eq!(
         author
             .publish("nachnutzung-kuubu", &toml)
@@ -148,11 +148,11 @@ fn validation_ignores_current_date() {
         Conformance::Conforming
     );
     let claimed = forged(&entries()[4], |root| {
-        drop(body(root).insert("confirmed_on", Tree::from("2026-11-25")))
+        drop(body(root).insert("since", Tree::from("2026-11-25")))
     });
     assert_eq!(
         reasons(&claimed),
-        [("date_in_future", "confirmed_on".to_owned())],
+        [("date_in_future", "since".to_owned())],
         "two days after `modified`"
     );
 }

@@ -154,7 +154,6 @@ fn shape(shape: &Shape) -> String {
         Shape::Term(vocabulary) => terms(vocabulary),
         Shape::Ref(of) => kinds(&of.names()),
         Shape::Ags => "official key (AGS)".to_owned(),
-        Shape::CountyAgs => "official key of a current, former or future county".to_owned(),
         Shape::Task => "id of a [task](../crates/entries/data/tasks.tsv)".to_owned(),
         Shape::Spdx => "SPDX expression".to_owned(),
         Shape::Slug => "slug".to_owned(),

@@ -87,11 +87,11 @@ impl Context for Author {
         };
         let digest = Digest::of(format!("{} {seq}", reference.slug()).as_bytes());
         Ok(
-            EntryRef::new(publisher, reference.slug().clone(), seq, digest)
-                .with_ags(reference.publisher().map_or(self.writer.ags(), |name| {
+            EntryRef::new(publisher, reference.slug().clone(), seq, digest).with_ags(
+                reference.publisher().map_or(self.writer.ags(), |name| {
                     Some(kreisnetz_entries::county::find(name).ok()?.ags())
-                }))
-                .with_part(reference.part().map(str::to_owned)),
+                }),
+            ),
         )
     }
 

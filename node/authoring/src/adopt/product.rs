@@ -44,7 +44,7 @@ pub(super) fn select(
     let before = if entry.mirror().is_some() {
         planner.uses.of(&product.key()).next().cloned()
     } else if *publisher == view.own() {
-        // The product may have no mirror any more, or never have had one.
+        // The product may have no mirror any more.
         planner.sources.published(entry.slug())?
     } else {
         return Ok(None);

@@ -49,8 +49,7 @@ impl Planner<'_> {
         })?;
         Some(
             EntryRef::new(*publisher, reference.slug().clone(), seq, digest)
-                .with_ags(self.ags_of(publisher))
-                .with_part(reference.part().map(str::to_owned)),
+                .with_ags(self.ags_of(publisher)),
         )
     }
 
@@ -97,8 +96,7 @@ impl Planner<'_> {
         }
         Some(
             EntryRef::any_version(*publisher, reference.slug().clone())
-                .with_ags(self.ags_of(publisher))
-                .with_part(reference.part().map(str::to_owned)),
+                .with_ags(self.ags_of(publisher)),
         )
     }
 
@@ -141,16 +139,11 @@ impl Planner<'_> {
                 .find_referenced_version(&publisher, reference, pin)
                 .ok_or(RefError::Version);
         }
-        if reference.part().is_some_and(|part| !entry.has_part(part)) {
-            return Err(RefError::Part);
-        }
 
-        let part = reference.part().map(str::to_owned);
         Ok(
             EntryRef::new(publisher, entry.slug().clone(), seq, entry.digest())
                 .with_ags(self.ags_of(&publisher))
-                .with_product(entry.product().map(|product| product.key()))
-                .with_part(part),
+                .with_product(entry.product().map(|product| product.key())),
         )
     }
 }

@@ -15,9 +15,6 @@ use kreisnetz_replica::derived::Solutions;
 
 use crate::planner::Planner;
 
-/// Fields that only 0.11 and earlier could set. An adoption may keep or drop them.
-const RETIRED_FIELDS: [&str; 2] = ["procurement", "contract_until"];
-
 /// Our adoptions of products, each with its product.
 pub(crate) struct Uses(BTreeMap<Slug, (ProductKey, Entry)>);
 
@@ -76,14 +73,6 @@ pub(crate) fn complete(
     let mut body = body.clone();
     let empty = TreeMap::default();
     let old = before.and_then(Entry::body).unwrap_or(&empty);
-    for key in RETIRED_FIELDS {
-        if body.get(key).is_some() && body.get(key) != old.get(key) {
-            findings.push(error(
-                Path::from_key(key),
-                msg!("problem-field_retired", actual = key),
-            ));
-        }
-    }
     // A published use can still be changed if its product has no mirror.
     if let Some(product) = entry.product()
         && before.and_then(key_of) != Some(product.key())
@@ -98,7 +87,6 @@ pub(crate) fn complete(
 
     let today = Tree::from(planner.today().to_string());
     let keeps_since = carry_over(&mut body, old, "since");
-    carry_over(&mut body, old, "confirmed_on");
 
     if let Some(before) = before
         && body == *old
@@ -111,8 +99,6 @@ pub(crate) fn complete(
     if keeps_since && before.is_some() && body.get("stage") != old.get("stage") {
         body.insert("since", today);
     }
-    // 0.11 would show this date instead of that of the change.
-    body.remove("confirmed_on");
 
     root.insert("body", Tree::Map(body));
     let entry = Entry::parse(&Tree::Map(root).encode()).map_err(Failure::internal)?;

@@ -186,7 +186,7 @@ impl Target {
 /// Returns the entry that an adoption is about, without a version or a part.
 fn adopted_reference(draft: &Table) -> Option<String> {
     let about = draft.get("about")?.as_str()?;
-    about.split(['@', '#']).next().map(str::to_owned)
+    about.split('@').next().map(str::to_owned)
 }
 
 /// Returns the title of the entry `reference`, or else the reference itself.

@@ -1,7 +1,4 @@
-//! Adoptions of mirrors, and old adoptions of products that have none.
-
-use kreisnetz_catalog::Change;
-use kreisnetz_entries::tree::{Tree, TreeMap};
+//! Adoptions of mirrors, also after the mirror is withdrawn.
 
 use super::*;
 
@@ -29,39 +26,11 @@ pub(super) async fn publish_mirror(node: &TestNode, title: &str, vendor: &str) {
     publish(node, "spiegel", &draft).await.unwrap();
 }
 
-/// Signs a use as `adopt --title` of 0.11 did.
-async fn publish_old_use(node: &TestNode) {
-    let texts = |pairs: &[(&str, &str)]| -> TreeMap {
-        pairs
-            .iter()
-            .map(|(key, text)| (*key, Tree::from(*text)))
-            .collect()
-    };
-    let product = texts(&[("name", "Aktenwerk"), ("url", "https://aktenwerk.example/")]);
-    let mut body = texts(&[
-        ("stage", "operation"),
-        ("procurement", "tender"),
-        ("contract_until", "2028-12-31"),
-    ]);
-    body.insert("product", Tree::Map(product));
-    let mut root = texts(&[
-        ("kind", "adoption"),
-        ("slug", USE),
-        ("issued", "2026-03-01"),
-        ("modified", "2026-03-01"),
-    ]);
-    root.insert("v", Tree::Uint(1));
-    root.insert("body", Tree::Map(body));
-
-    let command = PublishCommand {
-        changes: vec![Change::Put {
-            slug: USE.parse().unwrap(),
-            kind: "adoption".into(),
-            entry: Tree::Map(root).encode(),
-        }],
-        based_on: None,
-    };
-    node.authoring.sign(command).await.unwrap();
+/// Publishes a use of a product, and then withdraws the product's only mirror.
+async fn publish_orphaned_use(node: &TestNode) {
+    publish_mirror(node, "Aktenwerk", "Süd AG").await;
+    adopt(node, MIRROR, |_| {}).await.unwrap();
+    withdraw(node, "spiegel", "mistake").await;
 }
 
 fn end(request: &mut AdoptRequest) {
@@ -116,16 +85,16 @@ async fn adopt_changes_a_drafted_use_of_a_mirror() {
 #[tokio::test]
 async fn product_of_another_vendor_gets_its_own_use() {
     let [uelzen] = network(["uelzen"]);
-    publish_old_use(&uelzen).await;
+    publish_orphaned_use(&uelzen).await;
     publish_mirror(&uelzen, "Aktenwerk", "Nord AG").await;
     let data = adopt(&uelzen, MIRROR, |_| {}).await.unwrap();
     assert_eq!(data.adoption_ref, "uelzen/nutzung-aktenwerk-2");
 }
 
 #[tokio::test]
-async fn old_use_can_be_changed_withdrawn_and_restored() {
+async fn orphaned_use_can_be_changed_withdrawn_and_restored() {
     let [uelzen] = network(["uelzen"]);
-    publish_old_use(&uelzen).await;
+    publish_orphaned_use(&uelzen).await;
     let old = uelzen.fields(USE);
 
     publish(&uelzen, USE, &format!("effort_days = 3\n{old}"))
@@ -135,41 +104,26 @@ async fn old_use_can_be_changed_withdrawn_and_restored() {
     let changed = uelzen.fields(USE);
     assert_eq!(changed["stage"].as_str(), Some("ended"));
     assert_eq!(changed["since"].as_str(), Some("2026-11-23"));
-    for key in ["product", "procurement", "contract_until"] {
-        assert_eq!(changed[key], old[key]);
-    }
+    assert_eq!(changed["product"], old["product"]);
 
-    let request = WithdrawRequest {
-        slugs: vec![USE.into()],
-        reason: "mistake".into(),
-        ..WithdrawRequest::default()
-    };
-    uelzen.authoring.withdraw(request).await.unwrap();
+    withdraw(&uelzen, USE, "mistake").await;
     uelzen.undo().await.unwrap();
     assert_eq!(uelzen.fields(USE), changed);
 }
 
 #[tokio::test]
-async fn old_use_gets_no_other_product_or_contract() {
+async fn orphaned_use_gets_no_other_product() {
     let [uelzen] = network(["uelzen"]);
-    publish_old_use(&uelzen).await;
+    publish_orphaned_use(&uelzen).await;
     let text = uelzen.fields(USE).to_string();
-    for (old, new, problem) in [
-        ("Aktenwerk", "Kassomat", "product_unlisted"),
-        ("2028", "2030", "field_retired"),
-        ("tender", "in-house", "field_retired"),
-    ] {
-        assert_eq!(
-            refusal(&uelzen, USE, &text.replace(old, new)).await,
-            problem
-        );
-    }
+    let renamed = text.replace("Aktenwerk", "Kassomat");
+    assert_eq!(refusal(&uelzen, USE, &renamed).await, "product_unlisted");
 }
 
 #[tokio::test]
 async fn product_without_a_mirror_gets_no_new_use() {
     let [uelzen, celle] = network(["uelzen", "celle"]);
-    publish_old_use(&uelzen).await;
+    publish_orphaned_use(&uelzen).await;
     uelzen.replicate_to(&celle).await;
 
     for reference in [

@@ -73,7 +73,7 @@ impl Assets {
             if listed.is_empty() {
                 return Err(Failure::new(
                     ErrorCode::NotFound,
-                    msg!("error-not_found-ref", ref = format!("{reference}#{path}")),
+                    msg!("error-not_found-ref", ref = format!("{reference}/{path}")),
                 ));
             }
         }
@@ -167,7 +167,7 @@ impl Assets {
         let missing = || {
             Failure::new(
                 ErrorCode::NotFound,
-                msg!("error-not_found-ref", ref = format!("{reference}#{path}")),
+                msg!("error-not_found-ref", ref = format!("{reference}/{path}")),
             )
         };
         let file = manifest.file(path).ok_or_else(missing)?;

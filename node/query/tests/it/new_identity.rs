@@ -46,20 +46,6 @@ fn inbox(world: &World) -> Vec<InboxKind> {
 }
 
 #[test]
-fn old_declaration_of_a_merger_redirects_nothing() {
-    let (mut world, old) = adopted(&[UELZEN]);
-    let profile = |field, ags| with_field(county(90_000), field, Tree::List(vec![Tree::from(ags)]));
-    let copy = with_envelope(kuubu("2.1.0"), "continues", old.to_tree());
-    world.publish(UELZEN, vec![profile("successors", LUECHOW)]);
-    world.publish(LUECHOW, vec![profile("predecessors", UELZEN), copy]);
-
-    for reference in ["uelzen/kuubu", "luechow-dannenberg/kuubu"] {
-        assert_eq!(show(&world, reference).entry.reference, reference);
-    }
-    assert_eq!(target(&world, &old), world.id(UELZEN));
-}
-
-#[test]
 fn references_to_former_members_are_not_redirected() {
     let (world, old) = adopted(&[]);
     assert_eq!(target(&world, &old), world.id(UELZEN));

@@ -49,17 +49,6 @@ fn page_includes_providers_offers_and_papers() {
 }
 
 #[test]
-fn old_contract_is_shown_only_with_its_adoption() {
-    let world = product_world();
-    let has_contract = |reference: &str| {
-        super::output::page(&world, 5, &format!("/entries/{reference}"))
-            .contains("framework contract")
-    };
-    assert!(has_contract("uelzen/nutzung-akte"));
-    assert!(!has_contract(PRODUCT));
-}
-
-#[test]
 fn product_details_omit_expired_and_withdrawn_entries() {
     let mut world = product_world();
     assert_eq!(offers(&show(&world, 5, PRODUCT)), ["coesfeld/betrieb"]);

@@ -144,7 +144,7 @@ fn repeated_usage_report_creates_no_notification() {
     let operation = adoption("nutzung", &world.entry_ref(UELZEN, "kuubu"), "operation");
     world.publish(COESFELD, vec![operation.clone()]);
     world.mark_read(&world.view(3).read_ids_after("all").unwrap());
-    let confirmed = with_field(operation, "confirmed_on", Tree::from("2027-11-21"));
+    let confirmed = with_field(operation, "effort_days", Tree::Uint(20));
     let confirmed = with_envelope(confirmed, "modified", "2027-11-21");
     world.publish_at(COESFELD, vec![confirmed], START.plus(366 * DAY));
     assert!(inbox(&world, 366).is_empty());

@@ -192,7 +192,7 @@ fn drop_noise(found: &mut Vec<Candidate>) {
 /// Splits a possibly malformed reference into county and slug.
 fn split_reference(input: &str) -> Option<(Option<&str>, String)> {
     let name = input
-        .split(['@', '#'])
+        .split('@')
         .next()
         .filter(|name| name.len() <= INPUT_BYTES_MAX)?;
     Some(match name.split_once(['/', '\\', ':']) {

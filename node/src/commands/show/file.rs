@@ -60,7 +60,7 @@ pub(super) async fn run(
     };
     let mut fetched = fetch(session, &client, &request).await?;
     let Some(sha256) = fetched.files.first().map(|file| file.sha256.clone()) else {
-        let reference = format!("{}#{path}", fetched.reference);
+        let reference = format!("{}/{path}", fetched.reference);
         return Err(Failure::new(
             ErrorCode::NotFound,
             msg!("error-not_found-ref", ref = %reference),

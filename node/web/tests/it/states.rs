@@ -338,19 +338,12 @@ fn programme_is_listed_with_its_funder_after_its_deadline() {
 #[test]
 fn use_without_a_mirror_describes_its_product() {
     let mut world = World::with_kuubu();
-    let product =
-        tree(&json!({ "name": "Hafen", "vendor": "Werk", "url": "https://hafen.example/" }));
-    let entry = with_field(
-        product_use("hafen", "Hafen", "Werk", None),
-        "product",
-        product,
-    );
+    let entry = product_use("hafen", "Hafen", "Werk", None);
     world.publish(UELZEN, vec![entry]);
 
     let page = Site::new(&world, 1).page("/entries/uelzen/hafen", "de");
     assert_eq!(page.one("#what").text, "Angaben");
     assert!(page.text.contains("von Werk"), "{}", page.text);
-    assert_eq!(page.text.matches("https://hafen.example/").count(), 1);
 }
 
 #[test]

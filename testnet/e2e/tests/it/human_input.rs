@@ -10,7 +10,7 @@ fn explains_unquoted_and_ambiguous_values() {
         town.nodes[0].publish_with(&["--dry-run"]).stderr
     };
     for (line, advice) in [
-        ("confirmed_on = 01.03.2026", "quotes: \"01.03.2026\""),
+        ("since = 01.03.2026", "quotes: \"01.03.2026\""),
         ("stage = Betrieb", "quotes: \"Betrieb\""),
         ("costs = { once = 3.500,00 }", "quotes: \"3.500,00\""),
         ("costs = { once = 3.500 }", "not an unambiguous amount"),

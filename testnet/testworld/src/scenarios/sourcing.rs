@@ -20,12 +20,11 @@ pub const DETAILS: [&str; 6] = [
     "schulung einplanen",
 ];
 
-/// The use of Aktenwerk as 0.11 could sign it, with an address and the terms of its contract.
+/// The use of Aktenwerk.
 pub fn product_use(provider: &str, note: &str) -> Change {
     let body = json!({
-        "product": { "name": "Aktenwerk", "vendor": "Elbdata", "url": "https://aktenwerk.example/e-akte" },
-        "stage": "operation", "confirmed_on": "2026-11-01",
-        "provider": provider, "procurement": "framework-contract", "contract_until": "2028-12-31",
+        "product": { "name": "Aktenwerk", "vendor": "Elbdata" },
+        "stage": "operation", "provider": provider,
     });
     put(
         "nutzung-akte",

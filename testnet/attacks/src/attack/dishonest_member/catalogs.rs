@@ -121,7 +121,7 @@ pub(crate) fn adoption(key: &str, subject: &Value, year: u64, once: u64) -> Valu
         "summary": { "de": format!("{MARK}.") },
         "body": {
             key: subject, "stage": "operation", "since": DAY,
-            "confirmed_on": today.to_string(), "operating_model": "self-hosted",
+            "operating_model": "self-hosted",
             "costs": costs(year, once), "experience": { "de": format!("{MARK}.") },
         },
     })
