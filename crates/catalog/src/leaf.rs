@@ -23,11 +23,10 @@ const UNKNOWN_ELEMENTS_MAX: usize = 4;
 /// Maximum length of an entry kind or a withdrawal reason, in bytes.
 const NAME_BYTES_MAX: usize = 32;
 
-/// Withdrawal reasons whose tombstones never expire.
-pub const PERMANENT_REASONS: [&str; 3] = ["recall", "legal", "personal-data"];
-
-/// Withdrawal reasons that require nodes to erase all versions of the entry.
-const ERASING_REASONS: [&str; 2] = ["legal", "personal-data"];
+/// Whether a withdrawal for `reason` requires nodes to erase all versions of the entry.
+pub fn is_erasure(reason: &str) -> bool {
+    matches!(reason, "legal" | "personal-data")
+}
 
 /// The withdrawal reason that is shown for a blocked entry.
 pub const BLOCKED_REASON: &str = "blocked";
@@ -122,22 +121,18 @@ impl Leaf {
         }
     }
 
-    /// Whether the leaf is a tombstone that never expires.
-    pub fn is_permanent(&self) -> bool {
-        matches!(self.content(), Content::Withdrawn { reason } if PERMANENT_REASONS.contains(&reason.as_str()))
-    }
-
-    /// Whether the leaf is a tombstone that requires erasing all versions of the entry.
+    /// Whether the leaf is a tombstone that requires erasing all versions of the entry. Such a
+    /// tombstone never expires.
     pub fn is_erased(&self) -> bool {
-        matches!(self.content(), Content::Withdrawn { reason } if ERASING_REASONS.contains(&reason.as_str()))
+        matches!(self.content(), Content::Withdrawn { reason } if is_erasure(reason))
     }
 
     /// Whether the leaf is a purged tombstone.
     ///
-    /// A tombstone counts as purged if its revision is at most `purge_floor`, unless it is
-    /// permanent.
+    /// A tombstone counts as purged if its revision is at most `purge_floor`, unless it is an
+    /// erasure.
     pub fn is_purged(&self, purge_floor: u64) -> bool {
-        self.rev() <= purge_floor && self.entry().is_none() && !self.is_permanent()
+        self.rev() <= purge_floor && self.entry().is_none() && !self.is_erased()
     }
 
     /// Returns a copy with a different `rev`.
@@ -324,7 +319,7 @@ mod tests {
     fn encoded_leaves_decode_to_the_same_value() {
         let live = Leaf::live("kuubu".parse().unwrap(), "asset".into(), 3, b"entry");
         let tombstone =
-            Leaf::withdrawn("kuubu".parse().unwrap(), "asset".into(), 4, "recall".into());
+            Leaf::withdrawn("kuubu".parse().unwrap(), "asset".into(), 4, "legal".into());
         for leaf in [live, tombstone] {
             assert_eq!(
                 kreisnetz_cbor::decode::<Leaf>(&leaf.encode(), 512),
@@ -335,17 +330,17 @@ mod tests {
 
     #[test]
     fn unknown_leaf_elements_are_kept_and_hashed() {
-        let bytes = kreisnetz_cbor::encode(&("kuubu", "asset", 3, "recall", 7, ["new"]));
+        let bytes = kreisnetz_cbor::encode(&("kuubu", "asset", 3, "legal", 7, ["new"]));
         let leaf: Leaf = kreisnetz_cbor::decode_extensible(&bytes, 512).unwrap();
         assert_eq!((leaf.hash(), leaf.encode()), (leaf_hash(&bytes), bytes));
-        let plain = Leaf::withdrawn("kuubu".parse().unwrap(), "asset".into(), 3, "recall".into());
-        assert!(leaf.is_permanent() && leaf != plain);
+        let plain = Leaf::withdrawn("kuubu".parse().unwrap(), "asset".into(), 3, "legal".into());
+        assert!(leaf.is_erased() && leaf != plain);
     }
 
     #[test]
     fn rejects_leaf_with_too_much_extension_data() {
-        let long = kreisnetz_cbor::encode(&("kuubu", "asset", 3, "recall", "x".repeat(240)));
-        let many = kreisnetz_cbor::encode(&("kuubu", "asset", 3, "recall", 1, 2, 3, 4, 5));
+        let long = kreisnetz_cbor::encode(&("kuubu", "asset", 3, "legal", "x".repeat(240)));
+        let many = kreisnetz_cbor::encode(&("kuubu", "asset", 3, "legal", 1, 2, 3, 4, 5));
         for bytes in [long, many] {
             assert!(kreisnetz_cbor::decode_extensible::<Leaf>(&bytes, 512).is_err());
         }
@@ -353,7 +348,7 @@ mod tests {
 
     #[test]
     fn rejects_invalid_kind() {
-        let invalid = kreisnetz_cbor::encode(&("kuubu", "As set", 3, "recall"));
+        let invalid = kreisnetz_cbor::encode(&("kuubu", "As set", 3, "legal"));
         assert!(kreisnetz_cbor::decode::<Leaf>(&invalid, 512).is_err());
     }
 }

@@ -25,7 +25,7 @@ struct Block {
     /// Number of entries in the block that are not withdrawn.
     live: usize,
     bytes: u64,
-    /// Revision of the block's oldest non-permanent tombstone.
+    /// Revision of the block's oldest tombstone that is not an erasure.
     oldest_tombstone: Option<u64>,
     highest_rev: u64,
     root: OnceLock<Digest>,
@@ -58,7 +58,7 @@ impl LeafTree {
         self.blocks.iter().map(|block| block.leaves.len()).sum()
     }
 
-    /// Returns the revision of the oldest tombstone, ignoring permanent tombstones.
+    /// Returns the revision of the oldest tombstone, ignoring erasures.
     pub fn oldest_tombstone(&self) -> Option<u64> {
         self.blocks
             .iter()

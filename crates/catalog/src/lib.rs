@@ -36,7 +36,7 @@ pub use head::{
     HEAD_BYTES_MAX, Head, HeadError, HeadVerifyError, Position, Rank, Ranked, parse_head,
     verify_head,
 };
-pub use leaf::{BLOCKED_REASON, Content, LEAF_BYTES_MAX, Leaf, PERMANENT_REASONS};
+pub use leaf::{BLOCKED_REASON, Content, LEAF_BYTES_MAX, Leaf, is_erasure};
 pub use leaf_tree::LeafTree;
 pub use limits::CatalogLimits;
 pub use merge::{Merge, is_fork};
@@ -52,5 +52,5 @@ pub const CATALOG_BYTES_MAX: u64 = CatalogLimits::COUNTY.bytes;
 pub const LEAVES_MAX: usize = CatalogLimits::COUNTY.leaves();
 /// Time without a new signature after which a publisher counts as inactive (30 days).
 pub const SILENT_AFTER_SECONDS: u64 = 30 * 24 * 60 * 60;
-/// Lifetime of a tombstone that is not [permanent](Leaf::is_permanent): 180 days.
+/// Lifetime of a tombstone that is not an [erasure](Leaf::is_erased): 180 days.
 pub const TOMBSTONE_SECONDS: u64 = 180 * 24 * 60 * 60;

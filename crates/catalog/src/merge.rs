@@ -34,7 +34,7 @@ impl Merge {
         // If a leaf is missing from one catalog, that catalog may have withdrawn the entry and
         // already purged the tombstone.
         let survives =
-            |leaf: &Leaf, other: &Head| leaf.is_permanent() || leaf.rev() > other.purge_floor;
+            |leaf: &Leaf, other: &Head| leaf.is_erased() || leaf.rev() > other.purge_floor;
         let winners = pairs.into_values().filter_map(|pair| match pair {
             [Some(leaf_a), Some(leaf_b)] => Some(std::cmp::max_by_key(leaf_a, leaf_b, |leaf| {
                 precedence(leaf)
@@ -54,7 +54,7 @@ impl Merge {
 /// Returns the priority of a leaf in a merge. The higher value wins. At equal revisions, a
 /// tombstone beats a published entry.
 fn precedence(leaf: &Leaf) -> (bool, u64, &Content, &str) {
-    (leaf.is_permanent(), leaf.rev(), leaf.content(), leaf.kind())
+    (leaf.is_erased(), leaf.rev(), leaf.content(), leaf.kind())
 }
 
 /// Whether two versions of a catalog have forked, i.e. `winner` lacks a change from `loser`.
@@ -83,7 +83,7 @@ pub fn is_fork(
 
     let is_inherited = |leaf: &Leaf| match find(winner_leaves, leaf) {
         Some(same) if same == leaf => true,
-        _ if is_sibling || leaf.is_permanent() => false,
+        _ if is_sibling || leaf.is_erased() => false,
         Some(_) => has_last_change && !has_diverged,
         None => leaf.is_purged(winner.purge_floor) || winner.purge_floor > loser.seq,
     };

@@ -18,7 +18,7 @@ pub enum Change {
         /// The encoded entry.
         entry: Vec<u8>,
     },
-    /// Withdraws an entry, or makes an existing withdrawal [permanent](Leaf::is_permanent).
+    /// Withdraws an entry, or turns an existing withdrawal into an [erasure](Leaf::is_erased).
     Withdraw { slug: Slug, reason: String },
 }
 
@@ -233,11 +233,11 @@ impl Revision {
     }
 }
 
-/// Returns the leaf that withdraws `old`. Only a new, permanent reason replaces a tombstone.
+/// Returns the leaf that withdraws `old`. Only an erasure with a new reason replaces a tombstone.
 fn tombstone(old: &Leaf, seq: u64, reason: String) -> Result<Leaf, RevisionError> {
     let leaf = Leaf::withdrawn(old.slug().clone(), old.kind().to_owned(), seq, reason);
     let is_live = old.entry().is_some();
-    let changes_reason = leaf.is_permanent() && leaf.content() != old.content();
+    let changes_reason = leaf.is_erased() && leaf.content() != old.content();
     if is_live || changes_reason {
         Ok(leaf)
     } else {

@@ -96,8 +96,6 @@ pub enum Freshness {
     Silent,
     /// The entry's deadline or end date has passed.
     Expired,
-    /// The entry was withdrawn.
-    Withdrawn,
 }
 
 /// Number of counties that use an entry, by state of adoption.
@@ -259,7 +257,6 @@ impl Entry {
     pub fn is_offered(&self) -> bool {
         self.is_adoptable()
             && (self.is_outside() || !self.is_own())
-            && self.freshness != Freshness::Withdrawn
             && !self.recalled
             && self.state != Some(State::Discontinued)
     }

@@ -329,11 +329,11 @@ impl<'a> Planner<'a> {
             );
             return Ok(());
         }
-        if leaf.is_some_and(|leaf| leaf.is_permanent()) {
+        if leaf.is_some_and(|leaf| leaf.is_erased()) {
             self.report(
                 ProblemLevel::Warning,
                 &input.path,
-                msg!("problem-draft_recalled", %slug),
+                msg!("problem-draft_erased", %slug),
             );
         }
 

@@ -720,13 +720,8 @@ async fn rejects_reuse_of_ineligible_entries() {
         refused("uelzen/buergerbus@9").await.code(),
         ErrorCode::NotFound
     );
-    for reason in ["mistake", "recall"] {
-        // Signed directly, because only 0.11 and earlier withdraw for a recall.
-        let withdraw = PublishCommand {
-            changes: vec![kreisnetz_testkit::withdraw("buergerbus", reason)],
-            based_on: uelzen.authoring.sources.view().rank(),
-        };
-        uelzen.authoring.sign(withdraw).await.unwrap();
+    for reason in ["mistake", "legal"] {
+        withdraw(&uelzen, "buergerbus", reason).await;
         uelzen.replicate_to(&coesfeld).await;
         assert_eq!(
             refused("uelzen/buergerbus").await.code(),
@@ -895,16 +890,6 @@ async fn withdraw(node: &TestNode, slug: &str, reason: &str) {
         ..WithdrawRequest::default()
     };
     node.authoring.withdraw(request).await.unwrap();
-}
-
-/// Signs a withdrawal with the reason `recall`, as 0.11 did.
-async fn recall_by_withdrawal(node: &TestNode, slug: &str) {
-    let view = node.authoring.sources.view();
-    let command = kreisnetz_replica::storage::PublishCommand {
-        changes: vec![kreisnetz_testkit::withdraw(slug, "recall")],
-        based_on: view.rank(),
-    };
-    node.authoring.sign(command).await.unwrap();
 }
 
 #[tokio::test]
@@ -1299,13 +1284,13 @@ async fn recording_an_upgrade_publishes_nothing() {
 async fn reusing_a_recalled_entry_requires_an_override() {
     let [uelzen, luechow] = with_bus().await;
     adopt(&luechow, "uelzen/buergerbus", |_| {}).await.unwrap();
-    recall_by_withdrawal(&uelzen, "buergerbus").await;
+    let recall = kreisnetz_api::RecallRequest {
+        slug: "buergerbus".into(),
+        reason: Some("Unsicher".into()),
+        ..Default::default()
+    };
+    uelzen.authoring.recall(recall).await.unwrap();
     uelzen.replicate_to(&luechow).await;
-    let found = |found: Vec<String>| found.contains(&"uelzen/buergerbus".to_owned());
-    assert!(
-        found(luechow.wait_for_hits("Bürgerbus", 2).await),
-        "an adopter can still find a recalled entry"
-    );
     let to = |stage: &'static str, despite: bool| {
         adopt(&luechow, "uelzen/buergerbus", move |request| {
             request.stage = Some(stage.into());
@@ -1327,7 +1312,6 @@ async fn reusing_a_recalled_entry_requires_an_override() {
         Stage::Ended,
         "ending needs no override"
     );
-    assert!(!found(luechow.wait_for_hits("Bürgerbus", 1).await));
 
     assert_eq!(
         to("interest", false).await.unwrap_err().code(),

@@ -6,7 +6,7 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, Problem, ProblemLevel, PublishData, UndoRequest, Warning};
-use kreisnetz_catalog::{CATALOG_BYTES_MAX, Change, Position};
+use kreisnetz_catalog::{CATALOG_BYTES_MAX, Change, Position, is_erasure};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
@@ -113,7 +113,7 @@ fn revert(sources: &PlanSources, replaced: &Replaced, set: &mut ChangeSet) -> Re
     let leaf = sources.leaf(&slug)?;
     let current = sources.published(&slug)?;
     let is_current = current.as_ref().map(|entry| entry.digest().to_string()) == replaced.after;
-    let Some(leaf) = leaf.filter(|leaf| is_current && !leaf.is_permanent()) else {
+    let Some(leaf) = leaf.filter(|leaf| is_current && !leaf.is_erased()) else {
         let note = Problem::new(
             ProblemLevel::Note,
             slug.as_str(),
@@ -150,15 +150,13 @@ fn revert(sources: &PlanSources, replaced: &Replaced, set: &mut ChangeSet) -> Re
     Ok(())
 }
 
-/// Whether `change` can be reverted. A catalog keeps its profile, and a permanent withdrawal stands.
+/// Whether `change` can be reverted. A catalog keeps its profile, and an erasure stands.
 fn is_revertible(change: &EntryChange) -> bool {
     let is_singleton = schema::by_name(&change.kind).is_some_and(|schema| schema.singleton);
     has_form(&change.kind)
         && match &change.change {
             Change::Put { .. } => change.before.is_some() || !is_singleton,
-            Change::Withdraw { reason, .. } => {
-                change.before.is_some() && !crate::withdraw::is_permanent(reason)
-            }
+            Change::Withdraw { reason, .. } => change.before.is_some() && !is_erasure(reason),
         }
 }
 

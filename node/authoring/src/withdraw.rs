@@ -5,12 +5,11 @@ use std::collections::BTreeMap;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, PublishData, Warning, WithdrawRequest, choice};
-use kreisnetz_catalog::{Content, Leaf, PERMANENT_REASONS, Position};
+use kreisnetz_catalog::{Content, Leaf, Position, is_erasure};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::vocabulary::{TOMBSTONE_REASON, WITHDRAW_REASON};
+use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{RECALL, is_erasure};
 
 use crate::plan::{ChangeSet, Plan, has_form};
 use crate::{Announce, Authoring, PlanSources, View};
@@ -20,8 +19,7 @@ impl<N: Announce> Authoring<N> {
     ///
     /// # Errors
     ///
-    /// - `withdrawn` if a named entry is already withdrawn. Changing the reason to a permanent one is
-    ///   still allowed.
+    /// - `withdrawn` if a named entry is already withdrawn. It can still be erased.
     /// - `usage` for an unknown reason.
     /// - `not_found`, and the errors of [`publish`](Self::publish).
     pub async fn withdraw(
@@ -36,33 +34,20 @@ impl<N: Announce> Authoring<N> {
     }
 }
 
-pub(crate) fn is_permanent(reason: &str) -> bool {
-    PERMANENT_REASONS.contains(&reason)
-}
-
 pub(crate) fn plan(
     sources: &PlanSources,
     request: &WithdrawRequest,
     next: Position,
 ) -> Result<Plan, Failure> {
-    let reason =
-        choice::term("--reason", &request.reason, &WITHDRAW_REASON).map_err(|failure| {
-            // Until 0.11, a withdrawal could also recall its entry.
-            match TOMBSTONE_REASON.by_label(&request.reason) {
-                Some(term) if term.value == RECALL => {
-                    failure.hint(msg!("hint-usage-withdraw_recall"))
-                }
-                _ => failure,
-            }
-        })?;
+    let reason = choice::term("--reason", &request.reason, &WITHDRAW_REASON)?;
     let view = sources.view();
 
     let mut set = ChangeSet::default();
     for (slug, leaf) in select(sources, &view, request)? {
-        // Allow changing the reason to a permanent one. Otherwise an attacker with a stolen key could
+        // A withdrawn entry can still be erased. Otherwise an attacker with a stolen key could
         // prevent an erasure by withdrawing the entry first.
         if let Content::Withdrawn { reason: earlier } = leaf.content()
-            && (!is_permanent(reason) || earlier == reason)
+            && (!is_erasure(reason) || earlier == reason)
         {
             let reference = format!("{}/{slug}", view.own_publisher()?.slug);
             return Err(Failure::new(

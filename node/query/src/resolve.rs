@@ -2,7 +2,7 @@
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, Value, msg};
-use kreisnetz_catalog::{BLOCKED_REASON, Content, Head, Leaf};
+use kreisnetz_catalog::{BLOCKED_REASON, Content, Head, Leaf, is_erasure};
 use kreisnetz_entries::entry::{Entry, EntryRef, SanitisedEntry, Status};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::{Pin, Reference};
@@ -11,9 +11,7 @@ use kreisnetz_identity::{PublisherId, Verified};
 
 use crate::QueryView;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{
-    KnownPublisher, NamingError, Row, Subject, Suggester, in_use, is_erasure, recalled,
-};
+use kreisnetz_replica::derived::{KnownPublisher, NamingError, Row, Subject, Suggester, in_use};
 
 /// Alias for the local catalog in control API paths.
 pub(crate) const SELF: &str = "self";
@@ -48,11 +46,6 @@ impl<'a> ResolvedEntry<'a> {
 
     pub(crate) fn is_adoption(&self) -> bool {
         self.entry.kind() == Some(Kind::Adoption)
-    }
-
-    /// Whether the publisher withdrew the entry with a recall.
-    pub(crate) fn is_recalled(&self) -> bool {
-        self.leaf.entry().is_none()
     }
 
     pub(crate) fn subject(&self) -> Subject {
@@ -350,11 +343,6 @@ impl QueryView {
         let digest = match leaf.content() {
             Content::Withdrawn { reason } => {
                 let subject = (known.identity.publisher(), slug.clone());
-                if let Some((leaf, entry)) =
-                    recalled(&self.reader, &self.derived, self.membership.own, &subject)?
-                {
-                    return Ok(ResolvedEntry::read(known, head, leaf, entry));
-                }
                 if self.derived.omitted.contains(&subject) && reason == BLOCKED_REASON {
                     return Err(Failure::new(
                         ErrorCode::Withdrawn,
@@ -433,7 +421,7 @@ impl QueryView {
         subject: &Subject,
     ) -> Result<Option<ResolvedEntry<'_>>, Failure> {
         let found = self.live_entry(subject)?;
-        Ok(found.filter(|found| found.status.is_readable() && !found.is_recalled()))
+        Ok(found.filter(|found| found.status.is_readable()))
     }
 
     pub(crate) fn reference_of(&self, row: &Row) -> String {

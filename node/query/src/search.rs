@@ -70,13 +70,10 @@ impl QueryView {
             task = named_task(&request.q);
         }
 
-        let recalled = self.recalled_rows()?;
         let selector = Selector::new(self, &filters, request.all, request.counted_facets);
         let candidates = match &words {
-            Some(words) => {
-                self.matching(&words.results, task, self.named_row(&request.q), &recalled)
-            }
-            None => self.listed(&recalled, |row| selector.may_count(row)),
+            Some(words) => self.matching(&words.results, task, self.named_row(&request.q)),
+            None => self.listed(|row| selector.may_count(row)),
         };
         let selection = selector.select(candidates);
 
@@ -134,12 +131,12 @@ impl QueryView {
 
     /// Counts the entries of the network. Every command that states their number uses this, so it
     /// is the length of the list without filters.
-    pub fn listed_entries(&self) -> Result<u64, Failure> {
+    pub fn listed_entries(&self) -> u64 {
         self.count_listed(&Filters::default(), |_| true)
     }
 
     /// Counts the entries that a list of what `known` has published contains.
-    pub(crate) fn count_published(&self, known: &KnownPublisher) -> Result<u64, Failure> {
+    pub(crate) fn count_published(&self, known: &KnownPublisher) -> u64 {
         let mut filters = Filters::default();
         filters
             .facets
@@ -150,15 +147,10 @@ impl QueryView {
         })
     }
 
-    fn count_listed(
-        &self,
-        filters: &Filters,
-        is_wanted: impl Fn(&Row) -> bool,
-    ) -> Result<u64, Failure> {
-        let recalled = self.recalled_rows()?;
+    fn count_listed(&self, filters: &Filters, is_wanted: impl Fn(&Row) -> bool) -> u64 {
         let selector = Selector::new(self, filters, false, Some(&[]));
-        let candidates = self.listed(&recalled, |row| is_wanted(row) && selector.may_count(row));
-        Ok(selector.select(candidates).hits.len() as u64)
+        let candidates = self.listed(|row| is_wanted(row) && selector.may_count(row));
+        selector.select(candidates).hits.len() as u64
     }
 
     /// Lists what the publisher `id` has made, offers or asks.
@@ -171,8 +163,7 @@ impl QueryView {
         let offset = bounded("--offset", request.offset, OFFSET_MAX)?;
 
         let today = self.today();
-        let recalled = self.recalled_rows()?;
-        let candidates = self.listed(&recalled, |row| {
+        let candidates = self.listed(|row| {
             *row.publisher() == id
                 && row.mirror.is_none()
                 && row

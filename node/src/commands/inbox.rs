@@ -238,10 +238,7 @@ fn plain_detail(item: &InboxItem) -> String {
         .into_iter()
         .chain([item.stage.map(Stage::value), cause.as_deref()]);
     let mailboxes = item.other_users.iter().map(UntrustedText::as_untrusted);
-    let recall = item
-        .recall
-        .iter()
-        .filter_map(|recall| recall.reason.as_ref());
+    let recall = item.recall.iter().map(|recall| &recall.reason);
     words
         .flatten()
         .chain(recall.map(UntrustedText::as_untrusted))

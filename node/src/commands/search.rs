@@ -221,7 +221,6 @@ fn record(entry: &Entry) -> Vec<String> {
 const fn standing(entry: &Entry) -> &'static str {
     match entry.freshness {
         _ if entry.recalled => "recalled",
-        Freshness::Withdrawn => "recalled",
         _ if entry.publisher.disputed => "disputed",
         Freshness::Expired => "expired",
         Freshness::Silent => "silent",

@@ -19,14 +19,6 @@ pub fn state(language: Language, entry: &kreisnetz_api::Entry) -> Option<String>
 /// Returns the warnings to show for an entry, such as a recall.
 pub fn warnings(language: Language, data: &ShowData) -> Vec<String> {
     let mut warnings = Vec::new();
-    if data.entry.freshness == Freshness::Withdrawn {
-        let warning = if data.entry.recalled {
-            msg!("show-recalled")
-        } else {
-            msg!("show-withdrawn")
-        };
-        warnings.push(language.say(warning));
-    }
     warnings.extend(super::recalls::beside_entry(language, data).map(|(text, _)| text));
     let publisher = &data.entry.publisher;
     if matches!(publisher.admission, Admission::Pending | Admission::Blocked) {
@@ -59,7 +51,7 @@ pub fn age_warnings(language: Language, entry: &kreisnetz_api::Entry) -> Vec<Str
             day = utc_day(language, entry.updated)
         ))),
         Freshness::Expired => Some(language.say(msg!("show-expired"))),
-        Freshness::Current | Freshness::Silent | Freshness::Withdrawn => None,
+        Freshness::Current | Freshness::Silent => None,
     };
     let silence = entry
         .silent_since
@@ -71,7 +63,7 @@ pub fn age_warnings(language: Language, entry: &kreisnetz_api::Entry) -> Vec<Str
 pub fn age_notes(language: Language, entries: &[kreisnetz_api::Entry]) -> Vec<String> {
     let outdated = entries
         .iter()
-        .filter(|entry| !matches!(entry.freshness, Freshness::Current | Freshness::Withdrawn));
+        .filter(|entry| entry.freshness != Freshness::Current);
     outdated
         .map(|entry| {
             let note = labels::freshness(language, entry);

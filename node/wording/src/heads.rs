@@ -16,9 +16,7 @@ pub fn foreign(language: Language, head: &ForeignHead, unsaved: u64) -> (String,
     let title = msg!("foreign-title", seq = %head.seq, issued, seen);
 
     let marked = |slug: &String| {
-        if head.recalled.contains(slug) {
-            language.say(msg!("foreign-recalled", slug))
-        } else if head.withdrawn.contains(slug) {
+        if head.withdrawn.contains(slug) {
             language.say(msg!("foreign-withdrawn", slug))
         } else {
             slug.clone()

@@ -9,7 +9,7 @@ use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::licence::PROPRIETARY;
 use kreisnetz_entries::vocabulary::Stage;
-use kreisnetz_entries::vocabulary::{REL, TOMBSTONE_REASON, Vocabulary};
+use kreisnetz_entries::vocabulary::{REL, Vocabulary, WITHDRAW_REASON};
 
 use super::text::{join_nonempty, line};
 
@@ -84,7 +84,6 @@ pub fn freshness(language: Language, entry: &Entry) -> String {
         ))),
         Freshness::Silent => None,
         Freshness::Expired => Some(language.say(msg!("freshness-expired"))),
-        Freshness::Withdrawn => Some(language.say(msg!("freshness-withdrawn"))),
     };
 
     let silence = entry
@@ -124,7 +123,7 @@ pub fn withdrawal(language: Language, value: &str) -> String {
     if value == "blocked" {
         return language.say(msg!("withdrawal-blocked"));
     }
-    term(&TOMBSTONE_REASON, language, value)
+    term(&WITHDRAW_REASON, language, value)
 }
 
 /// Formats an amount in euros, omitting zero cents.

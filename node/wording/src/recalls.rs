@@ -22,13 +22,10 @@ pub fn beside_entry(language: Language, data: &ShowData) -> impl Iterator<Item =
         Some((format!("{link} {text}"), true))
     });
 
-    // A recall without a reason would only repeat that the entry is withdrawn.
     let is_new = |recall: &&RecallInfo| {
-        recall.reason.is_some()
-            && data
-                .unresolved
-                .iter()
-                .all(|item| item.recall.as_ref() != Some(recall))
+        data.unresolved
+            .iter()
+            .all(|item| item.recall.as_ref() != Some(recall))
     };
     // Beside an active recall, the all-clear of another would seem to lift it.
     let is_recalled = data.recalls.iter().any(|recall| recall.all_clear.is_none());
@@ -104,7 +101,7 @@ pub fn in_row(language: Language, item: &InboxItem) -> Option<(String, String)> 
         ours.push(language.say(msg!("recall-row-unaffected", version)));
     }
 
-    let reason = recall.reason.as_ref()?;
+    let reason = &recall.reason;
     let is_sentence = reason.as_untrusted().trim_end().ends_with(['.', '!', '?']);
     let stop = if is_sentence { "" } else { "." };
     let reason = quoted(language, reason, REASON_CHARS_MAX);
@@ -179,10 +176,7 @@ fn sentence(language: Language, recall: &RecallInfo, entry: &str) -> String {
 }
 
 fn describe(language: Language, recall: &RecallInfo, entry: &str) -> String {
-    let reason = recall.reason.as_ref().map_or_else(
-        || language.say(msg!("recall-no-reason")),
-        |reason| quoted(language, reason, REASON_CHARS_MAX),
-    );
+    let reason = quoted(language, &recall.reason, REASON_CHARS_MAX);
     language.say(msg!(
         "recall-text",
         entry,

@@ -62,7 +62,7 @@ pub fn world() -> World {
             vec![adoption(&format!("nutzung-{slug}"), &about, stage)],
         );
     }
-    world.withdraw(UELZEN, "heidehelfer", "recall");
+    world.recall(UELZEN, "heidehelfer");
     world.withdraw(COESFELD, "raumkauz-software", "replaced");
     world
 }

@@ -176,6 +176,12 @@ impl World {
         self.store.set_pinned(&adopted).unwrap();
     }
 
+    /// Recalls all versions of an entry.
+    pub fn recall(&mut self, ags: &str, slug: &str) {
+        let about = self.entry_ref(ags, slug);
+        self.publish(ags, vec![crate::entries::recall("rueckruf", &about, "*")]);
+    }
+
     pub fn withdraw(&mut self, ags: &str, slug: &str, reason: &str) {
         self.publish(ags, vec![withdraw(slug, reason)]);
     }

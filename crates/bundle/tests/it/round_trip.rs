@@ -61,7 +61,7 @@ fn verifies_checksum_when_reading_only_headers() {
 #[test]
 fn large_catalog_with_withdrawn_entry_survives_round_trip() {
     let mut large = with_entries(County::new(0), 1_200, 1_200);
-    large.publish_at(vec![withdraw("eintrag-00007", "recall")], START.plus(60));
+    large.publish_at(vec![withdraw("eintrag-00007", "legal")], START.plus(60));
     let (bytes, totals) = bundle(std::slice::from_ref(&large));
     assert_eq!(totals.entries, 1_199);
     assert!(

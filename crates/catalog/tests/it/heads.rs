@@ -42,7 +42,7 @@ fn published() -> County {
 fn valid() -> Vec<(&'static str, Vec<u8>)> {
     let mut county = published();
     let first = county.head().bytes().to_vec();
-    county.publish_delta(vec![withdraw("kuubu", "recall")], 0);
+    county.publish_delta(vec![withdraw("kuubu", "legal")], 0);
     let mut siblings = [0, u64::MAX].map(|seconds| {
         county.forge(|head| (head.seq, head.issued) = (3, Timestamp::from_seconds(seconds)))
     });

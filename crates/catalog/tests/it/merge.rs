@@ -17,8 +17,7 @@ enum Step {
 fn steps() -> impl Strategy<Value = Vec<Step>> {
     let slug = || prop::sample::select(&SLUGS[..]);
     let title = prop::sample::select(&["x", "y", "z"][..]);
-    let reason =
-        prop::sample::select(&["mistake", "obsolete", "recall", "legal", "personal-data"][..]);
+    let reason = prop::sample::select(&["mistake", "obsolete", "legal", "personal-data"][..]);
     let step = prop_oneof![
         4 => (slug(), title).prop_map(|(slug, title)| Step::Put(slug, title)),
         4 => (slug(), reason).prop_map(|(slug, reason)| Step::Withdraw(slug, reason)),
@@ -101,10 +100,10 @@ fn conflicting_changes_are_resolved_by_precedence() {
     let edit = Step::Put("a", "y");
     let edit_again = Step::Put("a", "z");
     let mistake = Step::Withdraw("a", "mistake");
-    let recall = Step::Withdraw("a", "recall");
+    let erasure = Step::Withdraw("a", "legal");
     let cases: [(&[Step], &[Step]); 4] = [
-        (&[recall], &[edit, edit_again]),
-        (&[recall], &[edit, mistake]),
+        (&[erasure], &[edit, edit_again]),
+        (&[erasure], &[edit, mistake]),
         (&[edit, edit_again], &[mistake]),
         (&[mistake], &[edit]),
     ];
@@ -131,7 +130,7 @@ fn merging_does_not_resurrect_purged_entries() {
 
 #[test]
 fn catalog_signed_with_new_key_is_not_a_fork() {
-    let loser = after(&start(), &[Step::Withdraw("a", "recall")]);
+    let loser = after(&start(), &[Step::Withdraw("a", "legal")]);
     let mut winner = start();
     winner.recover(2, key(8));
     assert!(!detects_fork(&loser, &winner));
@@ -176,21 +175,21 @@ proptest! {
     }
 
     #[test]
-    fn merging_preserves_permanent_withdrawals(common in steps(), a in steps(), b in steps()) {
+    fn merging_preserves_erasures(common in steps(), a in steps(), b in steps()) {
         let [a, b] = forked(&common, &a, &b);
         let merged = after(&repair(&a, &b, 1), &[Step::Purge]).leaves;
         let sides = [a.leaves, b.leaves].concat();
         prop_assert!(merged.iter().all(|leaf| sides.contains(leaf)));
-        for recalled in sides.iter().filter(|leaf| leaf.is_permanent()) {
-            prop_assert!(leaf(&merged, recalled.slug().as_str()).is_some_and(Leaf::is_permanent));
+        for erased in sides.iter().filter(|leaf| leaf.is_erased()) {
+            prop_assert!(leaf(&merged, erased.slug().as_str()).is_some_and(Leaf::is_erased));
         }
     }
 
     #[test]
     fn linear_history_is_not_a_fork(common in steps(), mut later in steps()) {
         let ancestor = after(&start(), &common);
-        let is_recalled = |slug| leaf(&ancestor.leaves, slug).is_some_and(Leaf::is_permanent);
-        later.retain(|step| !matches!(step, Step::Put(slug, _) if is_recalled(*slug)));
+        let is_erased = |slug| leaf(&ancestor.leaves, slug).is_some_and(Leaf::is_erased);
+        later.retain(|step| !matches!(step, Step::Put(slug, _) if is_erased(*slug)));
         let last = ancestor.leaves.iter().max_by_key(|leaf| leaf.rev()).map(|leaf| leaf.slug().as_str());
         later.retain(|step| !matches!(step, Step::Put(slug, _) | Step::Withdraw(slug, _) if Some(*slug) == last));
         prop_assert!(!detects_fork(&ancestor, &after(&ancestor, &later)));

@@ -25,7 +25,7 @@ fn matches_golden_bytes() {
     );
     assert_golden("leaf.hex", &first.leaves[0].encode());
     assert_golden("head-1.hex", first.head.bytes());
-    let second = author.publish_delta(vec![withdraw("kuubu", "recall")], 0);
+    let second = author.publish_delta(vec![withdraw("kuubu", "legal")], 0);
     assert_golden("tombstone.hex", &second.leaves[0].encode());
     assert_golden("head-2.hex", second.head.bytes());
 }

@@ -283,24 +283,15 @@ pub const SUPPORT_FORM: Vocabulary = Vocabulary {
     ],
 };
 
-/// The reasons that a signed withdrawal can have.
-pub const TOMBSTONE_REASON: Vocabulary = Vocabulary {
+/// The reasons that a withdrawal can have.
+pub const WITHDRAW_REASON: Vocabulary = Vocabulary {
     name: "withdraw-reason",
     terms: &[
         term("mistake", "Irrtum", "mistake"),
         term("replaced", "ersetzt", "replaced"),
         term("legal", "rechtlich", "legal"),
         term("personal-data", "Personenbezug", "personal data"),
-        // Only 0.11 and earlier wrote these.
-        term("recall", "Rückruf", "recall"),
-        term("merged", "Zusammenlegung", "merger"),
     ],
-};
-
-/// The reasons that a new withdrawal can have.
-pub const WITHDRAW_REASON: Vocabulary = Vocabulary {
-    terms: TOMBSTONE_REASON.terms.split_at(4).0,
-    ..TOMBSTONE_REASON
 };
 
 /// Maintenance arrangements for an asset.
@@ -364,7 +355,7 @@ pub const ALL: &[&Vocabulary] = &[
     &RECOMMENDATION,
     &STAGE,
     &SUPPORT_FORM,
-    &TOMBSTONE_REASON,
+    &WITHDRAW_REASON,
     &STATE,
     &MAINTENANCE,
     &SOFTWARE_TYPE,

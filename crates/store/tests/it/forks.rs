@@ -54,7 +54,7 @@ fn sequential_updates_are_not_treated_as_a_fork() {
         put("b", "1"),
         put("a", "2"),
         put("kuubu", "2"),
-        withdraw("a", "recall"),
+        withdraw("a", "legal"),
     ];
     let mut peer = memory_store(&[&uelzen()]);
     replicate(&store_with(&changes[..2]), &mut peer);
@@ -63,8 +63,8 @@ fn sequential_updates_are_not_treated_as_a_fork() {
 }
 
 #[test]
-fn recall_notice_is_kept_after_restoring_a_backup() {
-    let lost = store_with(&[withdraw("kuubu", "recall")]);
+fn erasure_is_kept_after_restoring_a_backup() {
+    let lost = store_with(&[withdraw("kuubu", "legal")]);
     let mut restored = store_with(&[put("radweg", "1"), put("kuubu", "2"), put("bus", "1")]);
     let mut peer = memory_store(&[&uelzen()]);
     replicate(&lost, &mut peer);
@@ -81,24 +81,32 @@ fn recall_notice_is_kept_after_restoring_a_backup() {
     ));
     assert_eq!(
         describe(&catalog(&restored).leaves),
-        ["bus", "kuubu:recall", "radweg"]
+        ["bus", "kuubu:legal", "radweg"]
     );
     assert_eq!(assert_consistent(restored.reader(), &uelzen().id()), 5);
 
     let alarm = restored.reader().foreign_heads().unwrap();
     assert_eq!(alarm.count, 1);
-    assert_eq!(
-        [&alarm.listed[0].changed, &alarm.listed[0].lost],
-        [&[slug("kuubu")]; 2]
+    assert_eq!(alarm.listed[0].changed, [slug("kuubu")]);
+    assert_eq!(restored.reader().lost_entries().unwrap(), []);
+    assert!(
+        matches!(merge(&mut restored, loser), RepairOutcome::Unchanged),
+        "merged once"
     );
+}
+
+#[test]
+fn entry_lost_in_a_merge_is_stored_until_released() {
+    let other = store_with(&[put("bus", "1"), put("kuubu", "3")]);
+    let mut restored = store_with(&[put("kuubu", "2")]);
+    merge(&mut restored, catalog(&other));
+
+    let alarm = restored.reader().foreign_heads().unwrap();
+    assert_eq!(alarm.listed[0].lost, [slug("kuubu")]);
     let drafts = restored.reader().lost_entries().unwrap();
     assert_eq!(
         drafts[0].entry().unwrap().0,
         Digest::of(&entry("kuubu", "2"))
-    );
-    assert!(
-        matches!(merge(&mut restored, loser), RepairOutcome::Unchanged),
-        "merged once"
     );
 
     let is_stored = |store: &Store| {
@@ -287,8 +295,8 @@ fn keeps_only_the_latest_conflict() {
 
 #[test]
 fn replayed_withdrawal_does_not_remove_newer_entry() {
-    let recall = [withdraw("kuubu", "recall")];
-    let fixed = store_with(&[recall[0].clone(), put("kuubu", "2")]);
+    let erasure = [withdraw("kuubu", "legal")];
+    let fixed = store_with(&[erasure[0].clone(), put("kuubu", "2")]);
     let mut restored = store_with(&[]);
     assert!(matches!(
         merge(&mut restored, catalog(&fixed)),
@@ -299,7 +307,7 @@ fn replayed_withdrawal_does_not_remove_newer_entry() {
         1
     );
     assert!(matches!(
-        merge(&mut restored, catalog(&store_with(&recall))),
+        merge(&mut restored, catalog(&store_with(&erasure))),
         RepairOutcome::Unchanged
     ));
     assert_eq!(describe(&catalog(&restored).leaves), ["kuubu"]);

@@ -12,7 +12,7 @@ use crate::fixtures::{assert_consistent, coesfeld, memory_store, uelzen};
 /// Generates catalog updates from a small set of values, so that conflicts are frequent.
 fn update() -> impl Strategy<Value = VerifiedUpdate> {
     let leaves =
-        proptest::collection::btree_map(0_u8..4, select(&["a", "b", "mistake", "recall"]), 0..4);
+        proptest::collection::btree_map(0_u8..4, select(&["a", "b", "mistake", "legal"]), 0..4);
     (any::<bool>(), 1_u8..4, select(&[1, 2, 3, u64::MAX]), leaves).prop_map(
         |(is_uelzen, epoch, seq, leaves)| {
             let changes = leaves.into_iter().map(|(number, text)| match text {

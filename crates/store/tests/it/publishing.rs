@@ -53,7 +53,7 @@ fn rejected_change_does_not_consume_a_sequence_number() {
 fn expired_tombstones_are_purged() {
     let county = uelzen();
     let mut store = memory_store(&[]);
-    let reasons = ["legal", "mistake", "personal-data", "recall"];
+    let reasons = ["legal", "mistake", "personal-data"];
     county
         .publish(&mut store, reasons.map(|name| put(name, "1")).into())
         .unwrap();
@@ -67,9 +67,9 @@ fn expired_tombstones_are_purged() {
             .unwrap();
         (head.count, head.purge_floor)
     };
-    assert_eq!(renew(&mut store, 180 * DAY - 1), (4, 0));
-    assert_eq!(renew(&mut store, 180 * DAY), (3, 2));
-    assert_eq!(renew(&mut store, 3_650 * DAY), (3, 2));
+    assert_eq!(renew(&mut store, 180 * DAY - 1), (3, 0));
+    assert_eq!(renew(&mut store, 180 * DAY), (2, 2));
+    assert_eq!(renew(&mut store, 3_650 * DAY), (2, 2));
     assert_eq!(
         store.reader().leaf(&county.id(), &slug("mistake")).unwrap(),
         None
@@ -78,12 +78,12 @@ fn expired_tombstones_are_purged() {
 }
 
 #[test]
-fn withdrawn_entry_can_be_recalled_only_once() {
+fn withdrawn_entry_can_be_erased_only_once() {
     let mut store = memory_store(&[]);
     let mut publish = |change| uelzen().publish(&mut store, vec![change]).is_ok();
     assert!(publish(put("kuubu", "1")) && publish(withdraw("kuubu", "mistake")));
-    assert!(publish(withdraw("kuubu", "recall")));
-    assert!(!publish(withdraw("kuubu", "recall")) && !publish(withdraw("kuubu", "mistake")));
+    assert!(publish(withdraw("kuubu", "legal")));
+    assert!(!publish(withdraw("kuubu", "legal")) && !publish(withdraw("kuubu", "mistake")));
 }
 
 #[test]

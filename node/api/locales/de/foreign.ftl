@@ -13,7 +13,6 @@ foreign-lost-unsaved =
         [0] {""}
        *[other] {" "}und { $more } weitere
     }
-foreign-recalled = { $slug } (ZURÜCKGERUFEN)
 foreign-skipped = vorangehende Stände, die dieser Rechner nie gesehen hat: { $count }; was sie zwischenzeitlich veröffentlicht haben, ist unbekannt
 foreign-title = Stand { $seq }, datiert auf den { $issued }, bemerkt am { $seen }
 foreign-unchanged = kein Eintrag geändert

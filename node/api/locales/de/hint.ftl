@@ -402,7 +402,6 @@ hint-usage-sheet_in_home = einen anderen Speicherort angeben, etwa einen USB-Sti
 hint-usage-sync_dry_run = er ruft nur Daten ab; den bisherigen Stand zeigt: { $kreisnetz } status
 hint-usage-task = Die Aufgaben: kreisnetz hilfe aufgaben
 hint-usage-vouch_municipality = verweisen Sie die Gemeinde an ihren Kreis; dessen Bürgschaft genügt
-hint-usage-withdraw_recall = um vor einer Lösung zu warnen: { $kreisnetz } rückruf NAME --reason TEXT
 hint-usage-wrong_proxy = zum Beispiel --proxy http://proxy.intern:3128; möglich sind auch env und none
 
 hint-vouch_limit =

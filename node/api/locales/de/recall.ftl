@@ -6,7 +6,6 @@ recall-confirm = Bitte lassen Sie sich die Entwarnung vom Herausgeber bestätige
 recall-erased = Der Herausgeber hat { $entry } aus Rechts- oder Datenschutzgründen zurückgezogen.
 recall-go-on = Alle Mitglieder können das lesen; wer den Eintrag nachnutzt, wird benachrichtigt. Signieren? [j/N]
 recall-marked = { $name } (zurückgerufen)
-recall-no-reason = Ein Grund ist nicht angegeben; bitte fragen Sie dort nach.
 recall-of-base = Dieser Eintrag unseres Kreises baut auf { $entry } auf.
 recall-other = Der Rückruf nennt keine der bei Ihnen vermerkten Versionen. Bitte prüfen Sie, ob Sie weitere einsetzen.
 recall-reversed = Das gilt inzwischen nicht mehr; bitte erfragen Sie den Grund.

@@ -13,7 +13,6 @@ foreign-lost-unsaved =
         [0] {""}
        *[other] {" "}and { $more } more
     }
-foreign-recalled = { $slug } (RECALLED)
 foreign-skipped = heads before it that this machine never saw: { $count }; what they published in between is unknown
 foreign-title = revision { $seq }, dated { $issued }, seen on { $seen }
 foreign-unchanged = changed no entry

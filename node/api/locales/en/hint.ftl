@@ -402,7 +402,6 @@ hint-usage-sheet_in_home = name a file elsewhere, such as on a USB stick
 hint-usage-sync_dry_run = it only fetches data; to see how old yours is: { $kreisnetz } status
 hint-usage-task = The tasks: kreisnetz help tasks
 hint-usage-vouch_municipality = refer the municipality to its county; that one vouch is enough
-hint-usage-withdraw_recall = to warn the users of an entry: { $kreisnetz } recall SLUG --reason TEXT
 hint-usage-wrong_proxy = such as --proxy http://proxy.intern:3128, or env or none
 
 hint-vouch_limit =

@@ -6,7 +6,6 @@ recall-confirm = Please have the publisher confirm this, because an all-clear ca
 recall-erased = Its publisher withdrew { $entry } for legal or data protection reasons.
 recall-go-on = All members can read this, and every adopter is notified. Sign? [y/N]
 recall-marked = { $name } (recalled)
-recall-no-reason = No reason is given; please ask there.
 recall-of-base = This entry of ours builds on { $entry }.
 recall-other = It names no version that is recorded here. Please check that you use no other one.
 recall-reversed = That no longer applies; please find out why.

@@ -18,8 +18,7 @@ pub struct RecallInfo {
     pub day: Day,
     /// The recalled versions or version ranges. An empty list means all versions.
     pub versions: Vec<UntrustedText>,
-    /// The reason for the recall; `null` if the publisher gave no explanation.
-    pub reason: Option<UntrustedText>,
+    pub reason: UntrustedText,
     /// The statement that lifted the recall; `null` while the recall is in force.
     pub all_clear: Option<AllClear>,
 }

@@ -262,10 +262,8 @@ pub struct ForeignHead {
     pub changed: Vec<String>,
     /// Number of entries that this head changed.
     pub changed_count: u64,
-    /// Slugs of the changed entries that are now withdrawn, excluding recalled ones.
+    /// Slugs of the changed entries that are now withdrawn.
     pub withdrawn: Vec<String>,
-    /// Slugs of the changed entries that are now recalled.
-    pub recalled: Vec<String>,
     /// Slugs of the first 100 changes that the merge discarded.
     pub lost: Vec<String>,
     /// Number of changes that the merge discarded. At most 1,000 are counted per alarm, across all

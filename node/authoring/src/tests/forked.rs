@@ -87,14 +87,14 @@ async fn outdated_draft_does_not_overwrite_merged_changes() {
 }
 
 #[tokio::test]
-async fn recalled_entry_is_not_republished_by_accident() {
+async fn erased_entry_is_not_republished_by_accident() {
     let (here, there, base) = clones().await;
-    super::recall_by_withdrawal(&there, "buergerbus").await;
+    super::withdraw(&there, "buergerbus", "legal").await;
     there.replicate_to(&here).await;
     let plain = here.publish_on(&base, true).await.unwrap();
     assert_eq!(outcome(&plain), (0, vec!["draft_withdrawn"]));
     let named = here.publish_on(&base, false).await.unwrap();
-    assert_eq!(outcome(&named), (1, vec!["draft_recalled"]));
+    assert_eq!(outcome(&named), (1, vec!["draft_erased"]));
 }
 
 #[tokio::test]

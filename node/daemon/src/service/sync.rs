@@ -22,7 +22,6 @@ use kreisnetz_net::dial_failure::DialFailure;
 use kreisnetz_net::handle::{NetworkHandle, NetworkStatus, NetworkStopped, SyncReport};
 use kreisnetz_net::limits::BUSY_RETRY_WITHIN;
 use kreisnetz_protocol::{PeerOffer, SyncCommand, SyncStatus};
-use kreisnetz_query::QueryView;
 use kreisnetz_replica::derived::{Derived, MembershipView};
 use tokio::sync::OwnedMutexGuard;
 use tokio::time::{Instant, sleep};
@@ -356,7 +355,7 @@ impl Node {
     }
 
     async fn sync_data(&self) -> Result<SyncData, Failure> {
-        let entries = self.read(QueryView::listed_entries).await?;
+        let entries = self.read(|view| Ok(view.listed_entries())).await?;
         let membership = self.store_view.membership();
         let mut held = ranks(&self.store_view.derived());
         held.retain(|id, _| membership.is_member_or_own(id));

@@ -114,7 +114,7 @@ impl<'a> Selection<'a> {
         Ok(())
     }
 
-    /// Removes tombstones if a thief may have filled the catalog with them. Permanent ones go last.
+    /// Removes tombstones if a thief may have filled the catalog with them. Erasures go last.
     fn limit_tombstones(&mut self, limits: CatalogLimits) {
         let is_flooded = |chosen: &Leaves<'_>| {
             let tombstones = chosen.values().filter(|leaf| leaf.entry().is_none());
@@ -122,7 +122,7 @@ impl<'a> Selection<'a> {
         };
         if is_flooded(&self.chosen) {
             self.chosen
-                .retain(|_, leaf| leaf.entry().is_some() || leaf.is_permanent());
+                .retain(|_, leaf| leaf.entry().is_some() || leaf.is_erased());
         }
         if is_flooded(&self.chosen) {
             self.chosen.retain(|_, leaf| leaf.entry().is_some());

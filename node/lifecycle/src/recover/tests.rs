@@ -91,7 +91,7 @@ impl County {
         let revision = Revision::next(
             Some(&held.head),
             &tree,
-            vec![put("evil"), withdraw("a", "recall")],
+            vec![put("evil"), withdraw("a", "legal")],
             0,
         );
         let entry = |digest: &Digest| held.entries.get(digest).cloned();
@@ -389,7 +389,7 @@ fn warning_lists_changes_made_by_the_attacker() {
     let (_, lines) = kreisnetz_wording::heads::foreign(Language::English, &heads.listed[0], 0);
     assert_eq!(
         lines[0],
-        "foreign changes, now published: a (RECALLED), evil"
+        "foreign changes, now published: a (withdrawn), evil"
     );
 }
 
@@ -644,7 +644,7 @@ fn recovery_limits_the_number_of_tombstones() {
     let tombstone = |slug: String, reason: &str| {
         Leaf::withdrawn(slug.parse().unwrap(), "asset".into(), 1, reason.into())
     };
-    catalog.leaves.push(tombstone("recalled".into(), "recall"));
+    catalog.leaves.push(tombstone("recalled".into(), "legal"));
     for (reason, remaining) in [("mistake", 3), ("legal", 2)] {
         catalog
             .leaves

@@ -90,7 +90,7 @@ impl QueryView {
 
         let name = || self.qualified_name(&subject.0, &subject.1);
         let refusal = match objections.first() {
-            Some(Objection::Recall(_) | Objection::RecallByWithdrawal) => Failure::new(
+            Some(Objection::Recall(_)) => Failure::new(
                 ErrorCode::Recalled,
                 msg!("error-recalled-ref", ref = name()),
             )

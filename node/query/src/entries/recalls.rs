@@ -8,6 +8,7 @@ use jiff::ToSpan;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::SuggestedCommand;
 use kreisnetz_api::{AllClear, InboxItem, InboxKind, Moment, RecallInfo, UntrustedText, moment_of};
+use kreisnetz_entries::Slug;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::language::LangMap;
 use kreisnetz_entries::release::Release;
@@ -17,7 +18,6 @@ use crate::QueryView;
 use crate::news::inbox::message_id;
 use crate::resolve::ResolvedEntry;
 use crate::solutions::item::title;
-use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{Objection, Recall, Subject, in_use};
 
 /// Maximum number of recalls reported for one entry.
@@ -27,7 +27,7 @@ const ALL_CLEAR_DAYS: i32 = 90;
 
 /// A recall of an entry, in relation to some of its releases.
 struct Listed {
-    cause: Objection,
+    slug: Slug,
     /// Whether the recall names one of the releases. It may have been lifted.
     is_relevant: bool,
 }
@@ -36,10 +36,8 @@ impl QueryView {
     /// Whether the release on offer is recalled.
     pub(crate) fn is_recalled(&self, found: &ResolvedEntry<'_>) -> bool {
         let release = found.entry.release();
-        found.is_recalled()
-            || self
-                .derived
-                .is_recalled(&found.subject(), &release, &self.membership)
+        self.derived
+            .is_recalled(&found.subject(), &release, &self.membership)
     }
 
     pub(crate) fn is_release_recalled(
@@ -60,8 +58,8 @@ impl QueryView {
         let subject = found.subject();
         let mut relevant = Vec::new();
         let mut others = Vec::new();
-        for listed in self.list_recalls(&subject, &[found.entry.release()])? {
-            match self.read_recall(&subject, &listed.cause, lang)? {
+        for listed in self.list_recalls(&subject, &[found.entry.release()]) {
+            match self.read_recall(&subject, &listed.slug, lang)? {
                 Some((info, _)) if listed.is_relevant => relevant.push(info),
                 Some((info, _)) => others.push(info),
                 None => {}
@@ -75,23 +73,18 @@ impl QueryView {
         &self,
         subject: &Subject,
     ) -> Result<Option<UntrustedText>, Failure> {
-        for listed in self.list_recalls(subject, &[Release::UNKNOWN])? {
-            if let Some((info, _)) = self.read_recall(subject, &listed.cause, "de")?
+        for listed in self.list_recalls(subject, &[Release::UNKNOWN]) {
+            if let Some((info, _)) = self.read_recall(subject, &listed.slug, "de")?
                 && info.all_clear.is_none()
-                && info.reason.is_some()
             {
-                return Ok(info.reason);
+                return Ok(Some(info.reason));
             }
         }
         Ok(None)
     }
 
     /// Lists the active and the recently lifted recalls that matter most to a user of `releases`.
-    fn list_recalls(
-        &self,
-        subject: &Subject,
-        releases: &[Release],
-    ) -> Result<Vec<Listed>, Failure> {
+    fn list_recalls(&self, subject: &Subject, releases: &[Release]) -> Vec<Listed> {
         let is_relevant =
             |recall: &Recall| releases.iter().any(|release| recall.names_release(release));
         let recent = Some(self.today().saturating_sub(ALL_CLEAR_DAYS.days()));
@@ -109,32 +102,23 @@ impl QueryView {
         });
 
         let mut listed = Vec::new();
-        if self.recall_by_withdrawal(subject)?.is_some() {
-            listed.push(Listed {
-                cause: Objection::RecallByWithdrawal,
-                is_relevant: true,
-            });
-        }
         for recall in recalls.into_iter().take(RECALLS_MAX) {
             listed.push(Listed {
-                cause: Objection::Recall(recall.entry.1.clone()),
+                slug: recall.entry.1.clone(),
                 is_relevant: is_relevant(recall),
             });
         }
-        Ok(listed)
+        listed
     }
 
-    /// Returns the recall behind `cause` and the time of its last change, unless it is withdrawn or
+    /// Returns the recall `slug` and the time of its last change, unless it is withdrawn or
     /// blocked.
     fn read_recall(
         &self,
         subject: &Subject,
-        cause: &Objection,
+        slug: &Slug,
         lang: &str,
     ) -> Result<Option<(RecallInfo, Moment)>, Failure> {
-        let Objection::Recall(slug) = cause else {
-            return self.recall_by_withdrawal(subject);
-        };
         let mut recalls = self.derived.recalls_of(subject, &self.membership);
         let Some(recall) = recalls.find(|recall| recall.entry.1 == *slug) else {
             return Ok(None);
@@ -151,6 +135,9 @@ impl QueryView {
 
         let at = moment_of(known.updated_at(live.leaf.rev(), Some(&live.entry)));
         let best = |text: Option<LangMap<'_>>| Some(UntrustedText::from(text?.best(lang)?.1));
+        let Some(reason) = best(view.reason()) else {
+            return Ok(None);
+        };
         let day = |date: Option<jiff::civil::Date>| date.map_or(at.day(), Into::into);
         let info = RecallInfo {
             reference: self.qualified_name(&subject.0, &subject.1),
@@ -164,34 +151,13 @@ impl QueryView {
                 .iter()
                 .map(|name| name.as_str().into())
                 .collect(),
-            reason: best(view.reason()),
+            reason,
             all_clear: best(view.all_clear()).map(|text| AllClear {
                 day: day(live.entry.modified()),
                 text,
             }),
         };
         Ok(Some((info, at)))
-    }
-
-    pub(crate) fn recall_by_withdrawal(
-        &self,
-        (id, slug): &Subject,
-    ) -> Result<Option<(RecallInfo, Moment)>, Failure> {
-        let leaf = self.reader.leaf(id, slug).map_err(read_failure)?;
-        let leaf = leaf.filter(|leaf| leaf.is_permanent() && !leaf.is_erased());
-        Ok(leaf.zip(self.derived.publisher(id)).map(|(leaf, known)| {
-            let at = moment_of(known.updated_at(leaf.rev(), None));
-            let info = RecallInfo {
-                reference: self.qualified_name(id, slug),
-                title: None,
-                by: known.name().into_owned().into(),
-                day: at.day(),
-                versions: Vec::new(),
-                reason: None,
-                all_clear: None,
-            };
-            (info, at)
-        }))
     }
 
     /// Returns the messages about the recalls of what this county has adopted or builds on.
@@ -250,8 +216,8 @@ impl QueryView {
         }
 
         let mut items = Vec::new();
-        for Listed { cause, is_relevant } in self.list_recalls(subject, releases)? {
-            let mut item = self.recall_message(subject, &cause, self.as_of, lang)?;
+        for Listed { slug, is_relevant } in self.list_recalls(subject, releases) {
+            let mut item = self.recall_message(subject, &slug, self.as_of, lang)?;
             let Some(recall) = &item.recall else {
                 continue;
             };
@@ -268,28 +234,30 @@ impl QueryView {
         Ok(items)
     }
 
-    /// Returns the message about the recall behind `cause`. It is dated `since` if the recall can no
+    /// Returns the message about the recall `slug`. It is dated `since` if the recall can no
     /// longer be read.
     pub(crate) fn recall_message(
         &self,
         subject: &Subject,
-        cause: &Objection,
+        slug: &Slug,
         since: Moment,
         lang: &str,
     ) -> Result<InboxItem, Failure> {
-        let (recall, at) = self.read_recall(subject, cause, lang)?.unzip();
+        let (recall, at) = self.read_recall(subject, slug, lang)?.unzip();
         let name = self.qualified_name(&subject.0, &subject.1);
         let known = self.derived.publisher(&subject.0);
-        let key = match cause {
-            Objection::Recall(slug) => slug.as_str(),
-            _ => "",
-        };
 
         let mut item = InboxItem {
             next: SuggestedCommand::new(["show", &name, "--versions"]),
             title: recall.as_ref().and_then(|recall| recall.title.clone()),
             recall,
-            ..self.message(InboxKind::Recall, &name, known, at.unwrap_or(since), key)
+            ..self.message(
+                InboxKind::Recall,
+                &name,
+                known,
+                at.unwrap_or(since),
+                slug.as_str(),
+            )
         };
         if let Some(adoption) = in_use(&self.derived, self.membership.own, subject) {
             item.version_before = self.own_version(adoption)?;

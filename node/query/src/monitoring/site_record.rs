@@ -7,11 +7,11 @@ use std::io::{BufRead, BufReader, ErrorKind};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::{Value, msg};
-use kreisnetz_catalog::Content;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::{Home, io_failure, open_file};
 use kreisnetz_identity::Digest;
-use kreisnetz_replica::derived::{RECALL, Subject};
+use kreisnetz_replica::derived::Subject;
+use kreisnetz_replica::derived::erasure::is_erased;
 
 use crate::QueryView;
 
@@ -71,14 +71,7 @@ impl QueryView {
 
     /// Whether `subject` was erased, blocked or recalled after a site recorded it with `recalls`.
     fn is_outdated_in_site(&self, subject: &Subject, recalls: &str) -> Result<bool, Failure> {
-        let leaf = self
-            .reader
-            .leaf(&subject.0, &subject.1)
-            .map_err(read_failure)?;
-        let is_gone = leaf.is_some_and(|leaf| {
-            leaf.is_erased()
-                || matches!(leaf.content(), Content::Withdrawn { reason } if reason == RECALL)
-        });
+        let is_gone = is_erased(&self.reader, subject)?;
         let active = self.active_recalls(subject);
         let has_new_recalls = !active.is_empty() && active != recalls;
         Ok(is_gone || self.membership.blocks(subject) || has_new_recalls)

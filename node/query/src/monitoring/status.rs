@@ -21,7 +21,7 @@ use kreisnetz_home::config::Size;
 use kreisnetz_home::proposals;
 use kreisnetz_home::reader::last_sync;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{KnownPublisher, RECALL};
+use kreisnetz_replica::derived::KnownPublisher;
 
 /// Inputs to `status` other than the stored catalogs.
 #[derive(Clone, Copy, Debug)]
@@ -132,7 +132,7 @@ impl QueryView {
         Ok(CatalogStatus {
             epoch: known.epoch().unwrap_or(FIRST_EPOCH),
             seq: head.map_or(0, |head| head.seq),
-            entries: self.count_published(known)?,
+            entries: self.count_published(known),
             records: leaves.iter().filter(|leaf| leaf.entry().is_some()).count() as u64,
             issued: head.map(|head| moment_of(head.issued)),
             held_by: node.and_then(|node| node.held_by),
@@ -144,7 +144,7 @@ impl QueryView {
         let reconciled = node.and_then(|node| node.network.reconciled_at);
         Ok(Replica {
             publishers: figures.catalogs,
-            entries: self.listed_entries()?,
+            entries: self.listed_entries(),
             records: figures.entries,
             bytes: figures.entry_bytes,
             reconciled_at: match node {
@@ -217,9 +217,9 @@ pub fn foreign_heads(reader: &StoreReader) -> Result<ForeignHeads, Failure> {
 
     let mut listed = Vec::new();
     for head in &foreign.listed {
-        let withdrawals = match &own {
-            Some(own) => Withdrawals::among(reader, own, &head.changed)?,
-            None => Withdrawals::default(),
+        let withdrawn = match &own {
+            Some(own) => withdrawn_among(reader, own, &head.changed)?,
+            None => Vec::new(),
         };
         listed.push(ForeignHead {
             epoch: head.rank.epoch,
@@ -231,8 +231,7 @@ pub fn foreign_heads(reader: &StoreReader) -> Result<ForeignHeads, Failure> {
             skipped: head.skipped,
             changed: names(&head.changed),
             changed_count: head.changed_count,
-            withdrawn: withdrawals.withdrawn,
-            recalled: withdrawals.recalled,
+            withdrawn,
             lost: names(&head.lost),
             lost_count: head.lost_count,
         });
@@ -245,33 +244,19 @@ pub fn foreign_heads(reader: &StoreReader) -> Result<ForeignHeads, Failure> {
     })
 }
 
-/// The slugs of withdrawn entries, divided by whether the withdrawal was a recall.
-#[derive(Default)]
-struct Withdrawals {
-    withdrawn: Vec<String>,
-    recalled: Vec<String>,
-}
-
-impl Withdrawals {
-    fn among(
-        reader: &StoreReader,
-        publisher: &PublisherId,
-        slugs: &[Slug],
-    ) -> Result<Self, Failure> {
-        let mut found = Self::default();
-        for slug in slugs {
-            let leaf = reader.leaf(publisher, slug).map_err(read_failure)?;
-            let Some(Content::Withdrawn { reason }) = leaf.as_ref().map(Leaf::content) else {
-                continue;
-            };
-            if reason == RECALL {
-                found.recalled.push(slug.to_string());
-            } else {
-                found.withdrawn.push(slug.to_string());
-            }
+fn withdrawn_among(
+    reader: &StoreReader,
+    publisher: &PublisherId,
+    slugs: &[Slug],
+) -> Result<Vec<String>, Failure> {
+    let mut withdrawn = Vec::new();
+    for slug in slugs {
+        let leaf = reader.leaf(publisher, slug).map_err(read_failure)?;
+        if leaf.is_some_and(|leaf| leaf.entry().is_none()) {
+            withdrawn.push(slug.to_string());
         }
-        Ok(found)
     }
+    Ok(withdrawn)
 }
 
 /// Whether `check` applies only to a home that has an identity.

@@ -25,7 +25,7 @@ use crate::solutions::fair_share;
 use crate::solutions::item::{best_text, title};
 use crate::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{Adoption, KnownPublisher, RECALL, Row, Subject, Use};
+use kreisnetz_replica::derived::{Adoption, KnownPublisher, Row, Subject, Use};
 
 /// Store key for the ids of read messages.
 pub const READ_IDS_KEY: &str = "inbox_read_1";
@@ -206,8 +206,6 @@ impl QueryView {
                 Some(live) => self.release_message(&live, adoption, lang),
                 None => Ok(None),
             },
-            // Recalls get a separate message.
-            Content::Withdrawn { reason } if reason == RECALL => Ok(None),
             Content::Withdrawn { reason } => {
                 let name = self.qualified_name(publisher, slug);
                 let at = moment_of(known.updated_at(leaf.rev(), None));

@@ -57,7 +57,7 @@ impl QueryView {
 
         let mut items = Vec::new();
         items.extend(self.return_notice(subject, adoption)?);
-        let Some(live) = self.live_entry(subject)?.filter(|live| !live.is_recalled()) else {
+        let Some(live) = self.live_entry(subject)? else {
             items.extend(self.unavailable_notice(subject, adoption)?);
             return Ok(items);
         };

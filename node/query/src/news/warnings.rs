@@ -99,8 +99,8 @@ impl QueryView {
         lang: &str,
     ) -> Result<InboxItem, Failure> {
         let kind = match cause {
-            Objection::Recall(_) | Objection::RecallByWithdrawal => {
-                return self.recall_message(subject, cause, since, lang);
+            Objection::Recall(slug) => {
+                return self.recall_message(subject, slug, since, lang);
             }
             Objection::Erasure => InboxKind::Withdrawn,
             Objection::EntryBlock | Objection::PublisherBlock | Objection::Hidden => {

@@ -6,7 +6,6 @@
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task::Task;
 use kreisnetz_entries::vocabulary::{AssetType, Stage};
@@ -110,34 +109,9 @@ fn better(one: Match, other: Match) -> Match {
 }
 
 impl QueryView {
-    /// Returns rows for the entries that were recalled while we use them. They describe the version
-    /// that we adopted, and let our staff find the recall.
-    pub(super) fn recalled_rows(&self) -> Result<Vec<Row>, Failure> {
-        let adoptions = self.derived.adoptions_by(self.membership.own);
-        let gone: BTreeSet<_> = adoptions
-            .map(|(subject, _)| subject)
-            .filter(|subject| self.derived.model.row(subject).is_none())
-            .collect();
-
-        let mut rows = Vec::new();
-        for subject in gone {
-            if let Some(found) = self.live_entry(subject)?
-                && found.is_recalled()
-                && found.entry.product().is_none()
-            {
-                rows.push(Row::new(subject.0, found.leaf.rev(), &found.entry));
-            }
-        }
-        Ok(rows)
-    }
-
     /// Returns the wanted entries that a list may show.
-    pub(super) fn listed<'a>(
-        &'a self,
-        recalled: &'a [Row],
-        is_wanted: impl Fn(&Row) -> bool,
-    ) -> Vec<Candidate<'a>> {
-        let rows = self.derived.model.rows().chain(recalled);
+    pub(super) fn listed<'a>(&'a self, is_wanted: impl Fn(&Row) -> bool) -> Vec<Candidate<'a>> {
+        let rows = self.derived.model.rows();
         self.candidates(self.solutions().shown(rows.filter(|row| is_wanted(row))))
     }
 
@@ -156,10 +130,9 @@ impl QueryView {
         results: &SearchResults,
         task: Option<&'static Task>,
         named: Option<&'a Row>,
-        recalled: &'a [Row],
     ) -> Vec<Candidate<'a>> {
         let solutions = self.solutions();
-        let rows = self.derived.model.rows().chain(recalled);
+        let rows = self.derived.model.rows();
         let with_words =
             solutions.shown(rows.filter(|row| results.matches.contains_key(&row.document)));
         let with_task = task

@@ -39,7 +39,7 @@ impl QueryView {
         };
 
         let mut data = AdoptersData {
-            reference: reference.clone(),
+            reference,
             items: Vec::new(),
             counts: AdoptionCounts::default(),
             costs,
@@ -51,14 +51,7 @@ impl QueryView {
         data.items
             .retain(|item| request.all || item.stage != Stage::Ended);
         data.counts = self.adoption_counts(&solution);
-
-        let mut response = self.respond(data);
-        if let SolutionId::Entry(subject) = &solution.id
-            && self.recall_by_withdrawal(subject)?.is_some()
-        {
-            response.warnings.push(Warning::recalled(&reference));
-        }
-        Ok(response)
+        Ok(self.respond(data))
     }
 
     /// Returns the solution that `found` is. An adoption is none: its users belong to what it adopts.

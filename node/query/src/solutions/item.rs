@@ -220,9 +220,6 @@ impl QueryView {
     }
 
     fn freshness(&self, found: &ResolvedEntry<'_>, updated: Timestamp) -> Freshness {
-        if found.is_recalled() {
-            return Freshness::Withdrawn;
-        }
         if self.is_expired(found) {
             Freshness::Expired
         } else if self.silent_since(found).is_some() {

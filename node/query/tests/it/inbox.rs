@@ -3,15 +3,15 @@
 use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    AdoptersRequest, AdoptionsRequest, Freshness, InboxItem, InboxKind, InboxRequest,
-    ProviderState, ShowRequest,
+    AdoptersRequest, AdoptionsRequest, InboxItem, InboxKind, InboxRequest, ProviderState,
+    ShowRequest,
 };
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_wording::notices;
 use serde_json::json;
 
 use kreisnetz_testworld::entries::{adoption, evaluation, feedback, kuubu, put};
-use kreisnetz_testworld::world::{COESFELD, LUECHOW, UELZEN, World, references, search};
+use kreisnetz_testworld::world::{COESFELD, LUECHOW, UELZEN, World, search};
 
 fn inbox(world: &World, days: u64) -> Vec<InboxItem> {
     world
@@ -133,7 +133,7 @@ fn inbox_shows_only_unread_messages() {
 fn recall_notice_stays_visible_while_entry_is_used() {
     let mut world = adopted();
     world.publish(UELZEN, vec![kuubu("2.2.0")]);
-    world.withdraw(UELZEN, "kuubu", "recall");
+    world.recall(UELZEN, "kuubu");
     let items = inbox(&world, 3);
     assert_eq!(items[0].what, InboxKind::Recall);
     let shown = world
@@ -143,12 +143,7 @@ fn recall_notice_stays_visible_while_entry_is_used() {
             ..Default::default()
         })
         .unwrap();
-    assert!(shown.data.entry.recalled && shown.data.entry.freshness == Freshness::Withdrawn);
-    assert_eq!(
-        shown.data.entry.version,
-        Some("2.1.0".into()),
-        "the version that was adopted"
-    );
+    assert!(shown.data.entry.recalled);
     assert_eq!(shown.warnings[0].slug, "recalled");
     let found = search(&world.view(3), "Ehrenamt");
     assert!(
@@ -173,7 +168,6 @@ fn recall_notice_stays_visible_while_entry_is_used() {
     );
     world.publish(COESFELD, vec![adoption("nutzung", &about, "ended")]);
     assert!(inbox(&world, 3).is_empty());
-    assert!(!references(&search(&world.view(3), "Ehrenamt")).contains(&"uelzen/kuubu"));
 }
 
 #[test]
@@ -181,7 +175,6 @@ fn withdrawing_an_entry_notifies_its_adopters() {
     let mut world = adopted();
     world.withdraw(UELZEN, "kuubu", "replaced");
     assert_eq!(kinds(&world, 3), [InboxKind::Withdrawn]);
-    assert!(!references(&search(&world.view(3), "Ehrenamt")).contains(&"uelzen/kuubu"));
 }
 
 #[test]
@@ -303,16 +296,8 @@ fn queries_warn_about_recalled_entries() {
         UELZEN,
         vec![kreisnetz_testworld::entries::asset("portal", "Portal", "1")],
     );
-    world.withdraw(UELZEN, "kuubu", "recall");
+    world.recall(UELZEN, "kuubu");
     let catalogs = world.view(3);
-    let request = AdoptersRequest {
-        reference: "uelzen/kuubu".to_owned(),
-        ..Default::default()
-    };
-    assert_eq!(
-        catalogs.adopters(&request).unwrap().warnings[0].slug,
-        "recalled"
-    );
     let request = kreisnetz_api::CompareRequest {
         references: vec!["uelzen/kuubu".to_owned(), "uelzen/portal".to_owned()],
         ..Default::default()

@@ -96,7 +96,7 @@ fn all_commands_count_entries_alike() {
 
     assert_eq!(listed.total, listed.items.len() as u64);
     assert_eq!(listed.total, replica.entries);
-    assert_eq!(listed.total, view.listed_entries().unwrap());
+    assert_eq!(listed.total, view.listed_entries());
     assert!(replica.records > replica.entries);
 }
 

@@ -483,7 +483,7 @@ fn lists_details_of_reused_entries() {
         (true, Some("2.2.0".into()))
     );
 
-    world.withdraw(UELZEN, "kuubu", "recall");
+    world.recall(UELZEN, "kuubu");
     assert_eq!(
         list(&world, false)[0].provider_state,
         Some(ProviderState::Recalled)

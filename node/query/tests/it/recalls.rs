@@ -62,8 +62,8 @@ fn recall_notices_apply_to_users_of_unspecified_version() {
     );
     world.publish(UELZEN, vec![recall("r", &about, "1.0")]);
     assert_eq!(kinds(&world), [InboxKind::Recall]);
-    world.withdraw(UELZEN, "kuubu", "recall");
-    assert_eq!(kinds(&world), [InboxKind::Recall; 2]);
+    world.withdraw(UELZEN, "kuubu", "mistake");
+    assert_eq!(kinds(&world), [InboxKind::Recall, InboxKind::Withdrawn]);
     assert_eq!(world.view(5).unresolved().len(), 1);
     let failure = show(&world, "uelzen/kuubu").unwrap_err();
     assert!(Language::German.say(failure.message()).contains(REASON));

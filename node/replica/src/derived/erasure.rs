@@ -7,17 +7,12 @@ use std::collections::BTreeSet;
 
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_catalog::BLOCKED_REASON;
+use kreisnetz_catalog::{BLOCKED_REASON, is_erasure};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_store::StoreReader;
 
 use super::{MembershipView, Subject};
 use kreisnetz_home::store::read_failure;
-
-/// Whether withdrawing an entry with this `reason` also erases its content.
-pub fn is_erasure(reason: &str) -> bool {
-    matches!(reason, "personal-data" | "legal")
-}
 
 /// Whether withdrawing an entry for this `reason` also deletes its stored content.
 pub fn is_deletion(reason: &str) -> bool {

@@ -29,8 +29,6 @@ const CAUSES_MAX: usize = 5;
 pub enum Objection {
     /// The `recall` entry with this slug covers the release.
     Recall(Slug),
-    /// The entry was withdrawn with the reason `recall`, which was possible until 0.11.
-    RecallByWithdrawal,
     /// The entry was withdrawn for legal reasons or because of personal data.
     Erasure,
     /// The charter blocks the entry.
@@ -43,7 +41,7 @@ pub enum Objection {
 
 impl Objection {
     pub const fn is_recall(&self) -> bool {
-        matches!(self, Self::Recall(_) | Self::RecallByWithdrawal)
+        matches!(self, Self::Recall(_))
     }
 }
 
@@ -143,7 +141,7 @@ impl Holding {
                 Objection::Hidden => false,
                 // A block may answer a backdoor whose recall can no longer arrive.
                 Objection::EntryBlock | Objection::PublisherBlock => self.has_files,
-                Objection::Recall(_) | Objection::RecallByWithdrawal | Objection::Erasure => true,
+                Objection::Recall(_) | Objection::Erasure => true,
             };
             if is_alarming {
                 self.warn(objection, now);
@@ -278,7 +276,6 @@ mod tests {
     #[test]
     fn stored_names_of_objections_stay_readable() {
         for (name, objection) in [
-            ("recall_by_withdrawal", Objection::RecallByWithdrawal),
             ("erasure", Objection::Erasure),
             ("entry_block", Objection::EntryBlock),
             ("publisher_block", Objection::PublisherBlock),

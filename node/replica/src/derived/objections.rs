@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::release::Release;
-use kreisnetz_home::store::read_failure;
 use kreisnetz_store::StoreReader;
 
+use super::erasure::is_erased;
 use super::{Derived, MembershipView, Objection, Subject};
 
 /// The catalogs and the membership at one moment.
@@ -33,12 +33,8 @@ impl Catalogs<'_> {
             .collect();
 
         for subject @ (publisher, slug) in BTreeSet::from([subject, &current]) {
-            if let Some(leaf) = self.reader.leaf(publisher, slug).map_err(read_failure)? {
-                if leaf.is_erased() {
-                    objections.insert(Objection::Erasure);
-                } else if leaf.is_permanent() {
-                    objections.insert(Objection::RecallByWithdrawal);
-                }
+            if is_erased(self.reader, subject)? {
+                objections.insert(Objection::Erasure);
             }
             if self.membership.charter.blocks_entry(publisher, slug) {
                 objections.insert(Objection::EntryBlock);

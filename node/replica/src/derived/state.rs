@@ -8,6 +8,7 @@ use kreisnetz_catalog::Head;
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::release::Release;
+use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_entries::vocabulary::{AssetType, State};
 use kreisnetz_identity::{PublisherId, Timestamp, Verified};
 
@@ -224,4 +225,16 @@ impl Derived {
                 && (entry.0 == publisher || membership.is_member_or_own(&entry.0))
         })
     }
+}
+
+/// Returns our adoption of `subject`, unless it has ended.
+pub fn in_use<'d>(
+    derived: &'d Derived,
+    own: PublisherId,
+    subject: &Subject,
+) -> Option<&'d Adoption> {
+    derived
+        .adoptions_of(subject)
+        .into_iter()
+        .find(|adoption| adoption.adopter == own && adoption.stage != Stage::Ended)
 }

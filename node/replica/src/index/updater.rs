@@ -6,9 +6,8 @@
 
 use super::document::document;
 use crate::derived::erasure::is_deletion;
-use crate::derived::recalls::recalled;
 use crate::derived::update::readable_entry;
-use crate::derived::{Derived, KnownPublisher, MembershipView, RECALL, Subject, in_use};
+use crate::derived::{Derived, KnownPublisher, MembershipView, Subject};
 use crate::index::folder::clear;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::Content;
@@ -287,7 +286,7 @@ impl IndexUpdater {
 
                 let id = id_of(&subject);
                 contents.on_disk.remove(&id);
-                let Some(fingerprint) = fingerprint_of(&subject, &leaf, context) else {
+                let Some(fingerprint) = fingerprint_of(&subject, &leaf) else {
                     continue;
                 };
                 if contents.fingerprints.remove(&id) == Some(fingerprint) {
@@ -483,24 +482,13 @@ fn is_deleted(subject: &Subject, leaf: &Leaf, membership: &MembershipView) -> bo
 }
 
 /// Hashes the version of an entry that is indexed, or returns `None` if no document is wanted.
-fn fingerprint_of(subject: &Subject, leaf: &Leaf, context: &IndexContext<'_>) -> Option<u64> {
-    let derived = context.derived;
-    let digest = match leaf.content() {
-        Content::Live { digest, .. } => *digest,
-        Content::Withdrawn { reason } if reason == RECALL => {
-            let adoption = in_use(derived, context.membership.own, subject)?;
-            derived.holdings.adopted_digest(adoption)?
-        }
-        Content::Withdrawn { .. } => return None,
-    };
+fn fingerprint_of(subject: &Subject, leaf: &Leaf) -> Option<u64> {
+    let (digest, _) = leaf.entry()?;
     // A later release may understand more of the same bytes, such as a new field.
     Some(hash((subject, digest, env!("CARGO_PKG_VERSION"))))
 }
 
-/// Returns the version of the entry that should be indexed, if any.
-///
-/// If the entry was recalled while we still use it, the version that we adopted is indexed. This
-/// lets our users find the recall.
+/// Returns the entry, if it should be indexed.
 fn indexable_entry<'a>(
     subject: &Subject,
     context: &IndexContext<'a>,
@@ -508,15 +496,9 @@ fn indexable_entry<'a>(
     let Some(known) = context.derived.publisher(&subject.0) else {
         return Ok(None);
     };
-    let found = match readable_entry(known, subject, context.reader)? {
-        Some((_, entry)) if entry.mirror().is_some_and(|mirror| mirror.is_delisted()) => None,
-        Some(found) => Some(found),
-        None => recalled(
-            context.reader,
-            context.derived,
-            context.membership.own,
-            subject,
-        )?,
+    let Some((_, entry)) = readable_entry(known, subject, context.reader)? else {
+        return Ok(None);
     };
-    Ok(found.map(|(_, entry)| (known, entry)))
+    let is_delisted = entry.mirror().is_some_and(|mirror| mirror.is_delisted());
+    Ok((!is_delisted).then_some((known, entry)))
 }

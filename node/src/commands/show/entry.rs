@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use kreisnetz_api::i18n::{Language, Message, msg, shell_quote};
-use kreisnetz_api::{Admission, Freshness, Related, ReportInfo, ShowData};
+use kreisnetz_api::{Admission, Related, ReportInfo, ShowData};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task;
 use kreisnetz_entries::vocabulary::{RECOMMENDATION, State};
@@ -158,13 +158,12 @@ pub(super) fn next_step(data: &ShowData) -> Message {
     let name = shell_quote(&entry.reference);
     let mut users = data.adopters_list.iter();
     let is_adopted = users.any(|user| user.publisher.admission == Admission::Own);
-    let is_available = !entry.recalled && entry.freshness != Freshness::Withdrawn;
 
     if is_question(data) && entry.state == Some(State::Open) && !entry.is_own() {
         msg!("next-answer", ref = name)
     } else if entry.is_joinable() && entry.is_offered() && !is_adopted {
         msg!("next-join", ref = name)
-    } else if entry.files.is_some() && is_available {
+    } else if entry.files.is_some() && !entry.recalled {
         msg!("next-download", ref = name)
     } else if entry.is_outside() && entry.is_offered() && !entry.is_document() && !is_adopted {
         msg!("download-next", ref = name)

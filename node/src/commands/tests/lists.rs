@@ -428,7 +428,6 @@ fn piped_search_results_include_status_and_pagination() {
     let mut results = search_response();
     results.data.total = 170;
     results.data.items[0].entry.recalled = true;
-    results.data.items[0].entry.freshness = kreisnetz_api::Freshness::Withdrawn;
     results.data.items[1].entry.freshness = kreisnetz_api::Freshness::Silent;
     let text = hits(&results, &pipe);
     let standings: Vec<_> = text

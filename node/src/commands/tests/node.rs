@@ -15,6 +15,7 @@ use crate::render::screen::Screen;
 /// Returns the status of a degraded node.
 fn degraded() -> ApiResponse<StatusData> {
     let charter = json!({ "version": 1, "check_digits": "", "trustees": 0 });
+    let hint = json!({ "message": "kreisnetz peers", "message_key": "later", "args": {} });
     let data = json!({
         "state": "degraded",
         "version": "1.0.0",
@@ -34,9 +35,9 @@ fn degraded() -> ApiResponse<StatusData> {
         "store": { "format": 1, "bytes": 1 },
         "backup": { "last_at": "2026-11-14T09:00:00Z" },
         "checks": [
-            { "id": "no_peers", "level": "ok", "message": "no fault found" },
-            { "id": "lag", "level": "warning", "message": "last compared 9 days ago", "hint": "kreisnetz peers" },
-            { "id": "from_tomorrow", "level": "error", "message": "told" },
+            { "id": "no_peers", "level": "ok", "message": "no fault found", "message_key": "later", "args": {} },
+            { "id": "lag", "level": "warning", "message": "last compared 9 days ago", "message_key": "later", "args": {}, "hint": hint },
+            { "id": "from_tomorrow", "level": "error", "message": "told", "message_key": "later", "args": {} },
         ],
     });
     wrap_response(serde_json::from_value(data).unwrap())
@@ -99,8 +100,7 @@ fn alarmed() -> ApiResponse<StatusData> {
         skipped: 0,
         changed: vec!["kuubu".into(), "falle".into()],
         changed_count: 5,
-        withdrawn: Vec::new(),
-        recalled: vec!["falle".into()],
+        withdrawn: vec!["falle".into()],
         lost: vec!["kuubu".into()],
         lost_count: 1,
     };
@@ -133,7 +133,7 @@ fn status_shows_changes_signed_by_another_node() {
     let expected = "\
 Heads signed elsewhere
   revision 18, dated 21 Nov 2026, seen on 22 Nov 2026
-    foreign changes, now published: kuubu, falle (RECALLED) and 3 more
+    foreign changes, now published: kuubu, falle (withdrawn) and 3 more
     superseded versions, saved under conflicts/: kuubu
   revision 18446744073709551615, dated 21 Nov 2026, seen on 22 Nov 2026
     its catalog has not been merged; what it changes is unknown

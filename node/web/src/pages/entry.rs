@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Label, Message, msg};
-use kreisnetz_api::{ApiResponse, Entry, Freshness, InboxKind, ReportInfo, ShowData, Warning};
+use kreisnetz_api::{ApiResponse, Entry, InboxKind, ReportInfo, ShowData, Warning};
 use kreisnetz_api::{WarningKind, terminal};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task::{self, TASKS_MAX};
@@ -286,9 +286,6 @@ fn notices(ui: &Ui<'_>, response: &ApiResponse<ShowData>) -> Vec<Notice> {
     let entry = &data.entry;
     let mut notices = publication_notices(ui, entry);
 
-    if entry.freshness == Freshness::Withdrawn {
-        notices.push(Notice::new("bad", ui.say(msg!("web-recalled"))));
-    }
     for (text, is_in_force) in recalls::beside_entry(ui.language, data) {
         let level = if is_in_force { "bad" } else { "plain" };
         notices.push(Notice::new(level, text));

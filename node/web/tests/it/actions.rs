@@ -43,7 +43,7 @@ fn entry_page_has_links_to_the_applicable_forms() {
     // After a recall, the adopter must still be able to end its use.
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(COESFELD, vec![adoption("nutzung", &about, "operation")]);
-    world.withdraw(UELZEN, "kuubu", "recall");
+    world.recall(UELZEN, "kuubu");
     let site = Site::new(&world, 1).with_forms();
     let form = "/edit/use?ref=uelzen%2Fkuubu";
     for address in [KUUBU, "/new"] {

@@ -29,7 +29,7 @@ fn pages_work_in_chromium() {
     hostile::publish(&mut world, "12069", Attack::Markup);
     hostile::publish(&mut world, "09374", Attack::Garbage);
     hostile::publish_as_suderburg(&mut world);
-    world.withdraw("12069", "evil-asset", "recall");
+    world.recall("12069", "evil-asset");
     let (_server, origin) = start(Site::new(&world, demo::DAYS).with_forms());
 
     let status = Command::new("node")

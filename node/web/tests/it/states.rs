@@ -109,16 +109,14 @@ fn pages_warn_about_a_recalled_entry() {
     Site::new(&world, 1)
         .page("/entries/uelzen/hilfe", "de")
         .one(".steps");
-    world.withdraw(UELZEN, "kuubu", "recall");
+    world.recall(UELZEN, "kuubu");
     let site = Site::new(&world, 2);
-    for address in [KUUBU, "/compare?ref=uelzen/kuubu&ref=uelzen/hilfe"] {
-        assert_page_contains(
-            &site,
-            address,
-            ["Vom Herausgeber zurückgerufen", "Recalled by its publisher"],
-        );
-    }
-    for address in ["/", "/new"] {
+    assert_page_contains(
+        &site,
+        "/compare?ref=uelzen/kuubu&ref=uelzen/hilfe",
+        ["Vom Herausgeber zurückgerufen", "Recalled by its publisher"],
+    );
+    for address in [KUUBU, "/", "/new"] {
         assert_page_contains(&site, address, ["RÜCKRUF: ", "RECALL of"]);
     }
     assert_page_contains(&site, "/entries?q=kuubu", ["zurückgerufen", "recalled"]);
@@ -277,7 +275,7 @@ fn news_are_tagged_by_urgency() {
     let mut world = adopted();
     world.publish(UELZEN, vec![kuubu("2.2.0")]);
     Site::new(&world, 1).page("/new", "de").one(".list .warn");
-    world.withdraw(UELZEN, "kuubu", "recall");
+    world.recall(UELZEN, "kuubu");
     Site::new(&world, 1).page("/new", "de").one(".list .bad");
 }
 

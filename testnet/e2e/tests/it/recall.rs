@@ -131,8 +131,6 @@ fn recall_notice_can_be_issued_after_withdrawal() {
     let withdraw =
         |reason| publisher.run(&["withdraw", REF, "--reason", reason, "--yes", "--json"]);
     withdraw("replaced").fails(4, "withdrawn");
-    withdraw("recall").fails(2, "usage");
-    assert!(withdraw("Rückruf").stdout.contains("kreisnetz recall"));
     publisher
         .run(&["recall", REF, "--reason", "Unsicher", "--yes"])
         .ok();

@@ -18,8 +18,8 @@ pub(crate) struct Acknowledged {
 struct Change {
     county: NodeId,
     leaf: Leaf,
-    /// Whether this change deliberately republishes a recalled entry.
-    ends_recall: bool,
+    /// Whether this change deliberately republishes an erased entry.
+    ends_erasure: bool,
     /// Whether the node confirmed the change to its user. It is `false` if the node crashed right
     /// after the commit.
     is_acknowledged: bool,
@@ -38,7 +38,7 @@ impl Acknowledged {
         self.changes.extend(changed.map(|leaf| Change {
             county,
             leaf: leaf.clone(),
-            ends_recall: same_slug(before, leaf).is_some_and(Leaf::is_permanent),
+            ends_erasure: same_slug(before, leaf).is_some_and(Leaf::is_erased),
             is_acknowledged,
         }));
     }
@@ -57,7 +57,7 @@ impl Acknowledged {
     /// Returns the first confirmed change that was silently lost from the final catalog `last`.
     ///
     /// A change does not count as lost if it was reported as discarded, or if a later change
-    /// replaced it. A recall counts as replaced only if the later author knew about it.
+    /// replaced it. An erasure counts as replaced only if the later author knew about it.
     pub(crate) fn first_lost(&self, county: NodeId, last: &[Leaf]) -> Option<(Invariant, &Leaf)> {
         let changes: Vec<&Change> = self
             .changes
@@ -76,10 +76,10 @@ impl Acknowledged {
                 .iter()
                 .filter(|later| later.leaf.slug() == leaf.slug());
 
-            if leaf.is_permanent() {
+            if leaf.is_erased() {
                 let is_kept =
-                    held.is_some_and(Leaf::is_permanent) || later.any(|later| later.ends_recall);
-                return (!is_kept).then_some((Invariant::RecallKept, leaf));
+                    held.is_some_and(Leaf::is_erased) || later.any(|later| later.ends_erasure);
+                return (!is_kept).then_some((Invariant::ErasureKept, leaf));
             }
 
             let is_accounted_for = held.is_some_and(|held| held.entry() == leaf.entry())
@@ -123,15 +123,15 @@ mod tests {
     }
 
     #[test]
-    fn detects_accidental_overwrite_of_a_recall_notice() {
+    fn detects_accidental_overwrite_of_an_erasure() {
         let slug = "kuubu".parse().unwrap();
-        let recall = [Leaf::withdrawn(slug, "asset".into(), 2, "recall".into())];
+        let erasure = [Leaf::withdrawn(slug, "asset".into(), 2, "legal".into())];
         let mut acknowledged = Acknowledged::default();
-        acknowledged.published(UELZEN, &live(1), &recall, true);
+        acknowledged.published(UELZEN, &live(1), &erasure, true);
         acknowledged.published(UELZEN, &live(1), &live(3), true);
-        acknowledged.reported(UELZEN, &recall);
+        acknowledged.reported(UELZEN, &erasure);
         assert!(acknowledged.first_lost(UELZEN, &live(3)).is_some());
-        acknowledged.published(UELZEN, &recall, &live(4), true);
+        acknowledged.published(UELZEN, &erasure, &live(4), true);
         assert_eq!(acknowledged.first_lost(UELZEN, &live(4)), None);
     }
 }

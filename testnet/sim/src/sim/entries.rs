@@ -77,27 +77,28 @@ pub(crate) fn first(count: usize) -> Vec<Change> {
         .collect()
 }
 
-/// Withdrawal reason for an entry that must no longer be used.
-pub(crate) const RECALL: &str = "recall";
+/// A withdrawal reason that erases the entry.
+pub(crate) const ERASURE: &str = "legal";
 
-/// Returns the change that recalls the first live entry.
-pub(crate) fn recall(held: &[Leaf]) -> Option<Change> {
-    let live = held.iter().find(|leaf| leaf.entry().is_some())?;
-    Some(Change::Withdraw {
-        slug: live.slug().clone(),
-        reason: RECALL.into(),
-    })
+/// Returns the entry that stands for a recall. The engine treats all kinds of entry alike.
+pub(crate) fn recall() -> Option<Change> {
+    Some(put("rueckruf".parse().ok()?, "Rückruf"))
 }
 
-/// Returns a random change to a catalog. A change to an existing entry is a recall with probability
-/// `recalls` / 1000.
-pub(crate) fn change(held: &[Leaf], rng: &mut SimRng, title: &str, recalls: u32) -> Option<Change> {
+/// Returns a random change to a catalog. A change to an existing entry is an erasure with
+/// probability `erasures` / 1000.
+pub(crate) fn change(
+    held: &[Leaf],
+    rng: &mut SimRng,
+    title: &str,
+    erasures: u32,
+) -> Option<Change> {
     let number = rng.below(held.len() as u64 + 2);
     let withdraws = rng.below(8) < WITHDRAWAL_ODDS;
     match held.get(usize::try_from(number).unwrap_or_default()) {
-        Some(leaf) if leaf.entry().is_some() && rng.per_mille(recalls) => Some(Change::Withdraw {
+        Some(leaf) if leaf.entry().is_some() && rng.per_mille(erasures) => Some(Change::Withdraw {
             slug: leaf.slug().clone(),
-            reason: RECALL.into(),
+            reason: ERASURE.into(),
         }),
         Some(leaf) if withdraws && leaf.entry().is_some() => Some(Change::Withdraw {
             slug: leaf.slug().clone(),

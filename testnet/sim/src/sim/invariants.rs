@@ -19,8 +19,8 @@ use super::signed_catalog::{self, SignedCatalog};
 pub(crate) enum Invariant {
     /// A confirmed publication is never lost silently (I1).
     Acknowledged,
-    /// A recall survives every merge.
-    RecallKept,
+    /// An erasure survives every merge.
+    ErasureKept,
     /// Catalogs signed with a replaced key have no lasting effect.
     FormerKey,
     /// No node replaces a publisher's catalog with an older version (I3).
@@ -65,7 +65,7 @@ impl std::fmt::Display for Invariant {
     fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         formatter.write_str(match self {
             Self::Acknowledged => "I1 (an acknowledged publication is never lost)",
-            Self::RecallKept => "I1 (a recall is never lost)",
+            Self::ErasureKept => "I1 (an erasure is never lost)",
             Self::FormerKey => "I7 (a former key has no effect)",
             Self::Monotonic => "I3 (no node moves back)",
             Self::Verifies => "I4 (stored data passes verification)",

@@ -101,9 +101,9 @@ pub(crate) struct Scenario {
     /// Number of hostile non-member peers. They know all former and stolen signing keys.
     #[serde(default)]
     pub(crate) guests: usize,
-    /// How many of every thousand changes to existing entries are recalls.
+    /// How many of every thousand changes to existing entries are erasures.
     #[serde(default)]
-    pub(crate) recalls: u32,
+    pub(crate) erasures: u32,
     /// Overrides the daily download quota per publisher, in bytes.
     pub(crate) intake_bytes_per_day: Option<u64>,
     /// Period over which the nodes start, in seconds.

@@ -474,7 +474,7 @@ fn checker_detects_data_loss_after_a_fork() {
     });
     assert!(matches!(
         broken,
-        Some(Invariant::Acknowledged | Invariant::RecallKept)
+        Some(Invariant::Acknowledged | Invariant::ErasureKept)
     ));
 }
 

@@ -1,7 +1,7 @@
 //! What a reader can do with an entry, besides its main button.
 
 use kreisnetz_api::i18n::{Message, msg};
-use kreisnetz_api::{Admission, Freshness, ShowData};
+use kreisnetz_api::{Admission, ShowData};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::{self, Listing};
 
@@ -15,8 +15,7 @@ pub(super) fn reading(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
     let this = ("ref", entry.reference.as_str());
     let mut links = Vec::new();
 
-    let is_comparable =
-        entry.is_adoptable() && entry.freshness != Freshness::Withdrawn && !ui.is_static();
+    let is_comparable = entry.is_adoptable() && !ui.is_static();
     if is_comparable {
         let task = entry.tasks.first().map_or("", String::as_str);
         let href = ui.href("/entries", [this, ("kind", SOLUTIONS), ("task", task)]);
@@ -63,11 +62,7 @@ pub(super) fn own(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
     let Some((_, slug)) = entry.reference.split_once('/') else {
         return Vec::new();
     };
-    if !ui.can_edit()
-        || !entry.is_own()
-        || schema.listing == Listing::Hidden
-        || entry.freshness == Freshness::Withdrawn
-    {
+    if !ui.can_edit() || !entry.is_own() || schema.listing == Listing::Hidden {
         return Vec::new();
     }
 

@@ -1,7 +1,7 @@
 //! What each kind of entry shows first: its tags, its figures and its one main button.
 
 use kreisnetz_api::i18n::{day, msg};
-use kreisnetz_api::{Day, Freshness, ShowData};
+use kreisnetz_api::{Day, ShowData};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::{AssetType, Stage, State};
 use kreisnetz_wording::text::{capitalize, join_nonempty, line};
@@ -172,10 +172,7 @@ fn question_figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
 
 fn question_button(ui: &Ui<'_>, data: &ShowData) -> Option<Link> {
     let entry = &data.entry;
-    if !ui.has_county()
-        || entry.state == Some(State::Closed)
-        || entry.freshness == Freshness::Withdrawn
-    {
+    if !ui.has_county() || entry.state == Some(State::Closed) {
         return None;
     }
     if !ui.can_edit() {

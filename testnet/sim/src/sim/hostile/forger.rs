@@ -35,7 +35,7 @@ enum Attack {
     Requests,
     /// Announces a catalog but never serves its content.
     Withhold,
-    /// Recalls every entry.
+    /// Erases every entry.
     WithdrawAll,
 }
 
@@ -252,7 +252,7 @@ fn forgery(
     let mut stored = base.entries.clone();
     if attack == Attack::WithdrawAll {
         for (slug, leaf) in &mut leaves {
-            let reason = entries::RECALL.into();
+            let reason = entries::ERASURE.into();
             *leaf = Leaf::withdrawn(slug.clone(), entries::KIND.into(), seq, reason);
         }
     } else {

@@ -95,10 +95,10 @@ impl World {
         let changes = match held {
             None => entries::first(self.scenario.entries),
             Some(_) if number == DRAFTED => self.node_mut(node).drafts.take().unwrap_or_default(),
-            Some(held) if number == RECALL => entries::recall(&held.leaves).into_iter().collect(),
+            Some(_) if number == RECALL => entries::recall().into_iter().collect(),
             Some(held) => {
                 let title = entries::title(number, self.scenario.entry_bytes);
-                entries::change(&held.leaves, &mut rng, &title, self.scenario.recalls)
+                entries::change(&held.leaves, &mut rng, &title, self.scenario.erasures)
                     .into_iter()
                     .collect()
             }
