@@ -29,8 +29,7 @@ const EDITION_MAX: u16 = 999;
 /// What an asset offered at one time.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct Release {
-    /// The digest of the main files, as their publisher states it. `None` if there are none, or if
-    /// 0.11 or earlier published them.
+    /// The digest of the main files, as their publisher states it. `None` if there are none.
     pub digest: Option<Digest>,
     pub version: Option<String>,
 }
@@ -87,13 +86,6 @@ impl Entry {
         }
     }
 
-    /// Like [`Self::release`], but computes a missing digest from the entry's `files`.
-    pub fn release_with(&self, files: &[ManifestFile]) -> Release {
-        let mut release = self.release();
-        release.digest = release.digest.or_else(|| self.main_digest(files));
-        release
-    }
-
     /// Returns the digest of those `files` that this entry lists as its main files.
     pub fn main_digest(&self, files: &[ManifestFile]) -> Option<Digest> {
         main_digest(self.body()?, files)
@@ -119,10 +111,7 @@ impl Entry {
 
     /// Whether there may have been releases before the known ones.
     pub fn is_history_full(&self) -> bool {
-        let history = self.history();
-        // Up to 0.11, a release was dropped if its notes did not fit. They can take half the room.
-        let bytes: usize = history.iter().map(|item| item.encode().len()).sum();
-        history.len() >= EARLIER_RELEASES_MAX || bytes > HISTORY_BYTES_MAX / 2
+        self.history().len() >= EARLIER_RELEASES_MAX
     }
 
     /// Whether the program numbers this asset's releases, because its author has named none.

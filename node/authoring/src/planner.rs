@@ -554,10 +554,6 @@ impl Context for Planner<'_> {
         files
     }
 
-    fn published_files(&self, entry: &Entry) -> Vec<ManifestFile> {
-        self.sources.published_files(Some(entry))
-    }
-
     fn is_recalled(&self, slug: &Slug, version: &str) -> bool {
         let subject = (self.view.own(), slug.clone());
         self.view.derived.is_recalled(

@@ -63,10 +63,8 @@ impl History {
         let Some(asset) = sources.published(slug)?.filter(is_own_asset) else {
             return Ok(Self::default());
         };
-        let mut releases = asset.known_releases();
-        releases[0] = asset.release_with(&sources.published_files(Some(&asset)));
         Ok(Self {
-            releases,
+            releases: asset.known_releases(),
             is_full: asset.is_history_full(),
         })
     }
@@ -96,7 +94,8 @@ impl History {
         Some(names)
     }
 
-    /// Parses the `typed` names, and adds the releases with the same files, since 0.11 reads no digests.
+    /// Parses the `typed` names, and adds the releases with the same files. An adoption that states
+    /// its version has no digest, so the names alone must cover them.
     fn parse(&self, typed: &[&str]) -> Result<VersionNames, String> {
         let mut names = VersionNames::parse(typed, &self.names())?;
         let digests = self.digests(&names);
@@ -125,7 +124,7 @@ impl History {
         names: &VersionNames,
         allows_unknown: bool,
     ) -> Result<Vec<Warning>, Failure> {
-        if names.precise.is_empty() {
+        if names.as_slice().is_empty() {
             return Ok(vec![Warning::new(msg!("warning-recall_unlimited"))]);
         }
         let known = self.names();
@@ -295,9 +294,6 @@ pub fn theft_recall(
     today: Date,
 ) -> Vec<u8> {
     let ours = honest.map(Entry::known_releases).unwrap_or_default();
-    // Files that 0.11 has published have no digest, so any digest could be theirs.
-    let knows_our_files =
-        honest.is_none_or(|entry| entry.manifest().is_none() || entry.release().digest.is_some());
 
     let mut names = VersionNames::default();
     let mut digests = Vec::new();
@@ -305,7 +301,7 @@ pub fn theft_recall(
         // Readers drop an invalid version.
         let version = name_of(release).parse::<Version>();
         names.add_exactly(version.as_ref().map_or(FIRST_EDITION, Version::as_str));
-        if knows_our_files && ours.iter().all(|our| our.digest != release.digest) {
+        if ours.iter().all(|our| our.digest != release.digest) {
             digests.extend(release.digest);
         }
     }
@@ -347,12 +343,9 @@ fn recall_body(about: &EntryRef, names: &VersionNames, reason: &str) -> TreeMap 
     let mut body = TreeMap::default();
     body.insert("about", about.to_tree());
     body.insert("reason", german_text(reason));
-    let list = |names: &[String]| Tree::List(names.iter().cloned().map(Tree::from).collect());
-    if !names.wide.is_empty() {
-        body.insert("versions", list(&names.wide));
-    }
-    if names.precise != names.wide {
-        body.insert("only", list(&names.precise));
+    if !names.as_slice().is_empty() {
+        let versions = names.as_slice().iter().cloned().map(Tree::from);
+        body.insert("versions", Tree::List(versions.collect()));
     }
     body
 }
@@ -428,14 +421,12 @@ fn new_recall(slug: String, body: TreeMap, today: &Tree) -> TreeMap {
 /// Whether an all-clear for the `typed` versions lifts `recall`, which must then name no others.
 fn is_selected(recall: &Recall, typed: &[&str], parsed: Option<&VersionNames>) -> bool {
     let is_named = |name: &String| {
-        let is_meant = parsed.is_some_and(|parsed| match name.strip_prefix('=') {
+        parsed.is_some_and(|parsed| match name.strip_prefix('=') {
             Some(version) => parsed.covers(version),
-            None => parsed.precise.contains(name),
-        });
-        // An earlier program may have signed a notation that is refused today.
-        is_meant || name.split(',').all(|bound| typed.contains(&bound))
+            None => parsed.as_slice().contains(name),
+        })
     };
-    typed.is_empty() || (!recall.versions.is_empty() && recall.names().iter().all(is_named))
+    typed.is_empty() || (!recall.versions.is_empty() && recall.versions.iter().all(is_named))
 }
 
 /// Returns our active recalls of `slug` for which `is_meant` holds, each with `text` as its all-clear.

@@ -28,11 +28,6 @@ pub trait Context {
     /// Returns the files of the entry `slug` that are at or below `path`.
     fn files(&self, slug: &Slug, path: &SafePath) -> Vec<ManifestFile>;
 
-    /// Returns the files of a published entry, or an empty list if they are unknown.
-    fn published_files(&self, _entry: &Entry) -> Vec<ManifestFile> {
-        Vec::new()
-    }
-
     /// Whether a recall of the entry `slug` names `version`.
     fn is_recalled(&self, _slug: &Slug, _version: &str) -> bool {
         false

@@ -31,13 +31,7 @@ pub(super) fn record(
         return;
     };
 
-    let last = match manifest {
-        // A job in CI has the files, but no stored list of the published ones.
-        Some(manifest) if body.get("manifest") == before.get("manifest") => {
-            previous.release_with(manifest.files())
-        }
-        _ => previous.release_with(&context.published_files(previous)),
-    };
+    let last = previous.release();
     let has_same_files = digest == last.digest;
 
     if body.get("version").is_none() && previous.counts_editions() {
@@ -53,10 +47,6 @@ pub(super) fn record(
 
     let mut history = previous.history().to_vec();
     if body.get("version") == before.get("version") {
-        // A release stays as 0.11 has signed it, so publishing it again changes nothing.
-        if has_same_files && before.get(DIGEST_FIELD).is_none() {
-            body.remove(DIGEST_FIELD);
-        }
         if let Some(drafted) = body.get(HISTORY_FIELD) {
             history = corrected(&history, drafted.items().to_vec());
         }

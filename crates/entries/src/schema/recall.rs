@@ -20,7 +20,7 @@ pub(super) const RECALL: Schema = Schema {
     has_title: false,
     origin: Origin::Command,
     listing: Listing::Hidden,
-    overview: &["about", "versions", "only", "reason", "all_clear"],
+    overview: &["about", "versions", "reason", "all_clear"],
     body: &[
         Field::required(
             "about",
@@ -33,12 +33,6 @@ pub(super) const RECALL: Schema = Schema {
             Shape::list(&Shape::Version, 32),
             "Versionen; ohne Angabe alle",
             "versions; defaults to all",
-        ),
-        Field::optional(
-            "only",
-            Shape::list(&Shape::Version, 32),
-            "davon nur",
-            "of these only",
         ),
         Field::optional(
             DIGESTS_FIELD,

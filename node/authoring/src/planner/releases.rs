@@ -126,18 +126,7 @@ impl Candidate<'_> {
         let Some(digest) = digest.or_else(|| before?.main_digest(self.files)) else {
             return false;
         };
-        if !recall.digests.is_empty() {
-            return recall.digests.contains(&digest);
-        }
-
-        // If 0.11 has signed both the release and its recall, neither has a digest.
-        let Some(before) = before.filter(|before| before.release().digest.is_none()) else {
-            return false;
-        };
-        let sources = self.planner.sources;
-        let is_unchanged = before.manifest() == self.entry.manifest()
-            || before.main_digest(&sources.published_files(Some(before))) == Some(digest);
-        is_unchanged && recall.condemns_files_of(&before.release())
+        recall.digests.contains(&digest)
     }
 
     fn problem(&self, level: ProblemLevel, message: Message) -> Problem {

@@ -492,7 +492,7 @@ impl History {
         }
     }
 
-    /// 0.11 knows no digests, so the names alone must cover what a recall means.
+    /// An adoption states no digest, so the names alone must cover what a recall means.
     fn check_names(&self) {
         let view = self.maker.authoring.sources.view();
         for edition in self.truth.recalled() {

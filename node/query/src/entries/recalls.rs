@@ -147,7 +147,7 @@ impl QueryView {
             by: known.name().into_owned().into(),
             day: day(live.entry.issued()),
             versions: recall
-                .names()
+                .versions
                 .iter()
                 .map(|name| name.as_str().into())
                 .collect(),

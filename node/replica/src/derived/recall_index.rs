@@ -9,7 +9,7 @@ use kreisnetz_entries::release::{Release, THEFT_REASON};
 use kreisnetz_identity::{Digest, PublisherId};
 
 use super::Subject;
-use super::version_names::{covers_precisely, may_cover};
+use super::version_names::covers;
 
 /// A publisher's warning not to use some versions of an entry.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -19,8 +19,6 @@ pub struct Recall {
     pub about: EntryRef,
     /// The recalled versions. An empty list means all versions.
     pub versions: Vec<String>,
-    /// Narrows `versions` by notations that 0.10.0 does not know, unless it is empty.
-    pub only: Vec<String>,
     /// The main files that are recalled under any name.
     pub digests: Vec<Digest>,
     /// The date on which the recall was issued or lifted.
@@ -37,7 +35,6 @@ impl Recall {
             entry: (author, entry.slug().clone()),
             about: view.about()?,
             versions: view.versions().into_iter().map(str::to_owned).collect(),
-            only: entry.body()?.texts("only").map(str::to_owned).collect(),
             digests: view.digests(),
             modified: entry.modified(),
             is_about_theft: entry.body()?.map("reason")?.text("de") == Some(THEFT_REASON),
@@ -52,15 +49,6 @@ impl Recall {
             .digest
             .is_some_and(|digest| self.digests.contains(&digest));
         self.covers(release) && (has_digest || !self.is_about_theft)
-    }
-
-    /// Returns the versions as the author has named them.
-    pub fn names(&self) -> &[String] {
-        if self.only.is_empty() || self.versions.is_empty() {
-            &self.versions
-        } else {
-            &self.only
-        }
     }
 
     /// Whether the recall is in force for `release`.
@@ -78,12 +66,7 @@ impl Recall {
     }
 
     fn names_version(&self, version: &str) -> bool {
-        if self.versions.is_empty() {
-            return true;
-        }
-        let is_spared =
-            !self.only.is_empty() && !self.only.iter().any(|name| covers_precisely(name, version));
-        self.versions.iter().any(|name| may_cover(name, version)) && !is_spared
+        self.versions.is_empty() || self.versions.iter().any(|name| covers(name, version))
     }
 }
 

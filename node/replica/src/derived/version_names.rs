@@ -11,14 +11,9 @@ use kreisnetz_entries::entry::VERSION_CHARS_MAX;
 type Number = Vec<u64>;
 type Range = (Bound<Number>, Bound<Number>);
 
-/// The versions of a new recall.
+/// The versions of a new recall, sorted.
 #[derive(Debug, Default, Eq, PartialEq)]
-pub struct VersionNames {
-    /// What the author means, for `covers_precisely`.
-    pub precise: Vec<String>,
-    /// The same or more, for `may_cover`, which is all that 0.10.0 knows.
-    pub wide: Vec<String>,
-}
+pub struct VersionNames(Vec<String>);
 
 impl VersionNames {
     /// Parses what an author typed. `known` are the versions of the entry's releases.
@@ -37,20 +32,20 @@ impl VersionNames {
                 return Err((*name).to_owned());
             } else if let [next, following @ ..] = rest
                 && !is_misread(next)
-                && let Some(wide) = between(name, next).or_else(|| between(next, name))
+                && (is_interval(name, next) || is_interval(next, name))
             {
                 rest = following;
-                names.add(&format!("{name},{next}"), &wide);
+                names.add(&format!("{name},{next}"));
             } else {
-                names.add(name, name);
+                names.add(name);
             }
         }
 
         // Two bounds that do not stand together would add up to every version.
-        let all = &names.precise;
+        let all = &names.0;
         if let Some(low) = all
             .iter()
-            .find(|low| all.iter().any(|high| between(low, high).is_some()))
+            .find(|low| all.iter().any(|high| is_interval(low, high)))
         {
             return Err(low.clone());
         }
@@ -61,37 +56,29 @@ impl VersionNames {
     pub fn add_exactly(&mut self, version: &str) {
         let exact = format!("={version}");
         // The longest names leave no room for the sign. Covering more is then the safe side.
-        let precise = if exact.chars().count() <= VERSION_CHARS_MAX {
+        let name = if exact.chars().count() <= VERSION_CHARS_MAX {
             &exact
-        } else if covers_precisely(version, version) {
+        } else if covers(version, version) {
             version
         } else {
             "*"
         };
-        // A name that is no number at all covers every version.
-        let wide = if may_cover(version, version) {
-            version
-        } else {
-            precise
-        };
-        self.add(precise, wide);
+        self.add(name);
     }
 
     /// Whether the author means `version`. No name at all means every version.
     pub fn covers(&self, version: &str) -> bool {
-        self.precise.is_empty()
-            || self
-                .precise
-                .iter()
-                .any(|name| covers_precisely(name, version))
+        self.0.is_empty() || self.0.iter().any(|name| covers(name, version))
     }
 
-    fn add(&mut self, precise: &str, wide: &str) {
-        for (list, name) in [(&mut self.precise, precise), (&mut self.wide, wide)] {
-            list.push(name.to_owned());
-            list.sort_unstable();
-            list.dedup();
-        }
+    pub fn as_slice(&self) -> &[String] {
+        &self.0
+    }
+
+    fn add(&mut self, name: &str) {
+        self.0.push(name.to_owned());
+        self.0.sort_unstable();
+        self.0.dedup();
     }
 }
 
@@ -134,28 +121,19 @@ fn has_plain_bounds(range: &str) -> bool {
     }
 }
 
-/// Returns `LOW..HIGH` if `from` is a lower bound, and `to` an upper bound above it.
-fn between(from: &str, to: &str) -> Option<String> {
-    let (Included(low), Unbounded) = range(&normalise(from))? else {
-        return None;
+/// Whether `from` is a lower bound, and `to` an upper bound above it.
+fn is_interval(from: &str, to: &str) -> bool {
+    let Some((Included(low), Unbounded)) = range(&normalise(from)) else {
+        return false;
     };
-    let (Unbounded, Included(high) | Excluded(high)) = range(&normalise(to))? else {
-        return None;
+    let Some((Unbounded, Included(high) | Excluded(high))) = range(&normalise(to)) else {
+        return false;
     };
-    let spell = |number: &Number| {
-        number
-            .iter()
-            .map(u64::to_string)
-            .collect::<Vec<_>>()
-            .join(".")
-    };
-    compare(&low, &high)
-        .is_le()
-        .then(|| format!("{}..{}", spell((&low).min(&high)), spell(&high)))
+    compare(&low, &high).is_le()
 }
 
 /// Like `may_cover`, but also knows `=1.0` and `>=2.0,<2.20`.
-pub(super) fn covers_precisely(name: &str, version: &str) -> bool {
+pub(super) fn covers(name: &str, version: &str) -> bool {
     match name.strip_prefix('=') {
         Some(exact) => {
             normalise(exact).trim_end_matches(".0") == normalise(version).trim_end_matches(".0")
@@ -165,7 +143,7 @@ pub(super) fn covers_precisely(name: &str, version: &str) -> bool {
 }
 
 /// Whether the version or version range `name` may include `version`. Returns `true` if in doubt.
-pub(super) fn may_cover(name: &str, version: &str) -> bool {
+fn may_cover(name: &str, version: &str) -> bool {
     let name = normalise(name);
     let version = normalise(version);
     let Some((low, high)) = range(&name) else {
@@ -303,7 +281,7 @@ mod tests {
     }
 
     #[test]
-    fn precise_names_narrow_what_earlier_releases_read() {
+    fn covers_only_what_the_author_means() {
         for (typed, covered, spared) in [
             ("=1.0", "1.0", "1.0.1"),
             ("=v1.0", "1.0.0", "1.0-fix"),
@@ -316,10 +294,6 @@ mod tests {
         ] {
             let names = parse(typed).unwrap();
             assert!(names.covers(covered) && !names.covers(spared), "{typed}");
-            assert!(
-                names.wide.iter().any(|name| may_cover(name, covered)),
-                "{typed}"
-            );
         }
     }
 
@@ -345,11 +319,8 @@ mod tests {
         for version in ["<1", "a,b", "2.x", &"a".repeat(40), &format!("<{:039}", 1)] {
             let mut names = VersionNames::default();
             names.add_exactly(version);
-            assert!(
-                names.covers(version) && may_cover(&names.wide[0], version),
-                "{version}"
-            );
-            assert!(names.precise[0].len() <= VERSION_CHARS_MAX);
+            assert!(names.covers(version), "{version}");
+            assert!(names.0[0].len() <= VERSION_CHARS_MAX);
         }
     }
 }
