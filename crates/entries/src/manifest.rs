@@ -50,7 +50,7 @@ pub enum FileMode {
     Regular,
     Executable,
     /// A symbolic link with its target, which may be a [`Hazard`]. As in git, the target is also the
-    /// file's content, so 0.10.0 saves it as a text file.
+    /// file's content.
     Link(Box<str>),
 }
 
@@ -178,7 +178,7 @@ impl Manifest {
     pub fn new(mut files: Vec<ManifestFile>) -> Result<Self, ManifestError> {
         files.sort_by(|a, b| a.path.cmp(&b.path));
         files.dedup();
-        let bytes = check(&files, SafePath::folded)?;
+        let bytes = check(&files)?;
         let manifest = Self {
             files,
             bytes,
@@ -224,7 +224,7 @@ impl Manifest {
             return Err(ManifestDecodeError::Unsorted);
         }
 
-        // A mode that does not fit its file is ignored, as 0.10.0 ignores all of them.
+        // A mode that does not fit its file is ignored, which leaves a regular file.
         for index in document.executable {
             if let Some(file) = files.get_mut(index) {
                 file.mode = FileMode::Executable;
@@ -239,7 +239,7 @@ impl Manifest {
         }
 
         let mut manifest = Self {
-            bytes: check(&files, SafePath::folded_for_readers)?,
+            bytes: check(&files)?,
             files,
             extended: None,
         };
@@ -331,7 +331,7 @@ impl Manifest {
 }
 
 /// Validates a sorted file list and returns the total size.
-fn check(files: &[ManifestFile], fold: fn(&SafePath) -> String) -> Result<u64, ManifestError> {
+fn check(files: &[ManifestFile]) -> Result<u64, ManifestError> {
     if files.is_empty() {
         return Err(ManifestError::Empty);
     }
@@ -344,7 +344,7 @@ fn check(files: &[ManifestFile], fold: fn(&SafePath) -> String) -> Result<u64, M
             size: file.size,
         });
     }
-    check_names(files, fold)?;
+    check_names(files)?;
 
     let bytes = files.iter().map(|file| file.size).sum();
     if bytes > ASSET_BYTES_MAX {
@@ -355,11 +355,11 @@ fn check(files: &[ManifestFile], fold: fn(&SafePath) -> String) -> Result<u64, M
 }
 
 /// Checks that no two paths collide on a case-insensitive file system.
-fn check_names(files: &[ManifestFile], fold: fn(&SafePath) -> String) -> Result<(), ManifestError> {
+fn check_names(files: &[ManifestFile]) -> Result<(), ManifestError> {
     let mut names = BTreeSet::new();
     let mut folders = BTreeSet::new();
     for file in files {
-        let folded = fold(&file.path);
+        let folded = file.path.folded();
         folders.extend(
             folded
                 .match_indices('/')
@@ -372,7 +372,7 @@ fn check_names(files: &[ManifestFile], fold: fn(&SafePath) -> String) -> Result<
 
     let clash = files
         .iter()
-        .find(|file| folders.contains(&fold(&file.path)));
+        .find(|file| folders.contains(&file.path.folded()));
     match clash {
         Some(file) => Err(ManifestError::PathCollision(file.path.clone())),
         None => Ok(()),
@@ -459,22 +459,6 @@ mod tests {
             ),
             "one path, two contents"
         );
-    }
-
-    #[test]
-    fn reader_accepts_capital_sharp_s_beside_ss() {
-        let record =
-            |path: &str| FileRecord(path.to_owned(), 1, Digest::default(), Digest::default());
-        let decode = |other| {
-            Manifest::decode(&kreisnetz_cbor::encode(&Document {
-                v: 1,
-                files: vec![record("ss"), record(other)],
-                executable: Vec::new(),
-                links: Vec::new(),
-            }))
-        };
-        assert!(decode("ẞ").is_ok());
-        assert!(decode("ß").is_err());
     }
 
     #[test]

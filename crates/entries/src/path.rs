@@ -96,12 +96,6 @@ impl SafePath {
         // ẞ is uppercase already, so it would end as ß while ß ends as ss.
         fold_case(&self.0.replace('ẞ', "ß"))
     }
-
-    /// Like [`Self::folded`], but `ẞ` differs from `ß` and `ss`. Versions up to 0.11 signed such paths
-    /// side by side, so readers have to accept them.
-    pub(crate) fn folded_for_readers(&self) -> String {
-        fold_case(&self.0)
-    }
 }
 
 impl FromStr for SafePath {

@@ -23,7 +23,6 @@ pub struct NetworkMemory {
     pub standing: Vec<ReputationRecord>,
     pub anchors: Vec<AnchorRecord>,
     /// Peer addresses that worked most recently or were entered by the operator.
-    #[serde(default)]
     pub addresses: Vec<AddressRecord>,
 }
 

@@ -25,7 +25,7 @@ pub(crate) fn update_refcounts<'a>(
     let change: i64 = changes.values().sum();
     if change != 0 {
         let mut meta = transaction.open_table(META)?;
-        let total = total_references(&meta, &index)?.saturating_add_signed(change);
+        let total = total_references(&meta)?.saturating_add_signed(change);
         record::write(&mut meta, META_REFERENCES, &total.to_be_bytes())?;
     }
 
@@ -98,12 +98,8 @@ fn append_entries<'a>(
 /// Returns the sum of the reference counts of all entries.
 pub(crate) fn total_references(
     meta: &impl ReadableTable<&'static str, &'static [u8]>,
-    index: &impl ReadableTable<Id, (u64, u64)>,
 ) -> Result<u64, StorageError> {
-    match record::read(meta, META_REFERENCES)? {
-        Some(total) => Ok(u64::from_be_bytes(total)),
-        None => index.iter()?.map(|row| Ok(row?.1.value().1)).sum(),
-    }
+    Ok(record::read(meta, META_REFERENCES)?.map_or(0, u64::from_be_bytes))
 }
 
 /// Increments the reference counts of the entries in `leaves`. Entries that are not stored yet are

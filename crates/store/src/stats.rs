@@ -3,7 +3,7 @@
 use kreisnetz_catalog::{Leaf, parse_head};
 use redb::{ReadTransaction, ReadableTable, ReadableTableMetadata};
 
-use crate::tables::{ENTRY_PLACES, HEADS, KEPT, LAST_OWN, LEAVES, LOSERS, META};
+use crate::tables::{HEADS, KEPT, LAST_OWN, LEAVES, LOSERS, META};
 use crate::{ReadError, StorageError, StoreReader, alarm, entries, superseded};
 
 /// Statistics about the contents of the store.
@@ -55,9 +55,6 @@ fn count_entries(transaction: &ReadTransaction) -> Result<u64, ReadError> {
     .concat();
     let retained = retained.iter().filter_map(Leaf::entry).count() as u64;
     let pinned = transaction.open_table(KEPT)?.len()?;
-    let total = entries::total_references(
-        &transaction.open_table(META)?,
-        &transaction.open_table(ENTRY_PLACES)?,
-    )?;
+    let total = entries::total_references(&transaction.open_table(META)?)?;
     Ok(total.saturating_sub(retained + pinned))
 }

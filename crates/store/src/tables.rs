@@ -106,7 +106,7 @@ pub(crate) const META_NETWORK: &str = "network";
 /// Metadata key for the 32-byte ID of this node's publisher.
 pub(crate) const META_OWN: &str = "own";
 /// Metadata key for the sum of the reference counts in [`ENTRY_PLACES`], a `u64`. If the key is
-/// absent, the sum is computed from that table.
+/// absent, the sum is 0.
 pub(crate) const META_REFERENCES: &str = "references";
 
 /// Current layout version.

@@ -369,13 +369,9 @@ fn apply(record: &mut Record, edit: &Edit) {
 }
 
 impl Proposals {
-    /// Finishes the approvals that a crash has interrupted. Also clears away what only an earlier
-    /// release could use. Must run before the node signs anything.
+    /// Finishes the approvals that a crash has interrupted. Must run before the node signs anything.
     pub fn recover<N: Announce>(&self, authoring: &Authoring<N>) {
         let sources = &authoring.sources;
-        if let Err(failure) = crate::undo::forget_imports(&sources.home) {
-            tracing::error!(event = "imports_not_deleted", %failure, "failed to delete the memory of imported tables");
-        }
 
         // `status` reports what is unreadable.
         for id in self.ids().unwrap_or_default() {

@@ -12,7 +12,7 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_entries::schema;
-use kreisnetz_home::{Home, IMPORTS_FILE, SECRET_MODE, io_failure, is_absent, read_file, replace};
+use kreisnetz_home::{Home, SECRET_MODE, io_failure, is_absent, read_file, replace};
 use serde::{Deserialize, Serialize};
 
 use crate::plan::{ChangeSet, EntryChange, Origin, Plan, has_form};
@@ -27,7 +27,6 @@ const NAMED_MAX: usize = 3;
 struct Record {
     replaced: Vec<Replaced>,
     /// Whether it changed a recall. Users may have acted on that, so they need an explanation.
-    #[serde(default)]
     is_recall: bool,
 }
 
@@ -209,16 +208,6 @@ pub fn erase(
         }
     }
     Ok(())
-}
-
-/// Deletes the `imports.json` of 0.10.0, and its copy in the `undo` record.
-pub(crate) fn forget_imports(home: &Home) -> Result<(), Failure> {
-    let path = home.resolve(IMPORTS_FILE);
-    if !path.exists() {
-        return Ok(());
-    }
-    write(home, &load(home)?)?;
-    std::fs::remove_file(&path).map_err(|error| io_failure(&path, &error))
 }
 
 fn write(home: &Home, record: &Record) -> Result<(), Failure> {

@@ -35,7 +35,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::service::Node;
 use compose::Composer;
-use outbox::{Audience, Message, Origin, Outbox};
+use outbox::{Audience, Message, Outbox};
 use relay::Relay;
 use schedule::Schedule;
 
@@ -254,7 +254,7 @@ impl Mailer {
                 schedule.digest(&composer, &items);
             }
 
-            redact_outdated(&mut schedule.outbox, &items, view, &composer);
+            redact_outdated(&mut schedule.outbox, &items, &composer);
             Ok(schedule)
         });
 
@@ -384,19 +384,11 @@ fn load(path: &Path) -> std::io::Result<Schedule> {
     }
 }
 
-/// Removes the text of vanished inbox items and entries from the messages that are still queued.
-fn redact_outdated(
-    outbox: &mut Outbox,
-    items: &[InboxItem],
-    view: &QueryView,
-    composer: &Composer,
-) {
-    outbox.redact(&composer.outdated(), |origin, details| match origin {
+/// Removes the text of vanished inbox items from the messages that are still queued.
+fn redact_outdated(outbox: &mut Outbox, items: &[InboxItem], composer: &Composer) {
+    outbox.redact(&composer.outdated(), |id| {
         // An item can outlive its text, as the recall of an erased entry does.
-        Origin::Inbox(id) => items
-            .iter()
-            .find(|item| item.id == *id)
-            .map(|item| composer.item(item).details),
-        Origin::Entry(reference) => view.find(reference).ok().map(|_| details.to_vec()),
+        let item = items.iter().find(|item| item.id == id)?;
+        Some(composer.item(item).details)
     });
 }

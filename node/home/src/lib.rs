@@ -62,12 +62,8 @@ pub const PLAIN_MODE: u32 = 0o644;
 /// Maximum length of a Unix socket path (`sun_path` in unix(7), excluding the trailing NUL).
 pub const SOCKET_PATH_BYTES_MAX: usize = 107;
 
-/// Name of the file with what 0.10.0 remembered of imported tables. The node deletes it.
-pub const IMPORTS_FILE: &str = "imports.json";
 /// Name of the private record of the releases that this home has saved or uses.
 pub const HOLDINGS_FILE: &str = "holdings.cbor";
-/// Name of the file in which 0.10 and 0.11 recorded the adopted versions.
-pub const VERSIONS_FILE: &str = "versions-in-use.cbor";
 
 /// The directory containing all of a node's state.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -120,11 +116,6 @@ impl Home {
     /// Path to which a damaged record of the holdings is moved.
     pub fn damaged_holdings(&self) -> PathBuf {
         self.root.join("holdings.damaged")
-    }
-
-    /// Path of [`VERSIONS_FILE`].
-    pub fn versions_in_use(&self) -> PathBuf {
-        self.root.join(VERSIONS_FILE)
     }
 
     /// Path of the mail state file, which holds the unsent emails and the events already reported.

@@ -155,22 +155,12 @@ struct Record {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     valid: Option<bool>,
     erased: bool,
-    purpose: StoredPurpose,
+    purpose: Purpose,
     manifest: ByteBuf,
     received: u64,
     publisher: PublisherId,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     requested: Option<RequestStamp>,
-}
-
-#[derive(Deserialize, Serialize)]
-#[serde(untagged)]
-enum StoredPurpose {
-    Current(Purpose),
-    /// Up to 0.11, a request took the place of the purpose.
-    Legacy {
-        requested: RequestStamp,
-    },
 }
 
 /// Reads the manifest of the file set `id` without opening the store in `folder`. Returns `None` if
@@ -221,10 +211,6 @@ fn decode(bytes: &[u8]) -> Option<(Kept, Manifest)> {
     let held = files
         .filter(|(_, is_held)| **is_held == 1)
         .map(|(file, _)| file.into());
-    let (purpose, requested) = match record.purpose {
-        StoredPurpose::Current(purpose) => (purpose, record.requested),
-        StoredPurpose::Legacy { requested } => (Purpose::Unassigned, Some(requested)),
-    };
 
     let kept = Kept {
         set: FileSet {
@@ -233,8 +219,8 @@ fn decode(bytes: &[u8]) -> Option<(Kept, Manifest)> {
             manifest: manifest.digest(),
         },
         retention: Retention {
-            purpose,
-            requested,
+            purpose: record.purpose,
+            requested: record.requested,
             is_erased: record.erased,
             audience: Audience::Nobody,
         },
@@ -258,7 +244,7 @@ pub(super) fn write(folder: &Path, kept: &Kept, manifest: &Manifest) -> Result<(
         slug: kept.set.slug.clone(),
         valid: kept.valid,
         erased: kept.retention.is_erased,
-        purpose: StoredPurpose::Current(kept.retention.purpose),
+        purpose: kept.retention.purpose,
         manifest: ByteBuf::from(manifest.encode()),
         received: kept.received,
         publisher: kept.set.publisher,

@@ -1,8 +1,6 @@
 //! File sets: what they hold, the quotas, eviction and garbage collection.
 
-use kreisnetz_blobs::{
-    Blob, BlobStore, FileSet, ManifestSummary, Purpose, RequestStamp, Retention, RoomError,
-};
+use kreisnetz_blobs::{Blob, BlobStore, FileSet, ManifestSummary, Purpose, Retention, RoomError};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_identity::{Digest, PublisherId};
 
@@ -216,30 +214,6 @@ fn request_protects_a_copy_and_leaves_its_purpose() {
     fixture.store.make_room(FIRST, LIMITS.total).unwrap();
     assert_eq!(fixture.store.get(&id).unwrap().retention.purpose, FIFTH);
     assert!(fixture.store.get(&other).is_none());
-}
-
-#[test]
-fn reads_requests_of_earlier_releases() {
-    let purposes: [(&[u8], _); 2] = [
-        (b"\xa1\x69requested\xa0", None),
-        (b"\xa1\x69requested\xa1\x65since\x07", Some(7)),
-    ];
-    for (purpose, since) in purposes {
-        let fixture = TestStore::empty();
-        let id = receive(&fixture.store, (1, "a"), b"1", Purpose::Own);
-        let path = fixture.folder.path().join("kept").join(id.to_string());
-        let mut record = std::fs::read(&path).unwrap();
-        let start = record
-            .windows(4)
-            .position(|bytes| bytes == b"\x63own")
-            .unwrap();
-        record.splice(start..start + 4, purpose.iter().copied());
-        std::fs::write(&path, record).unwrap();
-
-        let retention = fixture.reopened().store.get(&id).unwrap().retention;
-        assert_eq!(retention.purpose, Purpose::Unassigned);
-        assert_eq!(retention.requested, Some(RequestStamp { since }));
-    }
 }
 
 #[test]

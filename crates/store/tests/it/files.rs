@@ -122,27 +122,6 @@ fn invalid_file_is_rejected_and_left_unmodified() {
 }
 
 #[test]
-fn counts_entries_when_no_total_is_stored() {
-    let home = Home::new();
-    let mut store = home.create();
-    uelzen().publish(&mut store, vec![put("a", "1")]).unwrap();
-    drop(store);
-    let database = redb::Database::open(home.store()).unwrap();
-    let transaction = database.begin_write().unwrap();
-    let meta = redb::TableDefinition::<&str, &[u8]>::new("meta_1");
-    let mut meta = transaction.open_table(meta).unwrap();
-    assert!(meta.remove("references").unwrap().is_some());
-    drop(meta);
-    transaction.commit().unwrap();
-    drop(database);
-
-    let mut store = Store::open(&home.store()).unwrap();
-    assert_eq!(store.reader().entry_count().unwrap(), 1);
-    uelzen().publish(&mut store, vec![put("b", "1")]).unwrap();
-    assert_eq!(store.reader().entry_count().unwrap(), 2);
-}
-
-#[test]
 fn rejects_other_layout_versions() {
     // No release has written format 4.
     for version in [4, kreisnetz_store::FORMAT + 1] {

@@ -17,7 +17,6 @@ pub(super) type Arguments = BTreeMap<Cow<'static, str>, Value>;
 /// In JSON it is `{"message": "3 days ago", "message_key": "ago-days", "args": {"count": 3}}`.
 #[derive(Clone, Debug, Eq)]
 pub struct Message {
-    /// Empty if the message comes from version 0.11 or earlier, which sent only text.
     pub(super) key: Cow<'static, str>,
     pub(super) args: Arguments,
     /// The text that another process sent along, in case this version lacks the message.

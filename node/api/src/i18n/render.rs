@@ -113,21 +113,11 @@ struct Document {
     /// The text in English.
     message: String,
     /// Name of the text. It may change with any version.
-    #[serde(default)]
     message_key: String,
     /// The values that the text contains.
-    #[serde(default)]
     // Generators of clients fail on a recursive union, so the schema leaves the values open.
     #[schemars(with = "serde_json::Map<String, serde_json::Value>")]
     args: Arguments,
-}
-
-/// A node of version 0.11 may still be running after an upgrade, and sends its hints as strings.
-#[derive(Deserialize)]
-#[serde(untagged)]
-enum Received {
-    Document(Document),
-    Text(String),
 }
 
 impl JsonSchema for Message {
@@ -153,16 +143,11 @@ impl Serialize for Message {
 
 impl<'de> Deserialize<'de> for Message {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        Ok(match Received::deserialize(deserializer)? {
-            Received::Document(document) => Self {
-                key: document.message_key.into(),
-                args: document.args,
-                fallback: Some(document.message.into()),
-            },
-            Received::Text(text) => Self {
-                fallback: Some(text.into()),
-                ..Self::unchecked("")
-            },
+        let document = Document::deserialize(deserializer)?;
+        Ok(Self {
+            key: document.message_key.into(),
+            args: document.args,
+            fallback: Some(document.message.into()),
         })
     }
 }

@@ -444,7 +444,7 @@ fn received_arguments_and_texts_are_cleaned() {
         json!([hostile]),
         json!({ "lines": [hostile] }),
         json!({ "command": format!("kreisnetz show {hostile}") }),
-        json!({ "message": hostile, "message_key": "moon-phase" }),
+        json!({ "message": hostile, "message_key": "moon-phase", "args": {} }),
     ] {
         let message = received(json!({
             "message": "",
@@ -454,35 +454,6 @@ fn received_arguments_and_texts_are_cleaned() {
         let text = Language::English.say(message);
         assert!(text.ends_with(" uelzen/[2Jkuubu"), "{text:?}");
     }
-}
-
-#[test]
-fn an_error_of_version_0_11_keeps_its_texts() {
-    let document = json!({ "schema": "kreisnetz.error/1", "error": {
-        "slug": "draft_invalid",
-        "exit": 7,
-        "message": "1 error",
-        "hints": ["correct it"],
-        "help": "draft_invalid",
-        "context": { "errors": "1" },
-        "problems": [{
-            "level": "error", "file": "a.toml", "line": 3, "column": 1, "key": "title",
-            "slug": "text_too_long",
-            "args": { "actual": "121", "limit": "120" },
-            "message": "121 characters; at most 120",
-        }],
-    }});
-    let failure: Failure = serde_json::from_value(document).unwrap();
-    assert_eq!(failure.code(), ErrorCode::DraftInvalid);
-    assert_eq!(Language::German.say(failure.message()), "1 error");
-    assert_eq!(Language::German.say(&failure.hints()[0]), "correct it");
-
-    let problem = &failure.problems()[0];
-    assert_eq!(problem.location(), "a.toml:3:1: title");
-    assert_eq!(
-        Language::German.say(&problem.message),
-        "121 characters; at most 120"
-    );
 }
 
 #[test]
@@ -516,7 +487,7 @@ fn missing_argument_is_a_programming_error() {
 
 #[test]
 fn error_with_unknown_code_keeps_its_message() {
-    let newer = r#"{"schema":"kreisnetz.error/1","error":{"slug":"moon_phase","exit":60,"message":"wait for the full moon","hints":[],"help":"moon_phase","context":{}}}"#;
+    let newer = r#"{"schema":"kreisnetz.error/1","error":{"slug":"moon_phase","exit":60,"message":"wait for the full moon","hints":[],"help":"moon_phase","message_key":"error-moon_phase","args":{}}}"#;
     let failure: Failure = serde_json::from_str(newer).unwrap();
     assert_eq!(
         (

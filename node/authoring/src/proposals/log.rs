@@ -1,20 +1,17 @@
 //! The log file, which records who wrote and who signed each proposal.
 //!
 //! It has one JSON object per line. A line contains no text of an entry, so an erasure does not
-//! affect it. Only the lines of 0.11 and earlier have titles and comments.
+//! affect it.
 
-use std::collections::BTreeMap;
 use std::fs::{File, OpenOptions};
-use std::io::{self, BufRead, BufReader, BufWriter, Write};
+use std::io::{self, Write};
 use std::os::unix::fs::{FileExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::Moment;
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_home::{AtomicFile, SECRET_MODE, io_failure, is_absent, open_file, sync_parent};
-use kreisnetz_query::QueryView;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_home::{SECRET_MODE, io_failure, is_absent, open_file, sync_parent};
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
 
 use crate::desk::Summary;
 
@@ -102,84 +99,6 @@ impl Log {
             .filter_map(|line| serde_json::from_slice::<Line>(line).ok());
         Ok(lines.find(|line| line.id == id))
     }
-
-    /// Removes the titles of erased and blocked entries, and the comments on them, from the lines of
-    /// 0.11 and earlier.
-    pub(super) fn redact_old_lines(&self, view: &QueryView) -> Result<(), Failure> {
-        // Only the last line of a proposal for a new entry has its slug.
-        let mut names = BTreeMap::new();
-        self.visit(|_, line| {
-            if let Some(id) = line["proposal"]["id"].as_str() {
-                for name in old_subjects(&line) {
-                    if view.must_delete(name)? {
-                        names.insert(id.to_owned(), name.to_owned());
-                    }
-                }
-            }
-            Ok(())
-        })?;
-
-        let mut has_text = false;
-        self.visit(|_, line| {
-            has_text |= redacted(line, &names).is_some();
-            Ok(())
-        })?;
-        if !has_text {
-            return Ok(());
-        }
-
-        let failed = |error: io::Error| io_failure(&self.path, &error);
-        let mut target = AtomicFile::create(&self.path, SECRET_MODE)?;
-        let mut output = BufWriter::new(target.file().ok_or(ErrorCode::Internal)?);
-        self.visit(|bytes, line| {
-            let written = match redacted(line, &names) {
-                Some(line) => write!(output, "{line}"),
-                None => output.write_all(bytes),
-            };
-            written.and_then(|()| writeln!(output)).map_err(failed)
-        })?;
-        output.flush().map_err(failed)?;
-        drop(output);
-        target.commit(&self.path)
-    }
-
-    /// Passes each line to `visit`, as bytes and as JSON. A damaged line is `null`.
-    fn visit(
-        &self,
-        mut visit: impl FnMut(&[u8], Value) -> Result<(), Failure>,
-    ) -> Result<(), Failure> {
-        let file = match open_file(&self.path) {
-            Err(error) if is_absent(&self.path, &error) => return Ok(()),
-            file => file.map_err(|error| io_failure(&self.path, &error))?,
-        };
-        BufReader::new(file).split(b'\n').try_for_each(|line| {
-            let line = line.map_err(|error| io_failure(&self.path, &error))?;
-            visit(&line, serde_json::from_slice(&line).unwrap_or_default())
-        })
-    }
-}
-
-/// Returns the slugs and references of the entries that a line of 0.11 concerns.
-fn old_subjects(line: &Value) -> impl Iterator<Item = &str> {
-    let action = &line["proposal"]["action"];
-    let subject = action["slug"].as_str().or(action["reference"].as_str());
-    let entries = line["entries"].as_array().into_iter().flatten();
-    entries
-        .filter_map(|reference| reference.as_str()?.rsplit('/').next())
-        .chain(subject)
-}
-
-/// Returns a line of 0.11 without its text, or `None` if it can stay as it is. `names` has the
-/// replacement for the title, by the proposal's id.
-fn redacted(mut line: Value, names: &BTreeMap<String, String>) -> Option<Value> {
-    let proposal = line.get_mut("proposal")?;
-    let name = names.get(proposal.get("id")?.as_str()?)?.as_str();
-    if proposal["title"] == name && proposal["comment"].is_null() {
-        return None;
-    }
-    proposal["title"] = name.into();
-    proposal["comment"] = Value::Null;
-    Some(line)
 }
 
 /// Reads up to `limit` bytes from the end of `file`.

@@ -16,7 +16,7 @@ impl Proposals {
     pub fn sweep(&self, view: &QueryView, now: Moment) -> Result<(), Failure> {
         let _guard = self.lock();
         // One failure must not keep the other proposals from being deleted.
-        let mut result = self.log.redact_old_lines(view);
+        let mut result = Ok(());
         for id in self.ids()? {
             result = result.and(self.sweep_one(view, &id, now));
         }

@@ -885,27 +885,6 @@ fn block_deletes_the_proposals_about_an_entry() {
 }
 
 #[test]
-fn erasure_reaches_the_log_of_earlier_releases() {
-    let [office] = offices(["uelzen"]);
-    office.publish_guide();
-    let old = [
-        r#"{"event":"returned","proposal":{"id":"a","title":"Geheim","comment":{"text":"Geheim"}}}"#,
-        r#"{"user":"k.meier","proposal":{"id":"a","title":"Geheim"},"entries":["uelzen/termine"]}"#,
-        r#"{"proposal":{"id":"b","title":"Geheim","action":{"type":"confirm","slug":"termine"}}}"#,
-        r#"{"proposal":{"id":"c","title":"Rufbus","action":{"type":"vouch"}}}"#,
-        "torn",
-    ];
-    fs::write(office.log_path(), old.join("\n")).unwrap();
-    office.publish(&withdrawal_of_guide(), &[("reason", "legal")], &[]);
-    office.sweep();
-
-    let log = fs::read_to_string(office.log_path()).unwrap();
-    assert!(!log.contains("Geheim") && log.contains("k.meier"), "{log}");
-    let lines: Vec<_> = log.lines().collect();
-    assert_eq!((lines.len(), &lines[3..5]), (6, &old[3..]));
-}
-
-#[test]
 fn proposal_limit_is_enforced_per_author() {
     let [office] = offices(["uelzen"]);
     let save = |user| {

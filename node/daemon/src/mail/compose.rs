@@ -17,7 +17,7 @@ use kreisnetz_identity::{Digest, Timestamp};
 use kreisnetz_wording::text::{capitalize, join_nonempty, line, quoted, truncate_words};
 use kreisnetz_wording::{labels, notices};
 
-use super::outbox::{Audience, Message, Origin, Section};
+use super::outbox::{Audience, Message, Section};
 
 /// Maximum length of a wrapped line, in characters.
 const LINE_CHARS: usize = 68;
@@ -125,7 +125,7 @@ impl Composer {
             heading: self.say(heading(item.what, &county)),
             details: details.iter().map(|detail| defang(detail)).collect(),
             next: Some(next),
-            origin: Some(Origin::Inbox(item.id.clone())),
+            origin: Some(item.id.clone()),
         }
     }
 

@@ -51,16 +51,8 @@ pub(super) struct Section {
     pub(super) details: Vec<String>,
     /// The suggested next step: either a link to our staff pages or a command to run.
     pub(super) next: Option<String>,
-    pub(super) origin: Option<Origin>,
-}
-
-/// Where the text quoted in a mail section comes from.
-#[derive(Clone, Debug, Deserialize, Serialize)]
-pub(super) enum Origin {
-    /// The id of an inbox item.
-    Inbox(String),
-    /// The reference of an entry. Only mail that 0.11 or earlier has queued has this.
-    Entry(String),
+    /// The id of the inbox item whose text the section quotes.
+    pub(super) origin: Option<String>,
 }
 
 /// Queued messages, oldest first.
@@ -127,16 +119,12 @@ impl Outbox {
     ///
     /// `current` looks up the latest details of a message section. If it returns `None`, the
     /// section shows `note` instead.
-    pub(super) fn redact(
-        &mut self,
-        note: &str,
-        current: impl Fn(&Origin, &[String]) -> Option<Vec<String>>,
-    ) {
+    pub(super) fn redact(&mut self, note: &str, current: impl Fn(&str) -> Option<Vec<String>>) {
         for section in self.0.iter_mut().flat_map(|message| &mut message.sections) {
             let Some(origin) = &section.origin else {
                 continue;
             };
-            if let Some(details) = current(origin, &section.details) {
+            if let Some(details) = current(origin) {
                 section.details = details;
             } else {
                 section.origin = None;

@@ -245,9 +245,9 @@ fn events_wait_while_the_outbox_is_full() {
 fn erased_text_is_removed_from_queued_messages() {
     let mut schedule = started();
     schedule.alert(&at(1), &[item("recall", "a", 0)]);
-    schedule.outbox.redact("outdated", |_, _| Some(Vec::new()));
+    schedule.outbox.redact("outdated", |_| Some(Vec::new()));
     assert!(!json!(schedule).to_string().contains("Secret"));
-    schedule.outbox.redact("outdated", |_, _| None);
+    schedule.outbox.redact("outdated", |_| None);
     assert!(drain(&mut schedule)[0].contains("that we use or consider\n  | outdated\n"));
 }
 

@@ -8,24 +8,17 @@ use kreisnetz_api::failure::Failure;
 
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::proposals;
-use kreisnetz_home::{
-    HOLDINGS_FILE, IMPORTS_FILE, VERSIONS_FILE, charter_file, io_failure, is_absent,
-};
+use kreisnetz_home::{HOLDINGS_FILE, charter_file, io_failure, is_absent};
 use kreisnetz_replica::index::SYNONYMS_FILE;
 
 /// The files at the top of the home that a backup contains. Another one needs a new `SCHEMA`.
-const FILES: [&str; 6] = [
+const FILES: [&str; 5] = [
     "config.toml",
     SYNONYMS_FILE,
     HOLDINGS_FILE,
-    // It remains until the node first starts after an upgrade.
-    VERSIONS_FILE,
     charter_file::FILE_NAME,
     kreisnetz_home::policy::FILE_NAME,
 ];
-
-/// The files that only the backups of 0.10 and 0.11 contain.
-const EARLIER_FILES: [&str; 2] = [IMPORTS_FILE, "saved-searches.txt"];
 
 const FOLDERS: [&str; 2] = ["conflicts", proposals::FOLDER];
 
@@ -33,7 +26,7 @@ const FOLDERS: [&str; 2] = ["conflicts", proposals::FOLDER];
 pub(super) fn is_restorable(name: &str) -> bool {
     match name.split_once('/') {
         Some((folder, _)) => FOLDERS.contains(&folder),
-        None => FILES.contains(&name) || EARLIER_FILES.contains(&name),
+        None => FILES.contains(&name),
     }
 }
 
@@ -105,7 +98,6 @@ mod tests {
         for name in [
             "config.toml",
             "proposals/log.jsonl",
-            "saved-searches.txt",
             "conflicts/kuubu.1/.plan",
         ] {
             assert!(is_restorable(name), "{name}");

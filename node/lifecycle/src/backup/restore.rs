@@ -17,8 +17,8 @@ use super::{CATALOG, METADATA};
 use crate::backup::clear_home;
 use crate::backup::verify::{VerifiedBackup, absent_slugs};
 use kreisnetz_home::{
-    AtomicFile, FOLDER_MODE, HOLDINGS_FILE, Home, PLAIN_MODE, SECRET_MODE, VERSIONS_FILE,
-    create_folder, io_failure, store, write_new,
+    AtomicFile, FOLDER_MODE, HOLDINGS_FILE, Home, PLAIN_MODE, SECRET_MODE, create_folder,
+    io_failure, store, write_new,
 };
 
 /// A restore that has passed its checks. Nothing is written until [`Restore::apply`].
@@ -150,7 +150,7 @@ fn write_member(home: &Home, name: &str, source: &mut dyn Read) -> Result<(), Fa
         create_folder(folder, FOLDER_MODE)?;
     }
 
-    let mode = if ["config.toml", HOLDINGS_FILE, VERSIONS_FILE].contains(&name) {
+    let mode = if ["config.toml", HOLDINGS_FILE].contains(&name) {
         SECRET_MODE
     } else {
         PLAIN_MODE

@@ -25,28 +25,19 @@ pub struct Adoption {
     /// The adopted entry, as named in the adoption. For the use of a product, the adoption itself.
     pub target: Subject,
     /// The version in use, if the adopter published it. Few do.
-    version: Option<Box<PublishedVersion>>,
+    version: Option<Box<VersionInUse>>,
     pub stage: Stage,
     /// Start date of the current stage.
     pub since: Option<Date>,
     pub amounts: Amounts,
 }
 
-/// Like [`VersionInUse`], whose encoding omits absent fields. That of the rows cannot.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
-struct PublishedVersion {
-    pin: Option<(u64, Digest)>,
-    name: Option<String>,
-}
-
 /// The adopted version, as far as it is known.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 pub struct VersionInUse {
     /// Sequence number and digest of the entry at the time of adoption.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pin: Option<(u64, Digest)>,
     /// Name of the version that the county runs.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
 }
 
@@ -84,11 +75,11 @@ impl Adoption {
             Some(about) => (about.publisher(), about.slug().clone()),
             None => (adopter, entry.slug().clone()),
         };
-        let version = PublishedVersion {
+        let version = VersionInUse {
             pin: about.and_then(EntryRef::pin),
             name: view.version().map(str::to_owned),
         };
-        let is_version_stated = version != PublishedVersion::default();
+        let is_version_stated = version != VersionInUse::default();
 
         Some(Self {
             adopter,

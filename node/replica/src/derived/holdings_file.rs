@@ -1,16 +1,13 @@
-//! Reads and writes the holdings, and takes over the versions that 0.10 and 0.11 recorded.
+//! Reads and writes the holdings.
 
 use std::fs;
-use std::path::Path;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_blobs::Purpose;
 use kreisnetz_home::{Home, SECRET_MODE, io_failure, is_absent, read_file, replace};
 use kreisnetz_identity::Timestamp;
-use serde::Serialize;
-use serde::de::DeserializeOwned;
 
-use super::{Catalogs, Holding, Holdings, Subject, VersionInUse, in_use};
+use super::{Catalogs, Holding, Holdings, Subject, in_use};
 
 /// Maximum size of the file. A holding takes about 250 bytes.
 const FILE_BYTES_MAX: usize = 64 << 20;
@@ -21,8 +18,8 @@ impl Holdings {
     /// A damaged file is set aside, so that the node still starts and receives recalls. `status`
     /// reports it.
     pub fn load(home: &Home, catalogs: Catalogs<'_>, now: Timestamp) -> Result<Self, Failure> {
-        let mut holdings = match read_list(home, &home.holdings())? {
-            Some(entries) => Self(entries.into_iter().collect()),
+        let mut holdings = match read(home)? {
+            Some(holdings) => holdings,
             None => Self::from_adoptions(home, catalogs)?,
         };
         holdings.review(catalogs, now)?;
@@ -33,28 +30,12 @@ impl Holdings {
     pub(crate) fn save(&self, home: &Home) -> Result<(), Failure> {
         let entries: Vec<_> = self.0.iter().collect();
         let bytes = kreisnetz_cbor::encode(&entries);
-        replace(&home.holdings(), SECRET_MODE, &bytes)?;
-
-        // If the holdings were ever lost, the earlier record would bring back outdated versions.
-        let earlier = home.versions_in_use();
-        match fs::remove_file(&earlier) {
-            Err(error) if !is_absent(&earlier, &error) => Err(io_failure(&earlier, &error)),
-            _ => Ok(()),
-        }
+        replace(&home.holdings(), SECRET_MODE, &bytes)
     }
 
     /// Works out the holdings of a home that has no record of them.
     fn from_adoptions(home: &Home, catalogs: Catalogs<'_>) -> Result<Self, Failure> {
         let mut holdings = Self::default();
-        let versions: Option<Vec<(Subject, (Subject, VersionInUse))>> =
-            read_list(home, &home.versions_in_use())?;
-        for (key, (target, mut version)) in versions.into_iter().flatten() {
-            let row = catalogs.derived.model.row(&key);
-            if let Some(stated) = row.and_then(|row| row.adoption.as_ref()?.version()) {
-                version.name = Some(stated.to_owned());
-            }
-            holdings.adopt(&target, &Holding::of_version(version, catalogs.reader)?);
-        }
         if holdings.add_used(catalogs)?.is_empty() {
             return Ok(holdings);
         }
@@ -89,16 +70,14 @@ impl Holdings {
 }
 
 /// Returns `None` if the file is missing, or was damaged and has been set aside.
-fn read_list<T: DeserializeOwned + Serialize>(
-    home: &Home,
-    path: &Path,
-) -> Result<Option<Vec<T>>, Failure> {
+fn read(home: &Home) -> Result<Option<Holdings>, Failure> {
+    let path = &home.holdings();
     let bytes = match read_file(path, FILE_BYTES_MAX as u64) {
         Err(error) if is_absent(path, &error) => return Ok(None),
         read => read.map_err(|error| io_failure(path, &error))?,
     };
-    match kreisnetz_cbor::decode(&bytes, FILE_BYTES_MAX) {
-        Ok(list) => Ok(Some(list)),
+    match kreisnetz_cbor::decode::<Vec<(Subject, Vec<Holding>)>>(&bytes, FILE_BYTES_MAX) {
+        Ok(list) => Ok(Some(Holdings(list.into_iter().collect()))),
         Err(error) => {
             tracing::warn!(event = "holdings_damaged", path = %path.display(), %error, "the record of the saved releases is damaged");
             fs::rename(path, home.damaged_holdings()).map_err(|error| io_failure(path, &error))?;

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use std::fs::{self, DirBuilder, File, Permissions, TryLockError};
 use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
 use std::os::unix::fs::{DirBuilderExt, PermissionsExt};
-use std::path::{Component, Path, PathBuf};
+use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Value, msg, shell_quote};
@@ -113,11 +113,8 @@ impl FileList {
 
     fn read(&mut self) -> io::Result<BTreeSet<PathBuf>> {
         let text = io::read_to_string(&self.file.0)?;
-        let is_inside = |path: &PathBuf| {
-            path.components()
-                .all(|component| matches!(component, Component::Normal(_)))
-        };
-        Ok(text.lines().map(PathBuf::from).filter(is_inside).collect())
+        let paths = text.lines().filter(|line| line.parse::<SafePath>().is_ok());
+        Ok(paths.map(PathBuf::from).collect())
     }
 
     fn append(&mut self, paths: &BTreeSet<PathBuf>) -> io::Result<()> {
@@ -177,7 +174,6 @@ fn install(
     folder: &Path,
     list: &mut FileList,
 ) -> io::Result<()> {
-    // Older versions wrote paths that are too long for a `SafePath`, and those must be deleted too.
     let earlier = list.read()?;
     let paths: &BTreeSet<PathBuf> = &paths.iter().map(|path| path.as_str().into()).collect();
     for path in paths.union(&earlier) {

@@ -70,8 +70,7 @@ fn metrics_endpoint_requires_a_token() {
     node.start();
     node.wait_ready();
     assert_eq!(get(port, "/health/live", &[]).0, 200);
-    // Monitoring that was set up for 0.11 may still ask for a language.
-    let (code, _, ready) = get(port, "/health/ready?lang=de", &[]);
+    let (code, _, ready) = get(port, "/health/ready", &[]);
     assert!(
         code == 200
             && ready.contains(r#""id":"disk_low","level":"warning","message":"only "#)
