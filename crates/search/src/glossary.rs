@@ -1,8 +1,8 @@
-//! Word-by-word translation, so that German queries find entries that have no German text.
+//! Word-by-word translation, so that German queries find entries that have only an English text.
 //!
 //! The German words are indexed but never displayed. Inflections, compounds and synonyms of a query
-//! therefore apply to them at no cost to the query. The language tag does not select a glossary,
-//! because many `publiccode.yml` files declare French or Italian text as English.
+//! therefore apply to them at no cost to the query. The language tag is ignored, because
+//! `publiccode.yml` files often state the wrong one.
 
 use std::sync::LazyLock;
 
@@ -15,7 +15,7 @@ use crate::document::LocalText;
 /// Minimum length of a word prefix in the glossary, in bytes.
 const PREFIX_BYTES_MIN: usize = 4;
 
-/// A dictionary that maps normalized foreign words to German words.
+/// A dictionary that maps normalized English words to German words.
 #[derive(Default)]
 struct Glossary {
     words: FxHashMap<String, Vec<&'static str>>,
@@ -25,8 +25,8 @@ struct Glossary {
 static GLOSSARY: LazyLock<Glossary> = LazyLock::new(|| {
     let mut glossary = Glossary::default();
     let lines = include_str!("../words/foreign.txt").lines();
-    for (german, foreign) in lines.filter_map(|line| line.split_once(" < ")) {
-        for word in foreign.split_whitespace() {
+    for (german, english) in lines.filter_map(|line| line.split_once(" < ")) {
+        for word in english.split_whitespace() {
             let (map, word) = match word.strip_suffix('*') {
                 Some(prefix) => (&mut glossary.prefixes, prefix),
                 None => (&mut glossary.words, word),
@@ -74,7 +74,7 @@ impl Glossary {
     /// Appends the German translations of the words in `text` to `german`.
     fn translate(&self, text: &str, german: &mut Vec<&'static str>) {
         let mut words = analysis::surfaces(text, Language::English);
-        // Short words are mostly articles and prepositions, as in *posta di servizio*.
+        // Short words are mostly articles and prepositions, as in *speech to text*.
         words.retain(|word| word.len() > 2 || self.words.contains_key(word));
         for word in &words {
             german.extend(self.get(word, 0));

@@ -8,7 +8,7 @@ use crate::{DocumentId, tokenizer};
 
 /// Index format version. Bump it whenever the fields, their contents or the analysis change. An
 /// index with a different version is rebuilt.
-pub(crate) const INDEX_VERSION: u32 = 14;
+pub(crate) const INDEX_VERSION: u32 = 15;
 
 /// A class of text, such as title or summary, with its scoring parameters.
 #[derive(Clone, Copy, Debug)]

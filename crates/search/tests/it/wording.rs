@@ -16,18 +16,18 @@ const ENTRIES: [[&str; 4]; 7] = [
     ["office", "de", "LibreOffice", "Texte und Tabellen."],
     ["tresor", "de", "Keepass", "Eine Kennwortverwaltung."],
     [
-        "meteo",
-        "it",
-        "Bollettino",
-        "Allerta meteo e previsioni per i comuni.",
+        "weather",
+        "en",
+        "Bulletin",
+        "Weather alerts and forecasts for municipalities.",
     ],
     [
-        "pratiche",
-        "it",
-        "Scrivania",
-        "Gestione di pratiche e scadenze.",
+        "cases",
+        "en",
+        "Bureau",
+        "Management of dossiers and deadlines.",
     ],
-    ["postes", "en", "Annuaire", "La liste des codes postaux."],
+    ["codes", "en", "Registry", "The list of postal codes."],
 ];
 
 /// Returns the slugs of the hits, followed by those of the related entries.
@@ -59,8 +59,8 @@ fn search_finds_entries_despite_different_wording() {
         ("Libre Office", "office"),
         ("Pass Wort", "tresor"),
         ("Paswort", "tresor"),
-        ("Wetterwarnungen", "meteo"),
-        ("Postleitzahl", "postes"),
+        ("Wetterwarnungen", "weather"),
+        ("Postleitzahl", "codes"),
     ] {
         let hits = search(text);
         assert_eq!(hits.first().map(String::as_str), Some(first), "{text}");
