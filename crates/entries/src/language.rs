@@ -21,17 +21,6 @@ pub const LANGUAGES: &[&str] = &[
     "pl",
 ];
 
-/// Additional languages allowed in entries copied from public directories.
-pub const MIRRORED_LANGUAGES: &[&str] = &[
-    "bg", "ca", "el", "es", "et", "eu", "fi", "ga", "gl", "hr", "hu", "is", "it", "lb", "lt", "lv",
-    "mt", "nb", "nn", "no", "pt", "rm", "ro", "sk", "sl", "sv", "uk",
-];
-
-/// Returns whether `tag` is a supported language.
-fn is_known(tag: &str) -> bool {
-    LANGUAGES.contains(&tag) || MIRRORED_LANGUAGES.contains(&tag)
-}
-
 /// Whether `text` looks like a language tag or a vocabulary term. Such text is safe to display
 /// without escaping.
 pub(crate) fn is_token(text: &str) -> bool {
@@ -64,7 +53,10 @@ impl<'a> LangMap<'a> {
         lookup(language)
             .or_else(|| lookup("de"))
             .or_else(|| lookup("en"))
-            .or_else(|| self.iter().find(|(language, _)| is_known(language)))
+            .or_else(|| {
+                self.iter()
+                    .find(|(language, _)| LANGUAGES.contains(language))
+            })
             .or_else(|| self.iter().find(|(language, _)| is_token(language)))
     }
 

@@ -3,7 +3,7 @@
 use super::check::Check;
 use super::issue::PathStep;
 use super::{Shape, licence, slug};
-use crate::language::{LANGUAGES, MIRRORED_LANGUAGES, is_token};
+use crate::language::{LANGUAGES, is_token};
 use crate::person::{self, PersonalDataError};
 use crate::scalar;
 use crate::task;
@@ -115,16 +115,9 @@ impl<'a> Check<'a> {
             self.report(slug::NO_GERMAN, []);
         }
 
-        let extra = if super::mirror::is_mirrored(self.root()) {
-            MIRRORED_LANGUAGES
-        } else {
-            &[]
-        };
-
         for (language, value) in map.iter() {
-            let is_allowed = LANGUAGES.contains(&language)
-                || extra.contains(&language)
-                || (self.is_reader() && is_token(language));
+            let is_allowed =
+                LANGUAGES.contains(&language) || (self.is_reader() && is_token(language));
             self.descend(&PathStep::Key(language.to_owned()), |check| {
                 if is_allowed {
                     check.translation(value, max, form, is_role);

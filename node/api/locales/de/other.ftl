@@ -361,7 +361,6 @@ language-name =
         [de] Deutsch
         [en] Englisch
         [fr] Französisch
-        [it] Italienisch
         [nl] Niederländisch
         [pl] Polnisch
        *[other] { $tag }

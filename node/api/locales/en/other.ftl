@@ -340,7 +340,6 @@ language-name =
         [de] German
         [en] English
         [fr] French
-        [it] Italian
         [nl] Dutch
         [pl] Polish
        *[other] { $tag }

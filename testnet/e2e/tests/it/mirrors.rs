@@ -24,14 +24,14 @@ maintenance = { type = "internal" }
 software = { platforms = ["web"], type = "standalone/web", languages = ["de"], localisation_ready = false }
 "#;
 
-/// Publishes mirrors with only an Italian text, as 0.11 made them from a directory.
+/// Publishes mirrors with only an English text.
 fn publish_mirrors(node: &Node, source: &str, names: &[&str]) {
     for name in names {
         let draft = format!(
             "kind = 'asset'
              type = 'software'
              title = '{name}'
-             summary = {{ it = 'Prenotazioni' }}
+             summary = {{ en = 'Bookings' }}
              repository = 'https://code.example/heide/{name}'
              mirror = {{ source = '{source}', as_of = 2026-08-22 }}"
         );
