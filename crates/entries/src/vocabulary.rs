@@ -4,7 +4,6 @@
 //! Readers display unknown values verbatim.
 
 mod enums;
-pub mod publiccode;
 mod synonyms;
 mod tables;
 

@@ -23,7 +23,7 @@ use toml::Table;
 
 use self::uses::Uses;
 use crate::plan::{ChangeSet, Plan};
-use crate::{PlanSources, View, draft_text, files};
+use crate::{PlanSources, View, draft_text, files, publiccode};
 
 mod documents;
 mod references;
@@ -305,11 +305,14 @@ impl<'a> Planner<'a> {
             return text.text.clone();
         }
         let before = slug.parse().ok().and_then(|slug| self.previous(&slug));
-        let (Some(before), Ok(given)) = (before, text.text.parse::<Table>()) else {
+        let (Some(before), Ok(mut given)) = (before, text.text.parse::<Table>()) else {
             return text.text.clone();
         };
 
         let mut fields = self.fields(Some(&before));
+        if text.is_generated {
+            given.retain(|key, _| !publiccode::keeps_published(&fields, key));
+        }
         fields.extend(given);
         fields.to_string()
     }

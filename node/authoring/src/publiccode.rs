@@ -16,10 +16,10 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{DraftText, Problem};
 use kreisnetz_blobs::open_beneath;
-use kreisnetz_entries::Slug;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::vocabulary::AssetType;
+use kreisnetz_entries::{Slug, lenient};
 use toml::{Table, toml};
 
 pub use self::persons::has_personal_data;
@@ -35,16 +35,6 @@ const COPIED: &[(&str, &str)] = &[
     ("releaseDate", "released"),
     ("legal.license", "licence"),
     ("maintenance.type", "maintenance.type"),
-    ("isBasedOn", "software.based_on"),
-    ("platforms", "software.platforms"),
-    ("categories", "software.categories"),
-    ("softwareType", "software.type"),
-    ("intendedAudience.scope", "software.scopes"),
-    ("localisation.availableLanguages", "software.languages"),
-    (
-        "localisation.localisationReady",
-        "software.localisation_ready",
-    ),
 ];
 
 /// The languages in which the program shows entries.
@@ -116,10 +106,8 @@ impl Publiccode {
         pictures(&mut reader, &root, "logo", "logo", format_of);
         descriptions(&mut reader, &root, format_of);
         state(&mut reader, &root);
-        owner(&mut reader, &root);
         maintainers(&mut reader, &root);
-        dependencies(&mut reader, &root);
-        standards(&mut reader, &root);
+        requirements(&mut reader, &root);
         for repeated in document.repeated() {
             reader.warn(&repeated, msg!("problem-publiccode_repeated"));
         }
@@ -151,6 +139,14 @@ impl Publiccode {
             ..DraftText::default()
         }
     }
+}
+
+/// Whether the field `key` keeps its `published` value, whatever a `publiccode.yml` states.
+///
+/// The file only prefills the requirements, because authors add what a list of dependencies cannot
+/// express, such as the staff that is needed.
+pub(crate) fn keeps_published(published: &Table, key: &str) -> bool {
+    key == "requirements" && published.contains_key(key)
 }
 
 fn descriptions<'a>(reader: &mut Reader<'a>, root: &Node<'a>, format_of: FormatOf<'_>) {
@@ -266,13 +262,6 @@ fn state<'a>(reader: &mut Reader<'a>, root: &Node<'a>) {
     reader.put(&status, "state", state.into());
 }
 
-fn owner<'a>(reader: &mut Reader<'a>, root: &Node<'a>) {
-    let owner = reader.find(root, "legal.mainCopyrightOwner");
-    if let Some(owner) = owner.or_else(|| reader.find(root, "legal.repoOwner")) {
-        organisation(reader, &owner, "copyright");
-    }
-}
-
 fn maintainers<'a>(reader: &mut Reader<'a>, root: &Node<'a>) {
     if let Some(contact) = reader.items(root, "maintenance.contacts").first() {
         reader.note(contact, msg!("problem-publiccode_contacts"));
@@ -307,33 +296,23 @@ fn organisation<'a>(reader: &mut Reader<'a>, name: &Node<'a>, field: &str) {
     }
 }
 
-fn standards<'a>(reader: &mut Reader<'a>, root: &Node<'a>) {
-    for item in reader.items(root, "supports") {
-        let Some(id) = item.get("id").and_then(|id| id.text()) else {
-            reader.skip(&item);
-            continue;
-        };
-        if let Some(value) = reader.convert(&item, id.trim_start_matches("alias:"), "standards") {
-            reader.put(&item, "standards", value);
-        }
-    }
-}
-
-fn dependencies<'a>(reader: &mut Reader<'a>, root: &Node<'a>) {
-    for path in [
-        "dependsOn.open",
-        "dependsOn.proprietary",
-        "dependsOn.hardware",
-    ] {
-        for item in reader.items(root, path) {
-            let Some(text) = dependency(&item) else {
-                reader.skip(&item);
-                continue;
-            };
-            if let Some(value) = reader.convert(&item, &text, "software.depends_on") {
-                reader.put(&item, "software.depends_on", value);
+fn requirements<'a>(reader: &mut Reader<'a>, root: &Node<'a>) {
+    let Some(section) = root.get("dependsOn") else {
+        return;
+    };
+    let mut dependencies = Vec::new();
+    for key in ["open", "proprietary", "hardware"] {
+        for item in reader.items(&section, key) {
+            match dependency(&item) {
+                Some(text) => dependencies.push(text),
+                None => reader.skip(&item),
             }
         }
+    }
+
+    // The names have no language, and a county's text must exist in German.
+    if let Some(text) = reader.convert(&section, &dependencies.join(", "), "requirements.de") {
+        reader.put(&section, "requirements.de", text);
     }
 }
 
@@ -345,6 +324,9 @@ fn dependency(item: &Node<'_>) -> Option<String> {
         if let Some(version) = part(key) {
             text = format!("{text} {sign}{version}");
         }
+    }
+    if part("optional").and_then(lenient::boolean) == Some(true) {
+        text += " (optional)";
     }
     Some(text)
 }

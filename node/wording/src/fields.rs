@@ -7,7 +7,6 @@
 use kreisnetz_entries::county;
 use kreisnetz_entries::schema::{self, Field, Shape};
 use kreisnetz_entries::vocabulary::MAINTENANCE;
-use kreisnetz_entries::vocabulary::publiccode::{self, FieldOfUse};
 use serde_json::{Map, Value};
 
 use super::text::{capitalize, join_nonempty};
@@ -183,25 +182,9 @@ pub(super) fn value(language: Language, name: &str, shape: &Shape, raw: &Value) 
             .map_or_else(|| number.to_string(), |number| integer(language, number)),
         (Shape::Ref(_), Value::Object(_)) => reference(raw),
         (Shape::Table(fields), Value::Object(map)) => table(language, name, fields, map),
-        (_, Value::String(tag)) if name == "languages" => language.say(msg!("language-name", tag)),
-        (_, Value::String(tag)) if name == "platforms" => language.say(msg!("platform-name", tag)),
-        (_, Value::String(word)) if name == "categories" => {
-            field_of_use(language, publiccode::category(word), word)
-        }
-        (_, Value::String(word)) if name == "scopes" => {
-            field_of_use(language, publiccode::scope(word), word)
-        }
         (_, Value::String(words)) => terminal::line(words),
         (_, other) => terminal::line(&other.to_string()),
     }
-}
-
-/// Returns the label of a software category, or `word` in quotes if it is unknown.
-fn field_of_use(language: Language, known: Option<&FieldOfUse>, word: &str) -> String {
-    known.map_or_else(
-        || language.say(msg!("quotation", text = word)),
-        |known| known.term.label(language.tag()).to_owned(),
-    )
 }
 
 fn table(language: Language, name: &str, fields: &[Field], map: &Map<String, Value>) -> String {
@@ -235,14 +218,10 @@ fn table(language: Language, name: &str, fields: &[Field], map: &Map<String, Val
             parts(&["estimate", "covers"], "; "),
         ),
         _ => {
-            let mut formatted: Vec<_> = fields
+            let formatted = fields
                 .iter()
-                .filter(|field| !matches!(field.shape, Shape::Signature))
-                .collect();
-            formatted.sort_by_key(|field| field.name != "type");
-            // The parts of `software` are lists themselves.
-            let separator = if name == "software" { "; " } else { ", " };
-            join_nonempty(formatted.iter().map(|field| part(field.name)), separator)
+                .filter(|field| !matches!(field.shape, Shape::Signature));
+            join_nonempty(formatted.map(|field| part(field.name)), ", ")
         }
     }
 }

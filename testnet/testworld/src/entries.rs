@@ -29,7 +29,6 @@ pub fn asset(slug: &str, title: &str, version: &str) -> Change {
             "state": "operation",
             "type": "software", "licence": "EUPL-1.2", "version": version, "privacy": "personal",
             "maintenance": { "type": "community" }, "repository": format!("https://code.example/{slug}"),
-            "software": { "platforms": ["web"], "type": "standalone/web", "languages": ["de"], "localisation_ready": true },
         },
     });
     put(slug, &root)

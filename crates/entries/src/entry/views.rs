@@ -230,7 +230,6 @@ impl<'a> AssetView<'a> {
         /// Returns the URL of the source repository.
         repository: text;
         features: langs;
-        standards: texts;
         maintained_until: date;
         /// Returns the asset that takes the place of this one.
         successor: reference;
@@ -242,11 +241,6 @@ impl<'a> AssetView<'a> {
         privacy: text;
         /// Returns what is new in this version.
         release_notes: lang;
-    }
-
-    /// Returns the fields taken from publiccode.yml: platforms, type, categories and so on.
-    pub fn software(&self) -> Option<&'a TreeMap> {
-        self.0.map("software")
     }
 }
 

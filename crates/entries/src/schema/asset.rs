@@ -11,7 +11,7 @@ use super::{
 use crate::task::TASKS_MAX;
 use crate::tree::TreeMap;
 use crate::vocabulary::{
-    ACCESSIBILITY, ASSET_TYPE, AssetType, MAINTENANCE, PRIVACY, SOFTWARE_TYPE, SOLUTION_STATE,
+    ACCESSIBILITY, ASSET_TYPE, AssetType, MAINTENANCE, PRIVACY, SOLUTION_STATE,
 };
 
 pub(super) const ASSET: Schema = Schema {
@@ -105,13 +105,6 @@ pub(super) const ASSET: Schema = Schema {
         PAGES,
         mirror::FIELD,
         // The rest is kept for `publiccode.yml`.
-        Field::optional(
-            "copyright",
-            Shape::Line { max: 150 },
-            "Rechteinhaber",
-            "copyright",
-        )
-        .set_by_command(),
         Field::optional("released", Shape::PastDate, "erschienen am", "released on")
             .set_by_command(),
         Field::optional(
@@ -121,22 +114,8 @@ pub(super) const ASSET: Schema = Schema {
             "features",
         )
         .set_by_command(),
-        Field::optional(
-            "standards",
-            Shape::list(&Shape::Line { max: 40 }, 20),
-            "Standards",
-            "standards",
-        )
-        .set_by_command(),
         Field::optional("maintenance", MAINTENANCE_TABLE, "Wartung", "maintenance")
             .set_by_command(),
-        Field::optional(
-            "software",
-            SOFTWARE,
-            "Technik, aus publiccode.yml",
-            "software details, as in publiccode.yml",
-        )
-        .set_by_command(),
     ],
     rules,
     change_rules: check_release,
@@ -185,57 +164,6 @@ const MAINTENANCE_TABLE: Shape = Shape::Table(&[
         Shape::Line { max: 100 },
         "Einrichtung",
         "organisation",
-    ),
-]);
-
-const SOFTWARE: Shape = Shape::Table(&[
-    Field::optional(
-        "platforms",
-        Shape::list(&Shape::Line { max: 40 }, 10),
-        "Plattformen",
-        "platforms",
-    ),
-    Field::optional(
-        "type",
-        Shape::Term(&SOFTWARE_TYPE),
-        "Art der Software",
-        "type of software",
-    ),
-    Field::optional(
-        "categories",
-        Shape::list(&Shape::Line { max: 60 }, 10),
-        "Kategorien",
-        "categories",
-    ),
-    Field::optional(
-        "scopes",
-        Shape::list(&Shape::Line { max: 40 }, 24),
-        "Aufgabenbereiche",
-        "sectors",
-    ),
-    Field::optional(
-        "languages",
-        Shape::list(&Shape::Line { max: 20 }, 30),
-        "Sprachen",
-        "languages",
-    ),
-    Field::optional(
-        "localisation_ready",
-        Shape::Bool,
-        "weitere Sprachen möglich",
-        "can be localised",
-    ),
-    Field::optional(
-        "based_on",
-        Shape::list(&Shape::Url, 4),
-        "beruht auf",
-        "based on",
-    ),
-    Field::optional(
-        "depends_on",
-        Shape::list(&Shape::Line { max: 60 }, 20),
-        "setzt voraus",
-        "depends on",
     ),
 ]);
 

@@ -305,42 +305,6 @@ pub const MAINTENANCE: Vocabulary = Vocabulary {
     ],
 };
 
-/// The values of `softwareType` in publiccode.yml.
-pub const SOFTWARE_TYPE: Vocabulary = Vocabulary {
-    name: "software-type",
-    terms: &[
-        term("standalone/mobile", "App", "mobile app"),
-        term(
-            "standalone/iot",
-            "Gerät im Internet der Dinge",
-            "IoT device",
-        ),
-        term(
-            "standalone/desktop",
-            "Arbeitsplatzprogramm",
-            "desktop program",
-        ),
-        term("standalone/web", "Webanwendung", "web application"),
-        term(
-            "standalone/backend",
-            "Serveranwendung",
-            "server application",
-        ),
-        term(
-            "standalone/other",
-            "sonstige Anwendung",
-            "other application",
-        ),
-        term("addon", "Erweiterung", "add-on"),
-        term("library", "Programmbibliothek", "library"),
-        term(
-            "configurationFiles",
-            "Konfigurationsdateien",
-            "configuration files",
-        ),
-    ],
-};
-
 pub const ALL: &[&Vocabulary] = &[
     &TOPIC,
     &REPORT_TYPE,
@@ -358,5 +322,4 @@ pub const ALL: &[&Vocabulary] = &[
     &WITHDRAW_REASON,
     &STATE,
     &MAINTENANCE,
-    &SOFTWARE_TYPE,
 ];

@@ -450,7 +450,7 @@ proptest! {
 
     #[test]
     fn entries_built_from_drafts_pass_validation(
-        key in prop::sample::select(vec!["title", "tasks", "files", "software", "costs", "about", "maintenance", "licence", "released", "effort_days", "contact", "links"]),
+        key in prop::sample::select(vec!["title", "tasks", "files", "features", "costs", "about", "maintenance", "licence", "released", "effort_days", "contact", "links"]),
         value in prop::sample::select(vec!["1", "-1", "1.5", "true", "\"\"", "\"x\"", "[]", "{}", "[1]", "[[]]", "[{}]", "{ de = 1 }", "{ a = { b = [1] } }", "2026-01-01", "2026-01-01T00:00:00Z", "nan", "0x7fffffffffffffff"]),
     ) {
         let toml = if ASSET.lines().any(|line| line.starts_with(&format!("{key} = "))) { edit(ASSET, key, Some(value)) } else { add(ASSET, &format!("{key} = {value}")) };

@@ -54,7 +54,6 @@ privacy = "personal"
 maintained_until = 2027-12-31
 maintenance = { type = "internal" }
 files = [{ path = "kuubu-2.1.0.tar.gz", role = "source" }]
-software = { platforms = ["web"], type = "standalone/web", languages = ["de"], localisation_ready = false }
 "#;
 
 /// Example draft of an adoption.

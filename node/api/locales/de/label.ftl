@@ -19,7 +19,6 @@ label-privacy = Datenschutz
 label-publisher = Kennung
 label-recommendation = Fazit
 label-requirements = Voraussetzungen
-label-software = Technik
 label-type = Art
 label-url = Internetadresse
 label-uses = Läuft mit

@@ -438,16 +438,6 @@ period-between = vom { $from } bis { $until }
 period-from = ab { $from }
 period-until = bis { $until }
 
-platform-name =
-    { $tag ->
-        [web] Webbrowser
-        [android] Android
-        [ios] iOS
-        [linux] Linux
-        [mac] macOS
-        [windows] Windows
-       *[other] „{ $tag }“
-    }
 prompt = ? { $text }
 provider-not_admitted = kein Mitglied mehr
 quotation = „{ $text }“

@@ -22,14 +22,3 @@ phrase-participants =
        *[other] Personen
     }
 phrase-product-vendor = von { $value }
-phrase-software-based_on = beruht auf { $value }
-phrase-software-categories = Einsatzgebiet { $value }
-phrase-software-depends_on = setzt { $value } voraus
-phrase-software-languages = auf { $value }
-phrase-software-localisation_ready =
-    { $raw ->
-        [true] übersetzbar
-       *[false] nicht für weitere Sprachen vorbereitet
-    }
-phrase-software-platforms = verfügbar für { $value }
-phrase-software-scopes = Aufgabenbereich { $value }

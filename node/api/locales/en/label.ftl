@@ -19,7 +19,6 @@ label-privacy = Privacy
 label-publisher = Id
 label-recommendation = Conclusion
 label-requirements = Requirements
-label-software = Technology
 label-type = Type
 label-url = Address
 label-uses = Runs on

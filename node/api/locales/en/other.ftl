@@ -417,16 +417,6 @@ period-between = from { $from } to { $until }
 period-from = from { $from }
 period-until = until { $until }
 
-platform-name =
-    { $tag ->
-        [web] web browsers
-        [android] Android
-        [ios] iOS
-        [linux] Linux
-        [mac] macOS
-        [windows] Windows
-       *[other] “{ $tag }”
-    }
 prompt = ? { $text }
 provider-not_admitted = no longer a member
 quotation = “{ $text }”

@@ -22,14 +22,3 @@ phrase-participants =
        *[other] people
     }
 phrase-product-vendor = by { $value }
-phrase-software-based_on = based on { $value }
-phrase-software-categories = in the field of { $value }
-phrase-software-depends_on = needs { $value }
-phrase-software-languages = in { $value }
-phrase-software-localisation_ready =
-    { $raw ->
-        [true] ready
-       *[false] not ready
-    } for further languages
-phrase-software-platforms = available for { $value }
-phrase-software-scopes = for { $value }

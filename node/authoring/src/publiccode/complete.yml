@@ -48,4 +48,5 @@ localisation:
 dependsOn:
   open:
     - { name: PHP, versionMin: 8.10 }
+    - { name: Redis, optional: true }
   hardware: [Kamera]

@@ -13,7 +13,7 @@ use super::yaml::Node;
 /// Maximum number of problems that are reported for one file.
 pub(super) const PROBLEMS_MAX: usize = 100;
 
-/// Collects the fields of a draft. A field is named by its path, such as `software.type`.
+/// Collects the fields of a draft. A field is named by its path, such as `maintenance.type`.
 pub(super) struct Reader<'a> {
     pub(super) fields: Table,
     pub(super) problems: Vec<Problem>,
@@ -72,10 +72,6 @@ impl<'a> Reader<'a> {
     /// Returns `text`, which comes from `node`, if `field` accepts it.
     pub(super) fn convert(&mut self, node: &Node<'a>, text: &str, field: &str) -> Option<Value> {
         let shape = item_shape(shape_of(field)?);
-        if let (Shape::Bool, Some(value)) = (shape, lenient::boolean(text)) {
-            return Some(value.into());
-        }
-
         let mut text = normalise(text, shape);
         if text.is_empty() {
             return None;

@@ -43,12 +43,10 @@ fn reads_a_complete_file() {
         features = [{ de = "Karte" }]
         keywords = ["Küstenschutz", "Schadensmelder"]
         repository = "https://git.example/uelzen/deichschau.git"
-        standards = ["gdpr"]
         version = "1.10"
         released = "2025-03-01"
         state = "operation"
         licence = "EUPL-1.2"
-        copyright = "Landkreis Uelzen"
         maintenance = { type = "contract", by = "Marsch GmbH" }
         maintained_until = "2030-12-31"
         links = [
@@ -58,15 +56,7 @@ fn reads_a_complete_file() {
             { rel = "api", url = "https://deich.example/api" },
             { rel = "video", url = "https://deich.example/film" },
         ]
-        [software]
-        based_on = ["https://git.example/stade/deich.git"]
-        platforms = ["web", "android"]
-        categories = ["data-collection"]
-        type = "standalone/web"
-        scopes = ["environment"]
-        languages = ["de", "no"]
-        localisation_ready = true
-        depends_on = ["PHP ≥ 8.10", "Kamera"]
+        requirements.de = "PHP ≥ 8.10, Redis (optional), Kamera"
     "#;
     let read = read(COMPLETE);
     assert_eq!(read.problems, []);
@@ -138,11 +128,11 @@ fn names_and_skips_an_unreadable_value() {
             "description.de.longDescription text_html",
         ),
     ] {
-        let found = read(&format!("name: Deichschau\n{line}\nplatforms: web"));
+        let found = read(&format!("name: Deichschau\n{line}\napplicationSuite: web"));
         assert_eq!(problems(&found)[0], format!("2 {expected}"));
         assert_eq!(
             found.fields,
-            read("name: Deichschau\nplatforms: web").fields
+            read("name: Deichschau\napplicationSuite: web").fields
         );
         assert!(!format!("{found:?}").contains("geheim"));
     }
@@ -165,14 +155,16 @@ fn names_and_skips_a_repeated_key() {
 #[test]
 fn names_a_repeated_key_with_an_empty_value() {
     for empty in ["", "~", "''"] {
-        let found = read(&format!("name: Erster\nname: {empty}\nplatforms: web"));
+        let found = read(&format!(
+            "name: Erster\nname: {empty}\napplicationSuite: web"
+        ));
         assert_eq!(problems(&found), ["2 name publiccode_repeated"], "{empty}");
     }
 }
 
 #[test]
 fn ignores_empty_values() {
-    let found = read("name: Erster\nurl: ''\nlegal:\nplatforms: [~]");
+    let found = read("name: Erster\nurl: ''\nlegal:\napplicationSuite: [~]");
     assert_eq!(found.fields, read("name: Erster").fields);
     assert_eq!(found.problems, []);
 }
@@ -181,23 +173,17 @@ fn ignores_empty_values() {
 fn shortens_texts_and_lists() {
     let name = "x".repeat(101);
     let read = read(&format!(
-        "name: {name}\nplatforms: [a, b, c, d, e, f, g, h, i, j, k]"
+        "name: {name}\napplicationSuite: [a, b, c, d, e, f, g, h, i, j, k, l, m]"
     ));
     assert_eq!(
         problems(&read),
         [
             "1 name publiccode_shortened",
-            "2 platforms publiccode_surplus"
+            "2 applicationSuite publiccode_surplus"
         ]
     );
     assert!(read.fields["title"]["de"].as_str().unwrap().ends_with('…'));
-    assert_eq!(
-        read.fields["software"]["platforms"]
-            .as_array()
-            .unwrap()
-            .len(),
-        10
-    );
+    assert_eq!(read.fields["keywords"].as_array().unwrap().len(), 12);
 }
 
 #[test]
@@ -255,7 +241,10 @@ fn empty_section_does_not_hide_a_regional_one() {
 
 #[test]
 fn limits_the_number_of_problems() {
-    let read = read(&format!("platforms: [{}]", "{}, ".repeat(2 * PROBLEMS_MAX)));
+    let read = read(&format!(
+        "applicationSuite: [{}]",
+        "{}, ".repeat(2 * PROBLEMS_MAX)
+    ));
     assert_eq!(read.problems.len(), PROBLEMS_MAX);
 }
 
@@ -275,7 +264,6 @@ description:
     assert_eq!(
         problems(&read),
         [
-            "1 legal.mainCopyrightOwner publiccode_person",
             "4 maintenance.contractors.name publiccode_person",
             "5 maintenance.contacts publiccode_contacts",
             "7 description.de.shortDescription publiccode_person",

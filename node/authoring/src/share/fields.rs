@@ -8,15 +8,10 @@ use kreisnetz_entries::vocabulary::{AssetType, MAIN_ROLES};
 use toml::{Table, Value};
 
 use crate::planner::left_out;
+use crate::publiccode::keeps_published;
 
 /// The fields that only a `publiccode.yml` fills, so they end when it no longer has them.
-const PUBLICCODE_FIELDS: [&str; 5] = [
-    "copyright",
-    "features",
-    "maintenance",
-    "software",
-    "standards",
-];
+const PUBLICCODE_FIELDS: [&str; 2] = ["features", "maintenance"];
 
 /// Returns what speaks against `text` as the value of the field `key`.
 pub fn objections(key: &str, text: &str) -> Vec<Issue> {
@@ -65,6 +60,7 @@ pub fn apply_stated(fields: &mut Table, stated: &Table) {
     for (key, value) in stated {
         match (key.as_str(), value) {
             ("licence", _) => {}
+            _ if keeps_published(fields, key) => {}
             ("title" | "summary" | "description", Value::Table(texts)) => {
                 for (language, text) in texts {
                     set_text(fields, key, language, text.as_str().unwrap_or_default());

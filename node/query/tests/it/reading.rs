@@ -178,7 +178,7 @@ fn show_command_returns_entry_with_signature_metadata() {
         data.entry.title.as_untrusted(),
         "kuubu: Portal für ehrenamtliche Hilfe"
     );
-    assert_eq!(data.body["software"]["platforms"], json!(["web"]));
+    assert_eq!(data.body["maintenance"]["type"], json!("community"));
     assert_eq!(data.links[0].url.as_untrusted(), "https://kuubu.example");
     let signed = &data.signed;
     assert_eq!((signed.epoch, signed.seq, signed.issued), (1, 1, at(0)));

@@ -107,14 +107,6 @@ fn neutral_terms(entry: &Entry) -> Vec<String> {
         adoption.and_then(|adoption| adoption.provider()),
         entry.body().and_then(|body| body.text("funder")),
     ];
-    let standards = entry
-        .asset()
-        .into_iter()
-        .flat_map(|asset| asset.standards());
-    let terms = names
-        .into_iter()
-        .flatten()
-        .chain(entry.keywords())
-        .chain(standards);
+    let terms = names.into_iter().flatten().chain(entry.keywords());
     slug.into_iter().chain(terms.map(str::to_owned)).collect()
 }

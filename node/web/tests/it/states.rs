@@ -228,11 +228,10 @@ fn error_pages_offer_search_and_suggestions() {
 fn limits_reference_lookups_per_page() {
     let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW]);
     world.publish(COESFELD, vec![asset("x", "Zwilling", "1")]);
-    for (standards, links) in [(7, 1), (8, 0)] {
-        // Eight standards of eight words use up all lookups.
-        let filler = (0..standards).map(|n| format!("a/{n} ").repeat(8).trim().to_owned());
-        let standards: Vec<_> = filler.chain(["coesfeld/x".to_owned()]).collect();
-        let entry = with_field(kuubu("1"), "standards", tree(&json!(standards)));
+    for (references, links) in [(56, 1), (64, 0)] {
+        // 64 references use up all lookups.
+        let notes = "a/b ".repeat(references) + "coesfeld/x";
+        let entry = with_field(kuubu("1"), "release_notes", tree(&json!({ "de": notes })));
         world.publish(
             UELZEN,
             vec![with_envelope(entry, "tasks", tree(&json!(["rufbus"])))],

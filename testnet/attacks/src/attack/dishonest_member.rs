@@ -301,7 +301,6 @@ version = "1.0"
 repository = "{repository}"
 privacy = "none"
 maintenance = {{ type = "internal" }}
-software = {{ platforms = ["web"], type = "standalone/web", languages = ["de"], localisation_ready = false }}
 "#,
         description.trim()
     )

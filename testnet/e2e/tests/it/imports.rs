@@ -27,6 +27,30 @@ fn publiccode_is_published_without_its_bad_value() {
 }
 
 #[test]
+fn second_import_keeps_the_authors_requirements() {
+    let town = Town::started(1);
+    let uelzen = &town.nodes[0];
+    let file = town.folder().join("publiccode.yml");
+    fs::write(&file, COMPLETE).unwrap();
+    let import = ["publish", file.to_str().unwrap(), "--yes"];
+    uelzen.run(&import).ok();
+
+    let edited = uelzen
+        .text_of("deichschau")
+        .replace("Kamera", "Gummistiefel");
+    uelzen.write_draft("deichschau", &edited);
+    uelzen.publish();
+    fs::write(&file, COMPLETE.replace("1.10", "1.11")).unwrap();
+    uelzen.run(&import).ok();
+
+    let text = uelzen.text_of("deichschau");
+    assert!(
+        text.contains("1.11") && text.contains("Gummistiefel"),
+        "{text}"
+    );
+}
+
+#[test]
 fn folder_is_published_whatever_its_publiccode_holds() {
     let town = Town::founded(1);
     let folder = town.folder().join("deichschau");

@@ -21,7 +21,6 @@ licence = "EUPL-1.2"
 repository = "https://code.example/heide/rufbus.git"
 privacy = "personal"
 maintenance = { type = "internal" }
-software = { platforms = ["web"], type = "standalone/web", languages = ["de"], localisation_ready = false }
 "#;
 
 /// Publishes mirrors with only an English text.

@@ -19,11 +19,6 @@ version = "2.4.0"
 privacy = "none"
 maintenance = { type = "internal" }
 repository = "https://code.example/uelzen/kuubu"
-[software]
-platforms = ["web"]
-type = "standalone/web"
-languages = ["de"]
-localisation_ready = true
 "#;
 
 /// Requests `path` with curl. Returns the status, media type and body.

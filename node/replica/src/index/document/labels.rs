@@ -3,7 +3,6 @@
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::schema::licence::{self, Family};
 use kreisnetz_entries::task;
-use kreisnetz_entries::vocabulary::publiccode;
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, AUDIENCE, REPORT_TYPE, TOPIC, Term};
 use kreisnetz_identity::Class;
 
@@ -41,15 +40,6 @@ pub(super) fn build(publisher: &KnownPublisher, entry: &Entry) -> String {
     }
     for id in entry.tasks() {
         labels.extend([task::label(id, "de"), task::label(id, "en")]);
-    }
-    if let Some(software) = entry.asset().and_then(|asset| asset.software()) {
-        let categories = software
-            .texts("categories")
-            .filter_map(publiccode::category);
-        let scopes = software.texts("scopes").filter_map(publiccode::scope);
-        for field in categories.chain(scopes) {
-            labels.extend([field.term.de, field.synonyms]);
-        }
     }
 
     let programmes: Vec<_> = entry.funding().collect();

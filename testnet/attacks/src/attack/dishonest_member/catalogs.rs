@@ -95,10 +95,6 @@ pub(crate) fn asset(title: &str, repository: &str, homepage: &str) -> Value {
             "type": "software", "licence": "EUPL-1.2", "version": "1.0", "privacy": "none",
             "state": "operation", "maintenance": { "type": "internal" },
             "repository": repository, "costs": costs(INFLATED, INFLATED),
-            "software": {
-                "platforms": ["web"], "type": "standalone/web", "languages": ["de"],
-                "localisation_ready": false,
-            },
         },
     })
 }

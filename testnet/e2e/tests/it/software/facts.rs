@@ -189,6 +189,25 @@ fn notes_come_from_the_changelog_or_else_the_tag() {
 }
 
 #[test]
+fn dependencies_only_prefill_the_requirements() {
+    let project = Project::new("echo 'dependsOn: {open: [PHP, Redis]}' >publiccode.yml");
+    project.run(FIRST).ok();
+    assert_eq!(project.field("requirements")["de"], "PHP, Redis");
+
+    let node = &project.town.nodes[0];
+    node.write_draft(
+        "deichwart",
+        &project.text().replace("PHP, Redis", "Ein Deich"),
+    );
+    node.publish();
+    for yaml in ["dependsOn: {open: [Perl]}", "name: Deichwart"] {
+        project.commit(&format!("echo '{yaml}' >publiccode.yml"));
+        project.run(NEXT).ok();
+        assert_eq!(project.field("requirements")["de"], "Ein Deich");
+    }
+}
+
+#[test]
 fn pictures_follow_the_readme_until_the_author_chooses() {
     let project = Project::new(
         r#"for name in a b c; do cp ../bild.png $name.png; done
