@@ -692,7 +692,7 @@ fn withdraw_examples_in_the_manual_have_a_reason() {
 
 #[test]
 fn init_repeats_a_question_after_a_wrong_answer() {
-    let answers = "Uelsen\nUelzen\nerika.mustermann@uelzen.example\nit@uelzen.example\nbad host!\n\n:\nnone\n";
+    let answers = "Uelsen\nUelzen\nit.uelzen.example\nit@uelzen.example\nbad host!\n\n:\nnone\n";
     let run = invoke(&["init", "--found", "--dry-run"], &[], answers, true);
     assert_eq!(run.exit, 0, "{run:?}");
     assert!(run.out.contains("Uelzen"), "{run:?}");

@@ -11,6 +11,7 @@
 //! Start with `schema/asset.rs` to see how a kind is defined.
 
 pub mod confusable;
+pub mod contact;
 pub mod county;
 pub mod draft;
 pub mod encoding;
@@ -23,7 +24,6 @@ mod local_node;
 pub mod manifest;
 pub mod naming;
 pub mod path;
-pub mod person;
 pub mod product;
 pub mod readme;
 pub mod reference;

@@ -1,6 +1,4 @@
 //! Rules for text: permitted characters, permitted Markdown, and length.
-//!
-//! Personal names and addresses are detected in [`crate::person`].
 
 use unicode_normalization::{UnicodeNormalization, is_nfc};
 use unicode_security::mixed_script::AugmentedScriptSet;
@@ -153,7 +151,7 @@ fn is_autolink(after: &str) -> bool {
         return false;
     };
     let is_web = link.starts_with("https://") || link.starts_with("http://");
-    (is_web || crate::person::is_email(link))
+    (is_web || crate::contact::is_email(link))
         && !link.contains(|c: char| c.is_whitespace() || c == '<')
 }
 

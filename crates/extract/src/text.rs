@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_entries::WORDS_BYTES_MAX;
-use kreisnetz_entries::person::find_phone_numbers;
+use kreisnetz_entries::contact::find_phone_numbers;
 use kreisnetz_entries::text::{TextFormat, check, clean_line, shorten};
 use kreisnetz_search::content_stem;
 use unicode_normalization::UnicodeNormalization;

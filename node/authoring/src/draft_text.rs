@@ -254,7 +254,7 @@ impl Converter<'_> {
 
     /// Converts a map to a plain text if it only has a German one, or else to a reference or a table.
     fn map_value(&self, key: &str, map: &TreeMap, shape: Option<&Shape>) -> Value {
-        if let Some(Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. }) = shape
+        if let Some(Shape::LangLine { .. } | Shape::LangText { .. }) = shape
             && let [("de", text)] = map.iter().collect::<Vec<_>>()[..]
         {
             return self.value(key, text, None);

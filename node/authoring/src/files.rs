@@ -21,7 +21,7 @@ use kreisnetz_home::{
     FOLDER_MODE, SECRET_MODE, create_folder, io_failure, open_file, read_file, read_prefix, replace,
 };
 
-use crate::publiccode::has_personal_data;
+use crate::publiccode::has_contacts;
 
 pub(crate) mod git;
 mod metadata;
@@ -98,13 +98,8 @@ pub(crate) fn admit(
             read_prefix(&staged, SECRET_SCAN_BYTES).map_err(|error| io_failure(&staged, &error))?;
         let file_name = path.parts().last().unwrap_or_default().to_lowercase();
         let keeps_bytes = is_verbatim(input, &name) && !listing.is_picture;
-        if ["publiccode.yml", "publiccode.yaml"].contains(&&*file_name) && has_personal_data(&start)
-        {
-            if !keeps_bytes {
-                report(warning(msg!("problem-file_person", path = name)));
-                continue;
-            }
-            remarks.warn(Remark::FilesPerson, &name);
+        if ["publiccode.yml", "publiccode.yaml"].contains(&&*file_name) && has_contacts(&start) {
+            remarks.warn(Remark::FilesContacts, &name);
         }
         if !keeps_bytes || !draft.is_software() {
             inspect(&staged, &name, listing.is_picture, keeps_bytes, &mut report)?;

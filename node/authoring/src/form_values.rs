@@ -89,9 +89,7 @@ fn read(values: &Values, name: &str, shape: &Shape) -> Option<Value> {
     let non_empty = |table: Table| (!table.is_empty()).then_some(Value::Table(table));
     match shape {
         Shape::List { element, max } => read_list(values, name, element, *max),
-        Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. } => {
-            non_empty(read_texts(values, name))
-        }
+        Shape::LangLine { .. } | Shape::LangText { .. } => non_empty(read_texts(values, name)),
         Shape::Table(fields) => non_empty(read_table(values, name, fields)),
         _ => Some(values.get(name)?.as_str().into()),
     }
@@ -162,7 +160,7 @@ fn write(values: &mut Values, name: String, shape: &Shape, value: &Value) {
                 write(values, format!("{name}.{key}"), &shape, value);
             }
         }
-        (Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. }, _) => {
+        (Shape::LangLine { .. } | Shape::LangText { .. }, _) => {
             values.insert(name + ".de", spell(value, shape));
         }
         _ => {

@@ -3,7 +3,6 @@
 //! A value that an entry cannot have is named and skipped. Keys for which an entry has no field are
 //! ignored. Contacts are never imported, and no URL is fetched.
 
-mod persons;
 mod reader;
 #[cfg(test)]
 mod tests;
@@ -16,13 +15,13 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{DraftText, Problem};
 use kreisnetz_blobs::open_beneath;
+use kreisnetz_entries::contact::find_emails;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::vocabulary::AssetType;
 use kreisnetz_entries::{Slug, lenient};
 use toml::{Table, toml};
 
-pub use self::persons::has_personal_data;
 use self::reader::Reader;
 use self::yaml::{Document, Node};
 
@@ -87,7 +86,7 @@ impl Publiccode {
     ) -> Result<Self, Failure> {
         let document = Document::parse(file, bytes)?;
         let root = document.root();
-        let mut reader = Reader::new(file, &root);
+        let mut reader = Reader::new(file);
         reader.put(&root, "kind", Kind::Asset.name().into());
         reader.put(&root, "type", AssetType::Software.value().into());
 
@@ -139,6 +138,19 @@ impl Publiccode {
             ..DraftText::default()
         }
     }
+}
+
+/// Whether a `publiccode.yml` lists contacts, or has an email address anywhere, even in a comment.
+pub fn has_contacts(bytes: &[u8]) -> bool {
+    if !find_emails(&String::from_utf8_lossy(bytes)).is_empty() {
+        return true;
+    }
+    let Ok(document) = Document::parse("", bytes) else {
+        return false;
+    };
+    let maintenance = document.root().get("maintenance");
+    let contacts = maintenance.and_then(|section| section.get("contacts"));
+    contacts.is_some_and(|contacts| !contacts.items().is_empty())
 }
 
 /// Whether the field `key` keeps its `published` value, whatever a `publiccode.yml` states.
@@ -281,18 +293,7 @@ fn maintainers<'a>(reader: &mut Reader<'a>, root: &Node<'a>) {
         .max_by_key(|contractor| contractor.get("until")?.text());
     if let Some(contractor) = last {
         reader.copy(contractor, "until", "maintained_until");
-        if let Some(name) = contractor.get("name") {
-            organisation(reader, &name, "maintenance.by");
-        }
-    }
-}
-
-/// Copies `name` to `field`, unless it may be that of a person.
-fn organisation<'a>(reader: &mut Reader<'a>, name: &Node<'a>, field: &str) {
-    if name.text().is_some_and(persons::names_person) {
-        reader.warn(name, msg!("problem-publiccode_person"));
-    } else if let Some(value) = reader.value(name, field) {
-        reader.put(name, field, value);
+        reader.copy(contractor, "name", "maintenance.by");
     }
 }
 

@@ -9,7 +9,6 @@ use kreisnetz_catalog::Position;
 use kreisnetz_entries::entry::Conformance;
 use kreisnetz_entries::entry::{Entry, EntryRef, Version};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::person;
 use kreisnetz_entries::release::{
     DIGESTS_FIELD, DIGESTS_MAX, FIRST_EDITION, Release, THEFT_REASON,
 };
@@ -197,7 +196,6 @@ pub(super) fn plan(
     let today = Tree::from(sources.clock.today().to_string());
     let roots = match (words(&request.reason), words(&request.all_clear)) {
         (Some(reason), None) => {
-            reject_personal_data("--reason", &reason)?;
             require_recallable(sources, &view, &slug, &versions, &name)?;
             let names = if versions.is_empty() {
                 history.so_far().ok_or_else(|| {
@@ -226,7 +224,6 @@ pub(super) fn plan(
             vec![new_recall(recall_slug, body, &today)]
         }
         (None, Some(text)) => {
-            reject_personal_data("--all-clear", &text)?;
             let names = history.parse(&versions).ok();
             let is_meant = |recall: &Recall| is_selected(recall, &versions, names.as_ref());
             let roots = cleared(sources, &view, slug, is_meant, &text)?;
@@ -458,22 +455,6 @@ fn cleared(
 
 fn german_text(text: &str) -> Tree {
     Tree::Map([("de", Tree::from(text))].into_iter().collect())
-}
-
-/// Rejects a text that contains a personal name or a phone number. A recall cannot be edited later.
-fn reject_personal_data(flag: &str, text: &str) -> Result<(), Failure> {
-    let number = || Some(text[person::find_phone_numbers(text).into_iter().next()?].to_owned());
-    match person::name_in_text(text).or_else(number) {
-        Some(found) => Err(Failure::new(
-            ErrorCode::Usage,
-            msg!("error-usage-personal_note", flag, value = found),
-        )
-        .with_cause(Cause::PersonalData {
-            flag: flag.to_owned(),
-            value: found,
-        })),
-        None => Ok(()),
-    }
 }
 
 /// Validates an entry as other nodes would.

@@ -955,24 +955,6 @@ async fn outdated_draft_is_refused_with_the_difference() {
 }
 
 #[tokio::test]
-async fn note_that_names_a_person_gets_a_warning() {
-    let [_, luechow] = with_bus().await;
-    for note in ["Fragen an Frau Schulze", "Telefon 0581 82-2500"] {
-        let adopted = adopt(&luechow, "uelzen/buergerbus", |request| {
-            request.note = Some(note.into());
-            request.dry_run = true;
-        });
-        let problems = adopted.await.unwrap().publication.problems;
-        assert!(
-            problems
-                .iter()
-                .any(|problem| problem.slug.ends_with("_in_text")),
-            "{problems:?}"
-        );
-    }
-}
-
-#[tokio::test]
 async fn publish_plan_stays_valid_after_address_change() {
     let [uelzen] = network(["uelzen"]);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();

@@ -113,7 +113,7 @@ fn descend(language: Language, shape: Shape, step: &str) -> Option<(String, Shap
             let field = table.iter().find(|field| field.name == step)?;
             Some((format!(", {}", fields::name(field, language)), field.shape))
         }
-        Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. } => {
+        Shape::LangLine { .. } | Shape::LangText { .. } => {
             if step == language.tag() {
                 return Some((String::new(), TEXT));
             }

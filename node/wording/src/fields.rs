@@ -150,10 +150,9 @@ pub(super) fn value(language: Language, name: &str, shape: &Shape, raw: &Value) 
             items.iter().map(|item| value(language, name, of, item)),
             if may_contain_commas(of) { "; " } else { ", " },
         ),
-        (
-            Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. },
-            Value::Object(_),
-        ) => terminal::line(best_translation(language, raw).map_or("", |(_, text)| text.trim())),
+        (Shape::LangLine { .. } | Shape::LangText { .. }, Value::Object(_)) => {
+            terminal::line(best_translation(language, raw).map_or("", |(_, text)| text.trim()))
+        }
         (Shape::Term(vocabulary), Value::String(word)) => {
             labels::inline(vocabulary, language, word)
         }

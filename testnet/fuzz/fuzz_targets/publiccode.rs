@@ -3,11 +3,11 @@
 
 use std::path::Path;
 
-use kreisnetz_authoring::publiccode::{Publiccode, has_personal_data};
+use kreisnetz_authoring::publiccode::{Publiccode, has_contacts};
 use kreisnetz_entries::draft::Draft;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
-    has_personal_data(bytes);
+    has_contacts(bytes);
     if let Ok(read) = Publiccode::read("publiccode.yml", bytes, Path::new("/nonexistent")) {
         let draft = Draft::parse("software.toml", &read.draft().text);
         assert!(

@@ -116,14 +116,12 @@ impl<'r> Lowering<'r> {
 
     fn value(&mut self, path: &Path, shape: &Shape, raw: &RawValue) -> Converted {
         match (shape, raw) {
-            (
-                Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. },
-                RawValue::Text(text),
-            ) => german_text(text),
-            (
-                Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. },
-                RawValue::Table(keys),
-            ) => self.languages(path, keys),
+            (Shape::LangLine { .. } | Shape::LangText { .. }, RawValue::Text(text)) => {
+                german_text(text)
+            }
+            (Shape::LangLine { .. } | Shape::LangText { .. }, RawValue::Table(keys)) => {
+                self.languages(path, keys)
+            }
             (Shape::Uint { min, max }, RawValue::Integer(number)) => {
                 self.number(path, *number, *min, *max)
             }

@@ -41,7 +41,6 @@ pub(crate) fn check(schema: &Schema, root: &TreeMap, context: ValidationContext<
     if mirror::is_mirrored(root) {
         issues.retain(|issue| ![slug::NO_GERMAN, slug::NO_LICENCE_FILE].contains(&issue.slug()));
     }
-    drop_repeated_name_warnings(&mut issues);
     issues
 }
 
@@ -49,10 +48,7 @@ pub(crate) fn check(schema: &Schema, root: &TreeMap, context: ValidationContext<
 /// that need the rest of an entry are skipped.
 pub fn check_text(schema: &Schema, shape: &Shape, text: &str) -> Vec<Issue> {
     let mut value = Tree::from(text);
-    if matches!(
-        shape,
-        Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. }
-    ) {
+    if matches!(shape, Shape::LangLine { .. } | Shape::LangText { .. }) {
         value = Tree::Map([("de", value)].into_iter().collect());
     }
 
@@ -68,20 +64,6 @@ pub fn check_text(schema: &Schema, shape: &Shape, text: &str) -> Vec<Issue> {
     };
     check.value(&value, shape);
     check.issues
-}
-
-/// Drops the warning for each name that already caused an error.
-fn drop_repeated_name_warnings(issues: &mut Vec<Issue>) {
-    let rejected: Vec<Path> = issues
-        .iter()
-        .filter(|issue| issue.slug() == slug::PERSON_ROLE)
-        .map(|issue| issue.path().clone())
-        .collect();
-    let is_repeated = |issue: &Issue| {
-        issue.slug() == slug::NAME_IN_TEXT
-            && rejected.iter().any(|path| issue.path().is_within(path))
-    };
-    issues.retain(|issue| !is_repeated(issue));
 }
 
 /// State of an ongoing check: the entry, the current path and the problems found so far.

@@ -14,7 +14,7 @@ pub const VERSION: u64 = 1;
 pub(super) const CONTACT: &[Field] = &[
     Field::required(
         "role",
-        Shape::Role { max: 60 },
+        Shape::LangLine { max: 60 },
         "Stelle, keine Person",
         "office, not a person",
     ),

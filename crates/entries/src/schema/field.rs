@@ -55,12 +55,6 @@ pub enum Shape {
         /// Maximum length in grapheme clusters.
         max: usize,
     },
-    /// The name of an office or role, in one or more languages (`l(max)`). Personal names are not
-    /// allowed.
-    Role {
-        /// Maximum length in grapheme clusters.
-        max: usize,
-    },
     /// An unsigned integer (`u(max)`).
     Uint {
         /// Inclusive lower bound.
@@ -88,7 +82,6 @@ pub enum Shape {
     Version,
     /// An HTTP or HTTPS URL. The node never fetches it.
     Url,
-    /// The email address of an office.
     Email,
     /// A telephone number, as it was typed.
     Phone,

@@ -61,15 +61,6 @@ problems! {
     NO_GERMAN = "no_german" [] "German text is required of publishers with an AGS.";
     UNKNOWN_LANGUAGE = "unknown_language" ["allowed"] "A language the format does not have.";
 
-    // Personal data.
-    PERSON_MAILBOX = "person_mailbox" ["actual"] "A mailbox that looks like a person's.";
-    PERSON_DOMAIN = "person_domain" ["actual"] "An address at a consumer email provider.";
-    PERSON_ROLE = "person_role" ["actual"] "A role that names a person.";
-    #[Warning]
-    PHONE_IN_TEXT = "phone_in_text" ["actual"] "A telephone number inside a text.";
-    #[Warning]
-    NAME_IN_TEXT = "name_in_text" ["actual"] "Words in a text that look like the name of a person.";
-
     // Numbers, dates, lists.
     NUMBER_RANGE = "number_range" ["least", "limit", "actual"] "A number out of its range.";
     BAD_EURO = "bad_euro" ["actual"] "Not an amount of euros with two places.";
@@ -183,7 +174,7 @@ mod tests {
         );
         assert_eq!(problem_args("nonsense"), None);
         assert_eq!(
-            (level("missing"), level("name_in_text")),
+            (level("missing"), level("bad_spdx")),
             (Level::Error, Level::Warning)
         );
     }

@@ -19,9 +19,6 @@ pub(crate) const ANY_KIND: Schema = Schema {
 /// Validation problems that prevent publishing but are ignored in received entries, because other
 /// program versions may check them differently.
 const AUTHORS_ONLY: &[&str] = &[
-    slug::PERSON_MAILBOX,
-    slug::PERSON_DOMAIN,
-    slug::PERSON_ROLE,
     slug::UNKNOWN_AGS,
     slug::NO_GERMAN,
     slug::NO_LICENCE_FILE,

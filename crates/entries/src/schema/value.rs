@@ -3,8 +3,8 @@
 use super::check::Check;
 use super::issue::PathStep;
 use super::{Shape, licence, slug};
+use crate::contact;
 use crate::language::{LANGUAGES, is_token};
-use crate::person::{self, PersonalDataError};
 use crate::scalar;
 use crate::task;
 use crate::text::{self, TextError, TextFormat};
@@ -22,13 +22,10 @@ impl<'a> Check<'a> {
             (Shape::Digest, Tree::Bytes(bytes)) if bytes.len() == 32 => {}
             (Shape::Signature, Tree::Bytes(bytes)) if bytes.len() == 64 => {}
             (Shape::LangLine { max }, Tree::Map(map)) => {
-                self.languages(map, *max, TextFormat::Line, false)
+                self.languages(map, *max, TextFormat::Line)
             }
             (Shape::LangText { max }, Tree::Map(map)) => {
-                self.languages(map, *max, TextFormat::Markdown, false)
-            }
-            (Shape::Role { max }, Tree::Map(map)) => {
-                self.languages(map, *max, TextFormat::Line, true)
+                self.languages(map, *max, TextFormat::Markdown)
             }
             (Shape::Ref(_), Tree::Map(map)) => self.reference(map),
             (Shape::Table(fields), Tree::Map(map)) => self.table(map, fields, &[]),
@@ -75,7 +72,6 @@ impl<'a> Check<'a> {
             Shape::PastDate => self.past_date(value),
             Shape::Ags => self.ags(value),
             Shape::Spdx => self.licence(value),
-            Shape::Email => self.email(value),
             _ => self.syntax(value, shape),
         }
     }
@@ -89,6 +85,7 @@ impl<'a> Check<'a> {
                 slug::BAD_VERSION,
             ),
             Shape::Url => (scalar::is_url(value), slug::BAD_URL),
+            Shape::Email => (contact::is_email(value), slug::BAD_EMAIL),
             Shape::Phone => (is_written_phone(value), slug::BAD_PHONE),
             Shape::FilePath => (
                 crate::path::SafePath::parse_listed(value).is_ok(),
@@ -110,7 +107,7 @@ impl<'a> Check<'a> {
         }
     }
 
-    fn languages(&mut self, map: &'a TreeMap, max: usize, form: TextFormat, is_role: bool) {
+    fn languages(&mut self, map: &'a TreeMap, max: usize, form: TextFormat) {
         if self.author().is_some_and(|author| author.ags().is_some()) && map.get("de").is_none() {
             self.report(slug::NO_GERMAN, []);
         }
@@ -120,7 +117,7 @@ impl<'a> Check<'a> {
                 LANGUAGES.contains(&language) || (self.is_reader() && is_token(language));
             self.descend(&PathStep::Key(language.to_owned()), |check| {
                 if is_allowed {
-                    check.translation(value, max, form, is_role);
+                    check.translation(value, max, form);
                 } else {
                     check.report(slug::UNKNOWN_LANGUAGE, [("allowed", LANGUAGES.join(", "))]);
                 }
@@ -129,7 +126,7 @@ impl<'a> Check<'a> {
     }
 
     /// Checks the text of one language.
-    fn translation(&mut self, value: &Tree, max: usize, form: TextFormat, is_role: bool) {
+    fn translation(&mut self, value: &Tree, max: usize, form: TextFormat) {
         let Tree::Text(text) = value else {
             let args = [
                 ("expected", "text".to_owned()),
@@ -140,13 +137,9 @@ impl<'a> Check<'a> {
         };
 
         self.prose(text, max, form);
-        if is_role && let Err(error) = person::check_role(text) {
-            self.report_person(error);
-        }
     }
 
-    /// Checks the characters and length of free text. In our own entries, also checks for personal
-    /// data.
+    /// Checks the characters and length of free text.
     fn prose(&mut self, value: &str, max: usize, form: TextFormat) {
         if let Err(error) = text::check(value, form) {
             self.text_error(error);
@@ -169,24 +162,6 @@ impl<'a> Check<'a> {
                 ],
             );
         }
-
-        if !self.is_reader() {
-            self.personal_data(value);
-        }
-    }
-
-    fn personal_data(&mut self, value: &str) {
-        for (_, address) in person::find_emails(value) {
-            if let Err(found) = person::check_mailbox(&address) {
-                self.report_person(found);
-            }
-        }
-        if let Some(number) = person::find_phone_numbers(value).into_iter().next() {
-            self.report(slug::PHONE_IN_TEXT, [("actual", value[number].to_owned())]);
-        }
-        if let Some(name) = person::name_in_text(value) {
-            self.report(slug::NAME_IN_TEXT, [("actual", name)]);
-        }
     }
 
     fn text_error(&mut self, error: TextError) {
@@ -200,28 +175,6 @@ impl<'a> Check<'a> {
             ),
             TextError::Html => self.report(slug::TEXT_HTML, []),
             TextError::Image => self.report(slug::TEXT_IMAGE, []),
-        }
-    }
-
-    fn report_person(&mut self, error: PersonalDataError) {
-        match error {
-            PersonalDataError::Mailbox(actual) => {
-                self.report(slug::PERSON_MAILBOX, [("actual", actual)])
-            }
-            PersonalDataError::ConsumerDomain(actual) => {
-                self.report(slug::PERSON_DOMAIN, [("actual", actual)])
-            }
-            PersonalDataError::Honorific(actual) => {
-                self.report(slug::PERSON_ROLE, [("actual", actual)])
-            }
-        }
-    }
-
-    fn email(&mut self, value: &str) {
-        if !person::is_email(value) {
-            self.report(slug::BAD_EMAIL, [("actual", value.to_owned())]);
-        } else if let Err(error) = person::check_mailbox(value) {
-            self.report_person(error);
         }
     }
 
@@ -326,7 +279,6 @@ const fn is_text(shape: &Shape) -> bool {
             | Shape::Signature
             | Shape::LangLine { .. }
             | Shape::LangText { .. }
-            | Shape::Role { .. }
             | Shape::Ref(_)
             | Shape::Table(_)
             | Shape::List { .. }
@@ -361,5 +313,5 @@ const fn tree_type_name(tree: &Tree) -> &'static str {
 /// Whether `text` is a telephone number in German or international notation.
 fn is_written_phone(text: &str) -> bool {
     const BYTES_MAX: usize = 30;
-    text.len() <= BYTES_MAX && person::is_phone(&crate::lenient::phone(text))
+    text.len() <= BYTES_MAX && contact::is_phone(&crate::lenient::phone(text))
 }

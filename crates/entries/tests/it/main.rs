@@ -2,12 +2,12 @@
 #![allow(clippy::unwrap_used)]
 
 mod bounds;
+mod contacts;
 mod drafts;
 mod examples;
 mod golden;
 mod local_node;
 mod naming;
-mod persons;
 mod readers;
 mod reference;
 mod support;

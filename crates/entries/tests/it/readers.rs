@@ -323,13 +323,13 @@ fn bad_required_value_invalidates_entry() {
 #[test]
 fn received_entries_are_validated_leniently() {
     let entry = forged(&entries()[0], |root| {
-        let role = table([("de", "Herr Dr. Max Mustermann".into())]);
-        let email = "max.mustermann@gmail.com".into();
-        root.insert("contact", table([("role", role), ("email", email)]));
+        // Only authors must supply the manifest of their files.
+        let file = table([("path", "wappen.png".into()), ("role", "logo".into())]);
+        body(root).insert("files", Tree::List(vec![file]));
         body(root).insert("short_name", "renamed".into());
         body(root).insert("level", "city".into());
     });
-    assert!(reasons(&entry).len() >= 4);
+    assert!(reasons(&entry).len() >= 3);
     assert!(hidden(&read(entry)).is_empty());
 }
 

@@ -143,7 +143,6 @@ fn shape(shape: &Shape) -> String {
         Shape::LangText { max } => {
             format!("Markdown, up to {max} characters, multilingual")
         }
-        Shape::Role { max } => format!("name of an office, up to {max} characters, multilingual"),
         Shape::Uint { min, max } => format!("integer, {min} to {max}"),
         Shape::Euro => {
             "euros with up to two decimal places; signed as an integer of cents".to_owned()
@@ -159,7 +158,7 @@ fn shape(shape: &Shape) -> String {
         Shape::Slug => "slug".to_owned(),
         Shape::Version => "version".to_owned(),
         Shape::Url => "HTTP or HTTPS URL".to_owned(),
-        Shape::Email => "role mailbox".to_owned(),
+        Shape::Email => "email address".to_owned(),
         Shape::Phone => "international telephone number".to_owned(),
         Shape::FilePath => "path of a file or folder, beside the TOML file".to_owned(),
         Shape::PeerId => "peer id".to_owned(),

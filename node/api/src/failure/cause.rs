@@ -36,8 +36,6 @@ pub enum Cause {
     Download { url: String, why: String },
     /// The value of a flag, such as `--reason`, is missing or invalid.
     Flag { flag: String },
-    /// The public text of `flag` contains `value`, which looks like a name or a phone number.
-    PersonalData { flag: String, value: String },
     /// The other side stayed silent, so a write may still take effect.
     NoResponse { seconds: u64 },
     /// A cause from a later version.

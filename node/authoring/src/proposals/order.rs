@@ -255,17 +255,8 @@ pub(super) fn rejected(failure: Failure) -> Preview {
     }
 
     let input = match failure.cause() {
-        Some(Cause::Flag { flag } | Cause::PersonalData { flag, .. }) => {
-            Some(flag.trim_start_matches('-').replace('-', "_"))
-        }
+        Some(Cause::Flag { flag }) => Some(flag.trim_start_matches('-').replace('-', "_")),
         _ => None,
-    };
-    // The command's message names a flag.
-    let failure = match failure.cause() {
-        Some(Cause::PersonalData { value, .. }) => {
-            Failure::new(ErrorCode::Usage, msg!("error-usage-personal_text", value))
-        }
-        _ => failure,
     };
     Preview {
         failure: Some((input, failure)),

@@ -7,7 +7,6 @@ use kreisnetz_entries::schema::{self, Shape, licence};
 use kreisnetz_entries::{lenient, text};
 use toml::{Table, Value};
 
-use super::persons::personal_contacts;
 use super::yaml::Node;
 
 /// Maximum number of problems that are reported for one file.
@@ -18,16 +17,14 @@ pub(super) struct Reader<'a> {
     pub(super) fields: Table,
     pub(super) problems: Vec<Problem>,
     file: &'a str,
-    contacts: Vec<&'a str>,
 }
 
 impl<'a> Reader<'a> {
-    pub(super) fn new(file: &'a str, root: &Node<'a>) -> Self {
+    pub(super) fn new(file: &'a str) -> Self {
         Self {
             fields: Table::new(),
             problems: Vec::new(),
             file,
-            contacts: personal_contacts(root),
         }
     }
 
@@ -74,10 +71,6 @@ impl<'a> Reader<'a> {
         let shape = item_shape(shape_of(field)?);
         let mut text = normalise(text, shape);
         if text.is_empty() {
-            return None;
-        }
-        if self.contacts.iter().any(|contact| text.contains(contact)) {
-            self.warn(node, msg!("problem-publiccode_person"));
             return None;
         }
         if let Shape::Line { max } | Shape::LangLine { max } | Shape::LangText { max } = shape

@@ -249,43 +249,27 @@ fn limits_the_number_of_problems() {
 }
 
 #[test]
-fn imports_no_persons() {
-    let read = read(
-        "legal: {mainCopyrightOwner: Max Muster}
-maintenance:
-  type: contract
-  contractors: [{name: Muster GmbH - Max Muster}]
-  contacts: [{name: Okka Muster (Landkreis Uelzen), email: omuster@kreis.example}]
-description:
-  de: {shortDescription: Entwickelt von Okka Muster.}
-  en: {shortDescription: Write to omuster@kreis.example}",
-    );
+fn imports_no_contacts() {
+    let read = read("maintenance: {contacts: [{name: Okka Muster, email: muster@kreis.example}]}");
     assert!(!format!("{read:?}").contains("uster"), "{read:?}");
     assert_eq!(
         problems(&read),
-        [
-            "4 maintenance.contractors.name publiccode_person",
-            "5 maintenance.contacts publiccode_contacts",
-            "7 description.de.shortDescription publiccode_person",
-            "8 description.en.shortDescription publiccode_person",
-        ]
+        ["1 maintenance.contacts publiccode_contacts"]
     );
 }
 
 #[test]
-fn tells_persons_from_offices() {
-    for personal in [
+fn notices_contacts_of_any_kind() {
+    for yaml in [
         "maintenance: {contacts: [{name: Erika Muster}]}",
-        "maintenance: {contacts: [{name: Erika, email: emuster@kreis.example}]}",
-        "maintenance: {contractors: [Erika Muster]}",
-        "legal: {repoOwner: Erika Muster}",
+        "maintenance: {contacts: [{name: Team Digitales}]}",
+        "maintenance: {contractors: [{email: info@marsch.example}]}",
         "# erika.muster@kreis.example\nbroken: [",
     ] {
-        assert!(has_personal_data(personal.as_bytes()), "{personal}");
+        assert!(has_contacts(yaml.as_bytes()), "{yaml}");
     }
-    let office = "maintenance: {contacts: [{name: Team Digitales, email: info@kreis.example}]}";
-    assert!(!has_personal_data(office.as_bytes()));
-    assert!(!has_personal_data(COMPLETE.as_bytes()));
+    assert!(!has_contacts(b"maintenance: {contacts: []}"));
+    assert!(!has_contacts(COMPLETE.as_bytes()));
 }
 
 #[test]

@@ -47,7 +47,7 @@ const LICENCES: [(&str, &str); 14] = [
     ("bsd 2 clause license", "BSD-2-Clause"),
 ];
 
-/// Sets the field `key`, unless `value` is invalid or names a person.
+/// Sets the field `key`, unless `value` is invalid.
 pub(super) fn suggest(fields: &mut Table, key: &str, value: Option<String>) {
     if let Some(value) = value.filter(|value| is_fit(key, value)) {
         fields.insert(key.into(), value.into());

@@ -26,7 +26,7 @@ pub fn objections(key: &str, text: &str) -> Vec<Issue> {
     })
 }
 
-/// Whether `text` may be suggested for the field `key`: it is valid, and names no person.
+/// Whether `text` is a valid value for the field `key`.
 pub(super) fn is_fit(key: &str, text: &str) -> bool {
     !text.is_empty() && objections(key, text).is_empty()
 }

@@ -286,8 +286,8 @@ fn entry_lifecycle_can_be_managed_through_proposals() {
 
     let slug = || "termine".to_owned();
     let recall = Action::Recall { slug: slug() };
-    let (_, named) = office.propose(&recall, &[("reason", "Fragen Sie Frau Schulze.")], &[]);
-    assert_eq!(errors(&named), ["reason"]);
+    let (_, unexplained) = office.propose(&recall, &[("versions", "1.0")], &[]);
+    assert_eq!(errors(&unexplained), ["reason"]);
     let reason = [
         ("reason", "Die Fristen stimmen nicht."),
         ("versions", "1.0, 2.0"),

@@ -9,8 +9,8 @@ use std::time::SystemTime;
 
 use kreisnetz_api::i18n::{self, Installation, Language, SuggestedCommand, msg};
 use kreisnetz_api::{Check, InboxItem, InboxKind, encode_path, terminal};
+use kreisnetz_entries::contact::is_email;
 use kreisnetz_entries::county;
-use kreisnetz_entries::person::is_email;
 use kreisnetz_home::Home;
 use kreisnetz_home::config::Config;
 use kreisnetz_identity::{Digest, Timestamp};

@@ -5,7 +5,7 @@ use std::net::SocketAddr;
 use http::uri::{Authority, Scheme, Uri};
 use ipnet::IpNet;
 use kreisnetz_api::i18n::{Message, msg};
-use kreisnetz_entries::person::{Owner, is_email, owner};
+use kreisnetz_entries::contact::is_email;
 use multiaddr::{Multiaddr, Protocol};
 use toml::Value;
 
@@ -145,12 +145,10 @@ pub(super) const MAILBOX: Format = Format::new(
     },
 );
 
-/// Accepts a non-personal email address.
-pub(super) const ROLE_MAILBOX: Format = Format::new(
-    |key, value| msg!("problem-config_wrong_role_mailbox", key, value),
-    |text| {
-        is_email(&text.to_ascii_lowercase()) && matches!(owner(text), Owner::Role | Owner::Unknown)
-    },
+/// Accepts an email address in upper or lower case.
+pub(super) const RECIPIENT: Format = Format::new(
+    |key, value| msg!("problem-config_wrong_recipient", key, value),
+    |text| is_email(&text.to_ascii_lowercase()),
 );
 
 /// Accepts `host:port`, an absolute path or the empty string.

@@ -15,8 +15,8 @@ use serde::Deserialize;
 use super::key::Kind::{Bool, Choice, Count, List, Text};
 use super::key::{
     ADDRESS, ANY, ANY_ITEM, BASE_PATH, HOST_PORT, IP_PORT_OR_SOCKET, Key, LISTEN_ADDRESS, MAILBOX,
-    OPTIONAL_IP_PORT, ORIGIN, PEER, PROXY, RANGE, RATE, RELAY, ROLE_MAILBOX, SITE, SIZE, Section,
-    URL, parse_address, settings, split_url,
+    OPTIONAL_IP_PORT, ORIGIN, PEER, PROXY, RANGE, RATE, RECIPIENT, RELAY, SITE, SIZE, Section, URL,
+    parse_address, settings, split_url,
 };
 use super::units::{Rate, Size};
 use crate::Home;
@@ -154,10 +154,10 @@ settings! {
         /// Sender address. If empty, `node.contact` is used.
         from: String = "", Text(MAILBOX), Reload;
         /// Team mailboxes that receive recalls and the digest. If empty, `node.contact` is used.
-        to: Vec<String> = [], List(ROLE_MAILBOX), Reload;
+        to: Vec<String> = [], List(RECIPIENT), Reload;
         /// Team mailboxes that are told about failing health checks, and about catalog versions
         /// that another machine signed in this county's name. If empty, `to` is used.
-        admins: Vec<String> = [], List(ROLE_MAILBOX), Reload;
+        admins: Vec<String> = [], List(RECIPIENT), Reload;
         /// How often the summary mail is sent. It goes out at 05:00 UTC, either daily or on
         /// Mondays.
         digest: String = "daily", Choice(&["daily", "weekly"]), Reload;

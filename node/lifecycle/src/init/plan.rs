@@ -4,8 +4,8 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Admission, Publisher};
 use kreisnetz_catalog::Chain;
+use kreisnetz_entries::contact::is_email;
 use kreisnetz_entries::naming::Claim;
-use kreisnetz_entries::person;
 use kreisnetz_home::config::proxy_authority;
 use kreisnetz_identity::{NetworkId, PublisherId};
 use kreisnetz_net::dial_rules::ascii_domain;
@@ -123,7 +123,7 @@ pub fn check_proxy(proxy: &str) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Accepts an e-mail address that names no person.
+/// Accepts an e-mail address that an entry can hold.
 pub fn check_contact(contact: &str) -> Result<(), Failure> {
     if contact.is_empty() {
         return Err(Failure::new(
@@ -144,7 +144,7 @@ pub fn check_contact(contact: &str) -> Result<(), Failure> {
             ),
         ));
     }
-    if !person::is_email(contact) || person::check_mailbox(contact).is_err() {
+    if !is_email(contact) {
         return Err(Failure::new(
             ErrorCode::Usage,
             msg!("error-usage-contact", value = contact),

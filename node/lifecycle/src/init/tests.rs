@@ -235,13 +235,6 @@ fn rejects_invalid_input_before_writing() {
         ),
         (
             InitRequest {
-                contact: "erika.muster@uelzen.example".to_owned(),
-                ..good.clone()
-            },
-            ErrorCode::Usage,
-        ),
-        (
-            InitRequest {
                 contact: "digital".to_owned(),
                 ..good.clone()
             },
@@ -541,4 +534,14 @@ fn never_overwrites_an_existing_recovery_file() {
     let sheet = Some(folder.path().join("other.txt"));
     init_seeded(&InitRequest { sheet, ..request }).unwrap();
     assert_eq!(fs::read_to_string(&theirs).unwrap(), "precious");
+}
+
+#[test]
+fn accepts_any_well_formed_contact() {
+    for contact in [
+        "freiwilligen.agentur@uelzen.example",
+        "meier@uelzen.example",
+    ] {
+        super::plan::check_contact(contact).unwrap();
+    }
 }

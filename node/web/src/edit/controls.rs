@@ -195,7 +195,7 @@ impl<'a> Builder<'a> {
         let value = self.value(&control.name);
 
         match *shape {
-            Shape::LangLine { .. } | Shape::Role { .. } => self.languages(control, Widget::Text),
+            Shape::LangLine { .. } => self.languages(control, Widget::Text),
             Shape::LangText { .. } => self.languages(control, Widget::TextArea),
             Shape::Line { max } if max >= LONG_TEXT => self.input(control, Widget::TextArea),
             Shape::Uint { .. } => self.input(control, Widget::Number),

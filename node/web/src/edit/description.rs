@@ -78,9 +78,7 @@ impl Description<'_> {
 
     fn describe(&self, name: &str, shape: &Shape) -> Vec<String> {
         match shape {
-            Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. } => {
-                self.translations(name)
-            }
+            Shape::LangLine { .. } | Shape::LangText { .. } => self.translations(name),
             Shape::Table(fields) => self.table(name, fields),
             Shape::List { element, .. } if is_multiline(element) => match self.values.get(name) {
                 Some(text) => vec![join_nonempty(text.lines().map(terminal::line), "; ")],

@@ -173,9 +173,7 @@ impl Attacker<'_> {
             Shape::LangText { .. } if self.attack == Attack::Markup => {
                 pair(language, MARKDOWN.into())
             }
-            Shape::LangLine { max, .. } | Shape::LangText { max, .. } | Shape::Role { max } => {
-                pair(language, line(max))
-            }
+            Shape::LangLine { max, .. } | Shape::LangText { max, .. } => pair(language, line(max)),
 
             _ if self.attack == Attack::Garbage => FORBIDDEN.into(),
             Shape::Uint { min, max } => Tree::Uint(self.pick(min, max, u64::MAX)),

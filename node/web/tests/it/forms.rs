@@ -44,7 +44,7 @@ fn example(shape: &Shape, row: usize) -> Value {
         // The rows are not in the order of their vocabulary.
         Shape::List { element, .. } => json!([example(element, 1), example(element, 0)]),
         Shape::Table(fields) => table(fields, row),
-        Shape::LangLine { .. } | Shape::Role { .. } => {
+        Shape::LangLine { .. } => {
             json!({ "de": format!("Zeile  {row}"), "en": "A line", "de-simple": MARKUP })
         }
         Shape::LangText { .. } => json!({ "de": "Eins\n\n\n- zwei  \n- drei", "pl": MARKUP }),

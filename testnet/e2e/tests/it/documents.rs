@@ -291,7 +291,7 @@ fn unfit_names_stop_nothing() {
     let names = [
         format!("{long}1.txt"),
         format!("{long}2.txt"),
-        "erika.muster@kreis.example.txt".to_owned(),
+        "___.txt".to_owned(),
     ];
     for _ in 0..2 {
         publish_all(&town, &names);

@@ -62,7 +62,7 @@ fn folder_is_published_whatever_its_publiccode_holds() {
         ("releaseDate: gestern", "bad_date"),
         (
             "maintenance: {contacts: [{name: Erika Muster}]}",
-            "files_person",
+            "files_contacts",
         ),
     ] {
         fs::write(folder.join("publiccode.yml"), yaml).unwrap();

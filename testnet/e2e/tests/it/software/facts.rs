@@ -170,8 +170,7 @@ fn other_tags_name_no_version() {
 
 #[test]
 fn notes_come_from_the_changelog_or_else_the_tag() {
-    let project =
-        Project::new(r"printf '## 2.2\nDank an Frau Quirlbeck.\n## 2.0\nKarten.' >CHANGELOG.md");
+    let project = Project::new(r"printf '## 2.2\nMit <script>.\n## 2.0\nKarten.' >CHANGELOG.md");
     for (version, notes) in [
         ("2.0", "Karten."),
         ("2.1", "Für alle."),

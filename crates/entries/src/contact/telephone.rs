@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 /// Returns whether `text` is an international phone number: `^\+[1-9]\d{6,14}$`.
-pub fn is_phone(text: &str) -> bool {
+pub(crate) fn is_phone(text: &str) -> bool {
     text.strip_prefix('+').is_some_and(|digits| {
         (7..=15).contains(&digits.len())
             && digits.bytes().all(|b| b.is_ascii_digit())
