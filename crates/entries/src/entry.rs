@@ -9,6 +9,7 @@
 //! ([`Entry::conformance`]). Readers are more tolerant: [`Entry::read`] removes the fields they
 //! cannot use.
 
+mod contact_details;
 mod prose;
 mod reading;
 mod recall;

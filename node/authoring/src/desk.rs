@@ -207,6 +207,8 @@ pub struct Preview {
     pub version_in_use: Option<String>,
     /// The contact in our profile, if it will be shown with one of the changed entries.
     pub profile_contact: Option<ContactInfo>,
+    /// The email addresses and phone numbers in the new and changed entries, but not in their files.
+    pub contact_details: Vec<String>,
     /// A hash of the changes. `None` if there is nothing valid to publish.
     pub digest: Option<String>,
     /// Whether this user has the right to approve the proposal.

@@ -1,6 +1,6 @@
 //! The changes of one command, from their validation until they are signed.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use kreisnetz_api::failure::Failure;
@@ -210,6 +210,14 @@ impl Plan {
             }
         });
         Ok(changes.collect())
+    }
+
+    /// Returns each email address and phone number in the new and changed entries once.
+    pub(crate) fn contact_details(&self) -> Vec<String> {
+        let changes = self.set.changes.iter();
+        let entries = changes.filter_map(|change| change.after.as_ref());
+        let details: BTreeSet<_> = entries.flat_map(Entry::contact_details).collect();
+        details.into_iter().collect()
     }
 
     /// Returns the contact in our profile, if it will be shown with one of the changed entries.

@@ -163,6 +163,7 @@ impl<N: Announce> Authoring<N> {
             seq_after: head.map_or(seq_planned, |head| head.seq),
             head: head_digest,
             profile_contact,
+            contact_details: plan.contact_details(),
             root: head.map_or(plan.root, |head| head.root.to_string()),
             count: head.map_or(plan.count, |head| head.count),
             undo: undo::is_possible(&plan.set).then(|| SuggestedCommand::new(["undo"])),

@@ -955,6 +955,44 @@ async fn outdated_draft_is_refused_with_the_difference() {
 }
 
 #[tokio::test]
+async fn preview_of_an_adoption_lists_the_number_in_its_note() {
+    let [_, luechow] = with_bus().await;
+    let adopted = adopt(&luechow, "uelzen/buergerbus", |request| {
+        request.note = Some("Telefon 0581 82-2500".into());
+        request.dry_run = true;
+    });
+    let details = adopted.await.unwrap().publication.contact_details;
+    assert!(details.contains(&"0581 82-2500".to_owned()), "{details:?}");
+}
+
+#[tokio::test]
+async fn plan_lists_each_address_and_number_once() {
+    let [uelzen] = network(["uelzen"]);
+    uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    let offer = r#"
+        kind = "offer"
+        title = { de = "Beratung zu kuubu@1.2.3", en = "Call 0581820000" }
+        description = "Ab 01.02.2026 [per Mail](mailto:meier@uelzen.example) oder Amt@Uelzen.example"
+        keywords = ["+49 171 1234567"]
+        contact = { role = "Amt", email = "amt@uelzen.example", phone = "0581 82-0" }
+    "#;
+    uelzen.write("beratung", offer);
+
+    let published = uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    assert_eq!(
+        published.data.contact_details,
+        [
+            "+49 171 1234567",
+            "0581 82-0",
+            "0581820000",
+            "amt@uelzen.example",
+            "meier@uelzen.example"
+        ]
+    );
+    assert!(uelzen.undo().await.unwrap().contact_details.is_empty());
+}
+
+#[tokio::test]
 async fn publish_plan_stays_valid_after_address_change() {
     let [uelzen] = network(["uelzen"]);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();

@@ -58,6 +58,11 @@ pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> S
                 ),
             );
         }
+        if let Some(sentence) =
+            labels::public_contact_details(screen.language, &data.contact_details)
+        {
+            text += &hanging(screen, "", 0, &sentence, None);
+        }
         text += &problems(&data.problems, screen);
     }
     text + &lapsing(&data.lapsing, screen)

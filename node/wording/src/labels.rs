@@ -259,6 +259,17 @@ pub fn sort(language: Language, entry: &Entry) -> String {
     }
 }
 
+/// Lists the email addresses and phone numbers that become public, if there are any.
+pub fn public_contact_details(language: Language, details: &[String]) -> Option<String> {
+    if details.is_empty() {
+        return None;
+    }
+    Some(language.say(msg!(
+        "publish-contact-details",
+        details = details.join(", ")
+    )))
+}
+
 /// Names the addresses of new entries, which stay public even if the entries are erased. Each change
 /// is given by its operation, the kind of its entry and its reference.
 pub fn public_addresses<'a>(

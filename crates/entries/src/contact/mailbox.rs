@@ -23,15 +23,15 @@ pub fn is_email(text: &str) -> bool {
         && tld.bytes().all(|b| b.is_ascii_lowercase())
 }
 
-/// Returns the byte range and normalised form of each email address in `text`.
+/// Returns the email addresses in `text`, in lower case.
 ///
 /// The spellings `(at)` and `[at]` are recognised too.
-pub fn find_emails(text: &str) -> Vec<(Range<usize>, String)> {
+pub fn find_emails(text: &str) -> Vec<String> {
     let is_domain = |c: char| c.is_alphanumeric() || matches!(c, '.' | '-');
     let is_local = |c: char| is_domain(c) || matches!(c, '+' | '_');
-    let mut found: Vec<(Range<usize>, String)> = Vec::new();
+    let mut found = Vec::new();
+    let mut from = 0;
     for at in at_signs(text) {
-        let from = found.last().map_or(0, |(last, _)| last.end);
         if at.start < from {
             continue;
         }
@@ -43,14 +43,25 @@ pub fn find_emails(text: &str) -> Vec<(Range<usize>, String)> {
         let domain_len = after.len() - after.trim_start_matches(is_domain).len();
         let domain = after[..domain_len].trim_end_matches(['.', '-']);
 
-        if !local.is_empty() && domain.contains('.') && !domain.starts_with('.') {
-            found.push((
-                at.start - local.len()..at.end + domain.len(),
-                format!("{local}@{domain}").to_lowercase(),
-            ));
+        if !local.is_empty() && is_mail_domain(domain) {
+            found.push(format!("{local}@{domain}").to_lowercase());
+            from = at.end + domain.len();
         }
     }
     found
+}
+
+/// Tells a domain from the version in a reference such as `kuubu@1.2.3` or `kuubu@1.2.final`.
+fn is_mail_domain(domain: &str) -> bool {
+    let labels: Vec<&str> = domain.split('.').collect();
+    let [first, second, ..] = labels[..] else {
+        return false;
+    };
+    let is_version = first.ends_with(char::is_numeric) && second.starts_with(char::is_numeric);
+    let has_top_level = labels[1..]
+        .iter()
+        .any(|label| label.len() > 1 && label.starts_with(char::is_alphabetic));
+    !first.is_empty() && has_top_level && !is_version
 }
 
 /// Returns the byte ranges of each `@`, `(at)` and `[at]` in `text`.
@@ -87,30 +98,27 @@ mod tests {
 
     #[test]
     fn finds_addresses_in_text() {
-        let found = |text: &str| {
-            find_emails(text)
-                .into_iter()
-                .map(|(range, mail)| (text[range].to_owned(), mail))
-                .collect::<Vec<_>>()
-        };
-        let one = |written: &str, mail: &str| vec![(written.to_owned(), mail.to_owned())];
-        assert_eq!(
-            found("Fragen an Max.Muster@Kreis.example."),
-            one("Max.Muster@Kreis.example", "max.muster@kreis.example")
-        );
-        assert_eq!(
-            found("(max.muster (at) kreis.example)"),
-            one("max.muster (at) kreis.example", "max.muster@kreis.example")
-        );
-        assert_eq!(
-            found("müller[AT]kreis.example"),
-            one("müller[AT]kreis.example", "müller@kreis.example")
-        );
-        assert_eq!(
-            found("a.b@@c.d@gmail.com"),
-            one("c.d@gmail.com", "c.d@gmail.com")
-        );
-        assert!(found("zwei @ Tage, a@b, @kreis.example, a@.b, (at) x.y").is_empty());
+        for (text, address) in [
+            (
+                "Fragen an Max.Muster@Kreis.example.",
+                "max.muster@kreis.example",
+            ),
+            (
+                "(max.muster (at) kreis.example)",
+                "max.muster@kreis.example",
+            ),
+            ("müller[AT]kreis.example", "müller@kreis.example"),
+            ("a.b@@c.d@gmail.com", "c.d@gmail.com"),
+            ("[Hilfe](mailto:it@115.example?subject=a)", "it@115.example"),
+        ] {
+            assert_eq!(find_emails(text), [address]);
+        }
+        for text in [
+            "zwei @ Tage, a@b, @kreis.example, a@.de, (at) x.y",
+            "uelzen/kuubu@1.2.3, kuubu@v2.0-rc.1, kuubu@1.2.final, kuubu@2.x",
+        ] {
+            assert!(find_emails(text).is_empty(), "{text}");
+        }
     }
 
     #[test]

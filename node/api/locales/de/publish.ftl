@@ -5,6 +5,7 @@ publish-addresses =
        *[other] Die Namen der Einträge bleiben auch nach einer Löschung öffentlich:
     } { $refs }
 publish-change = geändert
+publish-contact-details = Diese E-Mail-Adressen und Telefonnummern werden öffentlich und sollten deshalb zu einer Stelle gehören, nicht zu einer Person: { $details }
 publish-done = Katalog von { $name } veröffentlicht, Stand { $after } ersetzt Stand { $before }:
 publish-done-first = Katalog von { $name } erstmals veröffentlicht (Stand { $after }):
 publish-entries = { $count } Einträge

@@ -5,6 +5,7 @@ publish-addresses =
        *[other] The names of the entries stay public even if you erase the entries:
     } { $refs }
 publish-change = changed
+publish-contact-details = These mail addresses and telephone numbers become public, so they should belong to an office and not to a person: { $details }
 publish-done = Published revision { $after } of the catalog of { $name }, replacing revision { $before }:
 publish-done-first = Published the catalog of { $name } for the first time (revision { $after }):
 publish-entries = { $count } entries

@@ -40,6 +40,8 @@ pub struct PublishData {
     /// shown with it. Omitted unless this is a dry run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub profile_contact: Option<ContactInfo>,
+    /// The email addresses and phone numbers in the new and changed entries, but not in their files.
+    pub contact_details: Vec<String>,
     /// Command that undoes the change.
     pub undo: Option<SuggestedCommand>,
 }

@@ -85,6 +85,7 @@ pub(super) fn preview(
             .and_then(|version| version.holding.release().version),
         digest: is_ready.then(|| digest.to_string()),
         profile_contact: plan.profile_contact(sources),
+        contact_details: plan.contact_details(),
         problems: std::mem::take(&mut plan.set.problems),
         warnings: std::mem::take(&mut plan.set.warnings),
         changes,

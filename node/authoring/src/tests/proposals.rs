@@ -442,6 +442,10 @@ fn forms_accept_what_offices_type() {
         ]
     );
     assert!(use_of("summary.de", "Wahlen").profile_contact.is_some());
+    assert_eq!(
+        use_of("summary.de", "Hotline: 0581 820000").contact_details,
+        ["0581 820000"]
+    );
     let contact =
         r#"contact = { role = "Amt", email = "amt@uelzen.example", phone = "0581 82-0" }"#;
     office.node.write("bus", &format!("{SERVICE}{contact}"));

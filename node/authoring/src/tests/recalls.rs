@@ -39,6 +39,36 @@ fn request(version: &str) -> RecallRequest {
 }
 
 #[tokio::test]
+async fn signs_any_reason_and_lists_its_numbers() {
+    for (reason, details) in [
+        ("Hotline: 0581 820000", &["0581 820000"][..]),
+        ("Fehler in Max Upload Size", &[]),
+    ] {
+        let uelzen = maker().await;
+        let recall = RecallRequest {
+            reason: Some(reason.to_owned()),
+            ..request("2.1.0")
+        };
+        let data = uelzen.authoring.recall(recall).await.unwrap().data;
+        assert!(data.seq_after > data.seq_before);
+        assert_eq!(data.contact_details, details);
+    }
+}
+
+#[tokio::test]
+async fn all_clear_lists_its_addresses() {
+    let uelzen = maker().await;
+    uelzen.authoring.recall(request("2.1.0")).await.unwrap();
+    let all_clear = RecallRequest {
+        reason: None,
+        all_clear: Some("Fragen an meier@uelzen.example.".to_owned()),
+        ..request("2.1.0")
+    };
+    let data = uelzen.authoring.recall(all_clear).await.unwrap().data;
+    assert_eq!(data.contact_details, ["meier@uelzen.example"]);
+}
+
+#[tokio::test]
 async fn undo_after_a_recall_leaves_the_entry_alone() {
     let uelzen = maker().await;
     uelzen.authoring.recall(request("2.1.0")).await.unwrap();

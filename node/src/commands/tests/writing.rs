@@ -38,6 +38,7 @@ fn plan() -> ApiResponse<PublishData> {
     wrap_response(PublishData {
         is_alone: false,
         profile_contact: None,
+        contact_details: Vec::new(),
         lapsing: Vec::new(),
         dry_run: true,
         publisher: county("uelzen", "Uelzen", "03360"),
@@ -252,5 +253,15 @@ fn adopted_document_is_reused_rather_than_in_operation() {
         data.is_document = is_document;
         let text = adopt::render(&data, true, false, &screen(Language::English));
         assert!(text.contains(stage), "{text}");
+    }
+}
+
+#[test]
+fn preview_lists_contact_details() {
+    let mut data = plan().data;
+    data.contact_details = vec!["0581/820000".into(), "meier@uelzen.example".into()];
+    let text = publish::render(&data, true, None, &screen(Language::English));
+    for part in ["person:", "0581/820000", "meier@uelzen.example"] {
+        assert!(text.contains(part), "{text}");
     }
 }

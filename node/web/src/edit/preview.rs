@@ -48,6 +48,8 @@ struct Page<'a> {
     changes: Vec<Change>,
     /// The sentence that names the public addresses of the new entries.
     addresses: Option<String>,
+    /// The sentence that lists the email addresses and phone numbers.
+    contact_details: Option<String>,
     target: String,
     /// The proposal's digest, if this user can approve it now.
     digest: Option<String>,
@@ -235,6 +237,7 @@ pub(super) fn page(
         subject: editor.subject_link(&summary.action),
         facts: facts(ui, &proposal, &preview),
         addresses: addresses(ui, &preview.changes),
+        contact_details: labels::public_contact_details(ui.language, &preview.contact_details),
         changes: changes.collect(),
         target: editor.preview_href(id, is_short),
         digest,

@@ -125,6 +125,7 @@ impl Desk for FakeDesk {
         };
         Ok(Preview {
             changes: vec![change],
+            contact_details: vec!["0581 820000".to_owned()],
             digest: Some(String::new()),
             ..Preview::default()
         })

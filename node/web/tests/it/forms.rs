@@ -167,6 +167,18 @@ fn preview_names_a_missing_licence_and_version() {
 }
 
 #[test]
+fn preview_lists_contact_details() {
+    let site = Site::new(&World::with_kuubu(), 0).with_forms();
+    let page = site.page(&format!("/edit/proposals/{ID}"), "de");
+    let notices = page.all(".notice");
+    assert!(
+        notices
+            .iter()
+            .any(|notice| notice.text.contains("Person: 0581 820000"))
+    );
+}
+
+#[test]
 fn contributing_offers_documents() {
     let site = Site::new(&World::with_kuubu(), 0).with_forms();
     assert!(
