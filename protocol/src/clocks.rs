@@ -75,11 +75,11 @@ impl<P: Clone + Ord> Clocks<P> {
         )
     }
 
-    /// Compares the local clock with the median of other members' clocks, one for each voice.
-    pub(crate) fn difference<V: Ord>(
+    /// Compares the local clock with the median of other members' clocks, one for each member.
+    pub(crate) fn difference(
         &self,
         owners: &NodeOwners<P>,
-        voice: impl Fn(&PublisherId) -> Option<V>,
+        may_vote: impl Fn(&PublisherId) -> bool,
         now: Moment,
     ) -> Option<ClockDifference> {
         let sampled = self
@@ -87,7 +87,7 @@ impl<P: Clone + Ord> Clocks<P> {
             .iter()
             .filter(|(_, origins)| origins.is_some())
             .map(|(peer, _)| peer);
-        let voters = owners.voters(sampled, voice);
+        let voters = owners.voters(sampled, may_vote);
         let mut ahead: Vec<i64> = voters
             .into_values()
             .filter_map(|peer| self.ahead_of(peer, now))
@@ -150,7 +150,7 @@ mod tests {
             clocks.add_sample(peer, Timestamp::from_seconds(shown), 1_000, 3_000);
         }
         assert_eq!(
-            clocks.difference(&owners, |id| Some(*id), at(2_000, 5_001)),
+            clocks.difference(&owners, |_| true, at(2_000, 5_001)),
             Some(ClockDifference {
                 seconds: 0,
                 members: 3
@@ -158,7 +158,7 @@ mod tests {
         );
         assert_eq!(
             clocks
-                .difference(&owners, |id| Some(*id), at(62_000, 5_000))
+                .difference(&owners, |_| true, at(62_000, 5_000))
                 .map(|difference| difference.seconds),
             Some(-61)
         );

@@ -31,7 +31,7 @@ use std::sync::Arc;
 
 use kreisnetz_catalog::{Admission, Conflict, Rank, Ranked};
 use kreisnetz_entries::Slug;
-use kreisnetz_identity::{Digest, Identity, PublisherId, Voice};
+use kreisnetz_identity::{Digest, Identity, PublisherId};
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::SeedableRng;
 
@@ -251,8 +251,8 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Returns the offset of the local clock from the members' clocks, if known.
     pub fn clock_difference(&self) -> Option<ClockDifference> {
-        let voice = |owner: &_| self.is_other_member(owner).then(|| self.voice(owner));
-        self.clocks.difference(&self.owners, voice, self.now)
+        let may_vote = |owner: &_| self.is_other_member(owner);
+        self.clocks.difference(&self.owners, may_vote, self.now)
     }
 
     /// Returns the number of catalogs of which a newer version is known or claimed to exist.
@@ -331,11 +331,6 @@ impl<P: Clone + Ord> Engine<P> {
     /// Whether a publisher is a member other than the local publisher.
     fn is_other_member(&self, publisher: &PublisherId) -> bool {
         self.own() != Some(*publisher) && self.is_member(publisher)
-    }
-
-    fn voice(&self, publisher: &PublisherId) -> Voice {
-        let identity = self.identity(publisher);
-        identity.map_or(Voice::Partner(*publisher), |identity| identity.voice())
     }
 
     /// Whether `peer` is the node of another member.

@@ -4,7 +4,7 @@
 //! Buckets are copy-on-write, so cloning a frontier copies 256 pointers. Each bucket caches its
 //! fingerprint until it changes.
 //!
-//! With a single list, each change would hash 1.1 MB again at 11,000 publishers.
+//! With a single list, each change would hash the heads of all members again.
 
 use std::sync::{Arc, OnceLock};
 

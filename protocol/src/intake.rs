@@ -10,21 +10,20 @@
 use std::collections::BTreeMap;
 
 use kreisnetz_catalog::Head;
-use kreisnetz_identity::{Class, PublisherId, Voice};
+use kreisnetz_identity::PublisherId;
 
-use crate::limits::{
-    DAY_MS, HEADS_BURST, HEADS_REFILL_MS, MUNICIPAL_HEADS_REFILL_MS, QUOTA_RENEWALS_PER_DAY,
-};
+use crate::limits::{DAY_MS, HEADS_BURST, HEADS_REFILL_MS, QUOTA_RENEWALS_PER_DAY};
 use crate::quota::{Bucket, Taken};
+use crate::turns::Party;
 
 /// Per-publisher quotas on heads and downloaded bytes.
 #[derive(Debug)]
 pub(crate) struct Intake {
     bytes_per_day: u64,
     quotas: BTreeMap<PublisherId, Quota>,
-    /// The bytes of each catalog that a voice, or the guests, sent although we had them. They count
-    /// for each catalog, since a publisher that forks could otherwise use up an honest sender's quota.
-    repeated: BTreeMap<(Option<Voice>, PublisherId), Day>,
+    /// The bytes of each catalog that a party sent although we had them. They count for each
+    /// catalog, since a publisher that forks could otherwise use up an honest sender's quota.
+    repeated: BTreeMap<(Party, PublisherId), Day>,
 }
 
 #[derive(Debug)]
@@ -59,8 +58,8 @@ impl Intake {
     }
 
     /// Counts a verified announcement against its publisher's rate limit.
-    pub(crate) fn take_relay(&mut self, head: &Head, class: Class, now: u64) -> Taken {
-        let quota = self.quota(head.publisher, class, head.epoch, now);
+    pub(crate) fn take_relay(&mut self, head: &Head, now: u64) -> Taken {
+        let quota = self.quota(head.publisher, head.epoch, now);
         quota.relays.take(now)
     }
 
@@ -69,13 +68,12 @@ impl Intake {
     pub(crate) fn charge(
         &mut self,
         publisher: PublisherId,
-        class: Class,
         epoch: u64,
         bytes: u64,
         now: u64,
     ) -> bool {
         let limit = self.bytes_per_day;
-        let quota = self.quota(publisher, class, epoch, now);
+        let quota = self.quota(publisher, epoch, now);
         let day = if epoch < quota.epoch {
             &mut quota.older_day
         } else {
@@ -96,7 +94,7 @@ impl Intake {
 
     pub(crate) fn charge_repeated(
         &mut self,
-        sender: Option<Voice>,
+        sender: Party,
         publisher: PublisherId,
         bytes: u64,
         now: u64,
@@ -110,19 +108,14 @@ impl Intake {
     }
 
     /// Whether `sender` may still send the whole catalog of `publisher` instead of a delta.
-    pub(crate) fn may_repeat(
-        &self,
-        sender: Option<Voice>,
-        publisher: PublisherId,
-        now: u64,
-    ) -> bool {
+    pub(crate) fn may_repeat(&self, sender: Party, publisher: PublisherId, now: u64) -> bool {
         let day = self.repeated.get(&(sender, publisher));
         day.is_none_or(|day| day.ends <= now || day.bytes < self.bytes_per_day)
     }
 
     /// Returns when the publisher's quota next allows a download.
-    pub(crate) fn available_at(&mut self, head: &Head, class: Class, now: u64) -> u64 {
-        self.quota(head.publisher, class, head.epoch, now);
+    pub(crate) fn available_at(&mut self, head: &Head, now: u64) -> u64 {
+        self.quota(head.publisher, head.epoch, now);
         self.available_at_unverified(&head.publisher, head.epoch, now)
     }
 
@@ -147,13 +140,8 @@ impl Intake {
         }
     }
 
-    fn quota(&mut self, publisher: PublisherId, class: Class, epoch: u64, now: u64) -> &mut Quota {
-        let refill_ms = if class == Class::Municipality {
-            MUNICIPAL_HEADS_REFILL_MS
-        } else {
-            HEADS_REFILL_MS
-        };
-        let heads = Bucket::full(HEADS_BURST, refill_ms, now);
+    fn quota(&mut self, publisher: PublisherId, epoch: u64, now: u64) -> &mut Quota {
+        let heads = Bucket::full(HEADS_BURST, HEADS_REFILL_MS, now);
         let renewal_ms = DAY_MS / u64::from(QUOTA_RENEWALS_PER_DAY);
         let quota = self.quotas.entry(publisher).or_insert_with(|| Quota {
             epoch,
@@ -187,16 +175,15 @@ mod tests {
     #[test]
     fn exhausted_quota_resets_after_a_day() {
         let mut intake = Intake::new(INTAKE_BYTES_PER_DAY);
-        assert!(!intake.charge(LOUD, Class::County, 1, INTAKE_BYTES_PER_DAY - 1, 5));
+        assert!(!intake.charge(LOUD, 1, INTAKE_BYTES_PER_DAY - 1, 5));
         assert_eq!(intake.available_at_unverified(&LOUD, 1, 6), 6);
         assert!(
-            intake.charge(LOUD, Class::County, 1, 1, 7)
-                && !intake.charge(LOUD, Class::County, 1, 1, 8),
+            intake.charge(LOUD, 1, 1, 7) && !intake.charge(LOUD, 1, 1, 8),
             "reported once"
         );
         assert_eq!(intake.available_at_unverified(&LOUD, 1, 9), 5 + DAY_MS);
         assert_eq!(intake.available_at_unverified(&QUIET, 1, 9), 9);
-        assert!(!intake.charge(LOUD, Class::County, 1, 1, 6 + DAY_MS));
+        assert!(!intake.charge(LOUD, 1, 1, 6 + DAY_MS));
         assert_eq!(
             intake.available_at_unverified(&LOUD, 1, 7 + DAY_MS),
             7 + DAY_MS
@@ -204,23 +191,21 @@ mod tests {
     }
 
     #[test]
-    fn municipality_regains_heads_more_slowly() {
-        for (class, refill_ms) in [(Class::County, 2_000), (Class::Municipality, 60_000)] {
-            let mut intake = Intake::new(INTAKE_BYTES_PER_DAY);
-            for _ in 0..HEADS_BURST {
-                assert_eq!(intake.available_at_unverified(&LOUD, 1, 0), 0);
-                intake.charge(LOUD, class, 1, 1, 0);
-            }
-            assert_eq!(intake.available_at_unverified(&LOUD, 1, 0), refill_ms);
+    fn pulls_are_delayed_after_a_burst() {
+        let mut intake = Intake::new(INTAKE_BYTES_PER_DAY);
+        for _ in 0..HEADS_BURST {
+            assert_eq!(intake.available_at_unverified(&LOUD, 1, 0), 0);
+            intake.charge(LOUD, 1, 1, 0);
         }
+        assert_eq!(intake.available_at_unverified(&LOUD, 1, 0), HEADS_REFILL_MS);
     }
 
     #[test]
     fn old_and_new_keys_have_separate_quotas() {
         let mut intake = Intake::new(INTAKE_BYTES_PER_DAY);
-        intake.charge(LOUD, Class::County, 1, INTAKE_BYTES_PER_DAY, 0);
-        intake.charge(LOUD, Class::County, 2, 1, 1);
-        intake.charge(LOUD, Class::County, 1, INTAKE_BYTES_PER_DAY, 2);
+        intake.charge(LOUD, 1, INTAKE_BYTES_PER_DAY, 0);
+        intake.charge(LOUD, 2, 1, 1);
+        intake.charge(LOUD, 1, INTAKE_BYTES_PER_DAY, 2);
         assert_eq!(intake.available_at_unverified(&LOUD, 1, 3), DAY_MS);
         assert_eq!(intake.available_at_unverified(&LOUD, 2, 3), 3);
     }
@@ -228,8 +213,7 @@ mod tests {
     #[test]
     fn key_rotation_cannot_reset_quota_indefinitely() {
         let mut intake = Intake::new(INTAKE_BYTES_PER_DAY);
-        let fresh = (1..100)
-            .filter(|epoch| intake.charge(LOUD, Class::County, *epoch, INTAKE_BYTES_PER_DAY, 0));
+        let fresh = (1..100).filter(|epoch| intake.charge(LOUD, *epoch, INTAKE_BYTES_PER_DAY, 0));
         assert_eq!(fresh.count(), 1 + QUOTA_RENEWALS_PER_DAY as usize);
     }
 }

@@ -123,10 +123,8 @@ pub const VERDICTS_MAX: usize = 8_192;
 pub const PEERS_MAX: usize = 1_024;
 /// Number of a publisher's heads that are fetched, or relayed, without a pause.
 pub const HEADS_BURST: u32 = 10;
-/// Time it takes a county or partner to regain one head of its burst.
+/// Time it takes a publisher to regain one head of its burst.
 pub const HEADS_REFILL_MS: u64 = 2_000;
-/// Time it takes a municipality to regain one head of its burst.
-pub const MUNICIPAL_HEADS_REFILL_MS: u64 = 60_000;
 /// Maximum number of greetings that one peer may send in ten seconds.
 pub const HELLOS_PER_TEN_SECONDS: u32 = 10;
 /// Number of greetings, and of lists, that we request from one peer without a pause.
@@ -177,7 +175,7 @@ pub const NEWS_PAUSE_MS_MAX: u64 = 400 * NEWS_PAUSE_MS_PER_MEMBER;
 pub const SETTLE_MS: u64 = 3_000;
 /// Maximum number of concurrent lists from known nodes, and again from guests.
 pub const COMPARISONS_MAX: usize = 8;
-/// Maximum number of concurrent lists from a county's own nodes, and again from its municipalities.
+/// Maximum number of concurrent lists from the nodes of one member.
 pub const COMPARISONS_PER_PARTY_MAX: usize = 1;
 /// Interval for dialling followed publishers and comparing clocks.
 pub const ROUND_MS: u64 = 5 * 60 * 1_000;

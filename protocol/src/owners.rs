@@ -47,19 +47,25 @@ impl<P: Clone + Ord> NodeOwners<P> {
         named.map(|(peer, _)| peer)
     }
 
-    /// Picks at most one voting peer per voice from `peers`.
-    ///
-    /// No peer is picked twice. Publishers for which `voice` returns `None` get no vote.
-    pub(crate) fn voters<'a, V: Ord>(
+    /// Returns all listed peers, each with its first owner.
+    pub fn first_owners(&self) -> BTreeMap<P, PublisherId> {
+        self.0
+            .iter()
+            .filter_map(|(peer, owners)| Some((peer.clone(), *owners.first()?)))
+            .collect()
+    }
+
+    /// Picks at most one of `peers` for each publisher that may vote. No peer is picked twice.
+    pub(crate) fn voters<'a>(
         &self,
         peers: impl IntoIterator<Item = &'a P>,
-        voice: impl Fn(&PublisherId) -> Option<V>,
-    ) -> BTreeMap<V, &'a P> {
+        may_vote: impl Fn(&PublisherId) -> bool,
+    ) -> BTreeMap<PublisherId, &'a P> {
         let mut voters = BTreeMap::new();
         for peer in peers {
-            let mut voices = self.of(peer).filter_map(&voice);
-            if let Some(voice) = voices.find(|voice| !voters.contains_key(voice)) {
-                voters.insert(voice, peer);
+            let mut owners = self.of(peer).filter(|owner| may_vote(owner));
+            if let Some(owner) = owners.find(|owner| !voters.contains_key(*owner)) {
+                voters.insert(*owner, peer);
             }
         }
         voters
@@ -83,19 +89,10 @@ mod tests {
         ]
         .into_iter()
         .collect();
-        let voters = owners.voters(&["first", "second", "third", "stranger"], |id| Some(*id));
+        let voters = owners.voters(&["first", "second", "third", "stranger"], |_| true);
         assert_eq!(
             voters.into_keys().collect::<Vec<_>>(),
             [county(1), county(2)]
-        );
-    }
-
-    #[test]
-    fn publishers_of_one_voice_share_a_vote() {
-        let owners = NodeOwners::from_iter([("stadt", county(1)), ("dorf", county(2))]);
-        assert_eq!(
-            owners.voters(&["stadt", "dorf"], |_| Some("uelzen")).len(),
-            1
         );
     }
 
@@ -108,16 +105,8 @@ mod tests {
         ]
         .into_iter()
         .collect();
-        assert_eq!(
-            owners.voters(&["coesfeld", "uelzen"], |id| Some(*id)).len(),
-            2
-        );
-        assert_eq!(owners.voters(&["coesfeld"], |id| Some(*id)).len(), 1);
-        assert_eq!(
-            owners
-                .voters(&["coesfeld"], |id| (*id == county(5)).then_some(()))
-                .len(),
-            1
-        );
+        assert_eq!(owners.voters(&["coesfeld", "uelzen"], |_| true).len(), 2);
+        assert_eq!(owners.voters(&["coesfeld"], |_| true).len(), 1);
+        assert_eq!(owners.voters(&["coesfeld"], |id| *id == county(5)).len(), 1);
     }
 }

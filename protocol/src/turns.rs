@@ -1,23 +1,14 @@
-//! Sources take turns by voice, because peer IDs and municipalities cost an attacker nothing.
+//! Sources take turns by member, because peer IDs cost an attacker nothing.
 
 use std::collections::BTreeMap;
 
-use kreisnetz_identity::Voice;
+use kreisnetz_identity::PublisherId;
 
-/// The peers that share one turn: a county's own nodes, those of its municipalities, those of a
-/// partner, or all guests.
+/// The peers that share one turn: all guests, or the nodes of one member.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
-pub(crate) struct Party {
-    /// `None` for the guests.
-    pub(crate) voice: Option<Voice>,
-    pub(crate) is_municipal: bool,
-}
-
-impl Party {
-    pub(crate) const GUESTS: Self = Self {
-        voice: None,
-        is_municipal: false,
-    };
+pub(crate) enum Party {
+    Guests,
+    Member(PublisherId),
 }
 
 /// The order in which the parties were last asked. Only asking one changes it.
@@ -35,16 +26,13 @@ struct Turn {
     tries: u32,
 }
 
-/// The numbers of the latest turns of a party and its voice, or 0. The lowest goes next.
+/// The number of a party's latest turn, or 0. The lowest goes next.
 #[derive(Clone, Copy, Debug, Default, Eq, Ord, PartialEq, PartialOrd)]
-pub(crate) struct LastTurn {
-    voice: u64,
-    party: u64,
-}
+pub(crate) struct LastTurn(u64);
 
 impl LastTurn {
     pub(crate) const fn is_first_try(self) -> bool {
-        self.party == 0
+        self.0 == 0
     }
 }
 
@@ -64,17 +52,7 @@ impl Turns {
     }
 
     pub(crate) fn last(&self, party: Party) -> LastTurn {
-        let own = self.turn(party).number;
-        let sibling = self
-            .turn(Party {
-                is_municipal: !party.is_municipal,
-                ..party
-            })
-            .number;
-        LastTurn {
-            voice: own.max(sibling),
-            party: own,
-        }
+        LastTurn(self.turn(party).number)
     }
 
     pub(crate) fn tries(&self, party: Party) -> u32 {

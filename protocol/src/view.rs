@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use kreisnetz_catalog::{Admission, Chain, Head};
 use kreisnetz_entries::Slug;
-use kreisnetz_identity::{Digest, PublisherId, Signed, Voice};
+use kreisnetz_identity::{Digest, PublisherId, Signed};
 
 use crate::{Knowledge, NodeOwners};
 
@@ -47,18 +47,5 @@ impl<P> View<P> {
             missing_entries: BTreeMap::new(),
             is_intake_open: true,
         }
-    }
-}
-
-impl<P: Clone + Ord> View<P> {
-    /// Returns the nodes of all members, each with the voice of its first owner.
-    pub fn voices(&self) -> BTreeMap<P, Voice> {
-        let with_voice = |peer: &P| {
-            let owner = self.owners.of(peer).next()?;
-            let identity = self.knowledge.identities.get(owner);
-            let voice = identity.map_or(Voice::Partner(*owner), |identity| identity.voice());
-            Some((peer.clone(), voice))
-        };
-        self.owners.peers().filter_map(with_voice).collect()
     }
 }

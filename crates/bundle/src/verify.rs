@@ -207,7 +207,6 @@ impl CatalogHeader {
         })?;
         let head = verify_head(head, &identity).map_err(|error| match error {
             HeadVerifyError::WrongNetwork => Refusal::WrongNetwork,
-            HeadVerifyError::TooLarge => Refusal::Malformed,
             HeadVerifyError::Delegation(_) | HeadVerifyError::Signature => {
                 Refusal::InvalidSignature
             }

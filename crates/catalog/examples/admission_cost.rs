@@ -1,4 +1,4 @@
-//! Benchmarks admission with one publisher per German county and municipality: `cargo run --release
+//! Benchmarks admission with one publisher per German county: `cargo run --release
 //! -p kreisnetz-catalog --example admission_cost`.
 #![allow(clippy::print_stdout, reason = "a measurement, run by hand")]
 
@@ -9,7 +9,6 @@ use kreisnetz_catalog::admission::{Profile, Register, VOUCHES_MAX};
 use kreisnetz_entries::{Vouch, county};
 use kreisnetz_identity::{Class, Digest, PublisherId};
 
-const PUBLISHERS: usize = 11_000;
 const COUNTIES: usize = 400;
 const FOUNDERS: usize = 7;
 const RUNS: usize = 31;
@@ -21,25 +20,19 @@ fn id(number: usize) -> PublisherId {
 fn profile(number: usize) -> Profile {
     // A stride of 57 puts consecutive publishers in different Länder.
     let county = county::all()[number * 57 % COUNTIES].ags();
-    if number < COUNTIES {
-        Profile::new(Class::County, Some(county))
-    } else {
-        let ags = format!("{county}{:03}", number / COUNTIES);
-        Profile::new(Class::Municipality, ags.parse().ok())
-    }
+    Profile::new(Class::County, Some(county))
 }
 
-/// Builds a register of all German counties and municipalities.
+/// Builds a register of all German counties.
 fn germany(vouches: usize) -> Register {
     let mut register = Register::starting_from((0..FOUNDERS).map(id));
-    for number in 0..PUBLISHERS {
+    for number in 0..COUNTIES {
         register.set_identity(id(number), profile(number));
     }
     for author in 0..COUNTIES {
         let counties = (1..=vouches).map(|step| (author + step) % COUNTIES);
-        let municipalities = (author + COUNTIES..PUBLISHERS).step_by(COUNTIES);
         let vouch = |number| Vouch::new(id(number), profile(number).class(), profile(number).ags());
-        register.set_vouches(id(author), counties.chain(municipalities).map(vouch));
+        register.set_vouches(id(author), counties.map(vouch));
     }
     register
 }

@@ -20,6 +20,6 @@ pub use policy::Policy;
 pub use profile::Profile;
 pub use register::{Register, VouchStatus};
 pub use rule::{
-    LAENDER_MIN, MEMBERS_MAX, MUNICIPALITY_VOUCHES_MAX, QUORUM, TRUSTEE_VOUCHES_MAX,
-    UnmetRequirement, VOUCHES_MAX, VOUCHES_RECOMMENDED,
+    LAENDER_MIN, MEMBERS_MAX, QUORUM, TRUSTEE_VOUCHES_MAX, UnmetRequirement, VOUCHES_MAX,
+    VOUCHES_RECOMMENDED,
 };

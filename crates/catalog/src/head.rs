@@ -1,6 +1,5 @@
 //! The signed head of a catalog, and the order of heads. One signature covers all entries.
 
-use crate::CatalogLimits;
 use kreisnetz_identity::{
     Delegation, DelegationError, Digest, Identity, NetworkId, PublisherId, Signed, Signer,
     Timestamp, Verified, cose,
@@ -146,8 +145,6 @@ pub enum HeadVerifyError {
     Delegation(#[from] DelegationError),
     #[error("invalid head signature")]
     Signature,
-    #[error("the catalog exceeds the limits of its publisher's class")]
-    TooLarge,
 }
 
 impl Head {
@@ -239,7 +236,7 @@ fn unsupported_delegation(head: &[u8]) -> Option<cose::Unsupported> {
 ///
 /// # Errors
 ///
-/// Fails if a signature is invalid, the network does not match, or the catalog is too large.
+/// Fails if a signature is invalid or the network does not match.
 pub fn verify_head(
     head: Signed<Head>,
     identity: &Identity,
@@ -247,10 +244,6 @@ pub fn verify_head(
     let claims = head.claims();
     if claims.network != identity.network() {
         return Err(HeadVerifyError::WrongNetwork);
-    }
-    let limits = CatalogLimits::of(identity.class());
-    if claims.count > limits.leaves() as u64 || claims.bytes > limits.bytes {
-        return Err(HeadVerifyError::TooLarge);
     }
 
     claims.delegation.check(identity)?;

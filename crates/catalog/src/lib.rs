@@ -44,12 +44,14 @@ pub use merkle::merkle_root;
 pub use revision::{Change, Revision, RevisionError};
 pub use stewards::{Candidate, SHORTLIST_LEN, STEWARD_WEIGHT_MAX, STEWARDS, shortlist, stewards};
 
-/// Maximum number of live entries in a catalog of any class.
-pub const ENTRIES_MAX: usize = CatalogLimits::COUNTY.entries;
-/// Maximum total size of the entries in a catalog of any class.
-pub const CATALOG_BYTES_MAX: u64 = CatalogLimits::COUNTY.bytes;
-/// Maximum number of leaves in a catalog of any class.
-pub const LEAVES_MAX: usize = CatalogLimits::COUNTY.leaves();
+/// Maximum number of live entries in a catalog.
+pub const ENTRIES_MAX: usize = 5_000;
+/// Maximum total size of the entries in a catalog.
+pub const CATALOG_BYTES_MAX: u64 = 8 << 20;
+/// Maximum number of leaves in a catalog.
+pub const LEAVES_MAX: usize = CatalogLimits::MAX.leaves();
+/// Maximum total size of the files that a node keeps for another publisher.
+pub const FILE_QUOTA_BYTES: u64 = 2 << 30;
 /// Time without a new signature after which a publisher counts as inactive (30 days).
 pub const SILENT_AFTER_SECONDS: u64 = 30 * 24 * 60 * 60;
 /// Lifetime of a tombstone that is not an [erasure](Leaf::is_erased): 180 days.

@@ -200,7 +200,7 @@ impl Revision {
     ///
     /// # Errors
     ///
-    /// If an entry is invalid or missing, or the catalog exceeds the limits of the signer's class.
+    /// If an entry is invalid or missing, or the catalog is too large.
     pub fn sign(
         self,
         signer: &Signer,
@@ -208,7 +208,7 @@ impl Revision {
         stored: &LeafTree,
         lookup_entry: impl Fn(&Digest) -> Option<Vec<u8>>,
     ) -> Result<VerifiedUpdate, RevisionError> {
-        self.check(CatalogLimits::of(signer.identity().class()))?;
+        self.check(CatalogLimits::MAX)?;
 
         let mut head = Head::first(signer, issued);
         head.seq = self.seq;

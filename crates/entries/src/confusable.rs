@@ -1,8 +1,8 @@
 //! Detects names that are confusable with a county's name (Unicode Technical Standard 39, section
 //! 4, extended with German spellings).
 //!
-//! Counties are always shown under their official name. Municipalities and partners choose their
-//! own names, and must not be able to pass for a county.
+//! Counties are always shown under their official name. Partners choose their own names, and must
+//! not be able to pass for a county.
 
 use std::collections::HashMap;
 use std::sync::LazyLock;

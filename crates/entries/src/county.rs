@@ -250,9 +250,8 @@ pub fn list_date() -> &'static str {
 
 /// Returns the county for an AGS.
 pub fn by_ags(ags: Ags) -> Option<&'static County> {
-    let wanted = ags.county();
     all()
-        .binary_search_by_key(&wanted, County::ags)
+        .binary_search_by_key(&ags, County::ags)
         .ok()
         .map(|index| &all()[index])
 }
@@ -281,7 +280,7 @@ pub fn parse_ags(text: &str) -> Option<Ags> {
     county.unwrap_or(&padded).parse().ok()
 }
 
-/// Looks up a county by slug, official code or name. The code of a municipality matches nothing.
+/// Looks up a county by slug, official code or name.
 ///
 /// # Errors
 ///
@@ -289,9 +288,7 @@ pub fn parse_ags(text: &str) -> Option<Ags> {
 /// [`CountyError::NotFound`] if nothing matches.
 pub fn find(text: &str) -> Result<&'static County, CountyError> {
     if let Some(ags) = parse_ags(text) {
-        return by_ags(ags)
-            .filter(|county| county.ags() == ags)
-            .ok_or(CountyError::NotFound { nearest: None });
+        return by_ags(ags).ok_or(CountyError::NotFound { nearest: None });
     }
 
     let wanted = slugify(text);
@@ -539,8 +536,8 @@ mod tests {
     }
 
     #[test]
-    fn county_lookup_fails_for_a_municipality_code() {
-        for text in ["03360025", "3360025", "03360002", "99999"] {
+    fn county_lookup_fails_for_an_unknown_code() {
+        for text in ["03360025", "03999", "99999"] {
             assert_eq!(
                 find(text),
                 Err(CountyError::NotFound { nearest: None }),
@@ -573,10 +570,7 @@ mod tests {
                 "{text}"
             );
         }
-        assert_eq!(
-            parse_ags("3360025").map(|ags| ags.to_string()).as_deref(),
-            Some("03360025")
-        );
+        assert_eq!(parse_ags("3360025"), None);
         assert_eq!(parse_ags("").or(parse_ags("12a45")), None);
     }
 

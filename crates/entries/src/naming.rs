@@ -1,14 +1,13 @@
 //! Names and slugs of publishers.
 //!
-//! A county's name follows from its AGS. Municipalities and partners choose their own names. Such a
-//! name is shown in quotes after the publisher's class. The slug of such a publisher begins with
-//! the class and ends with the AGS or the publisher id.
+//! A county's name follows from its AGS. A partner chooses its own name, which is shown in quotes
+//! after the word `Partner`. A partner's slug begins with `partner` and ends with its id.
 //!
 //! Names and slugs do not depend on which other publishers a node knows.
 
 use std::fmt::Write as _;
 
-use kreisnetz_identity::{Ags, Class, Identity, PublisherId};
+use kreisnetz_identity::{Ags, Identity, PublisherId};
 
 use crate::county::{self, County};
 use crate::{confusable, text};
@@ -20,10 +19,9 @@ const SLUG_NAME_MAX: usize = 36;
 /// Characters that look like quotation marks.
 const QUOTES: &str = "\"„“”‟«»″‶〝〞〟＂ʺ˝ˮ❝❞";
 
-/// The class, AGS and name that a publisher claims.
+/// The AGS and name that a publisher claims.
 #[derive(Clone, Copy, Debug)]
 pub struct Claim<'a> {
-    pub class: Class,
     /// AGS, or `None` for a partner organisation.
     pub ags: Option<Ags>,
     /// The publisher's self-chosen name. It is untrusted, and is ignored for counties.
@@ -33,7 +31,6 @@ pub struct Claim<'a> {
 impl<'a> Claim<'a> {
     pub fn from_identity(identity: &'a Identity) -> Self {
         Self {
-            class: identity.class(),
             ags: identity.ags(),
             name: identity.name(),
         }
@@ -41,66 +38,45 @@ impl<'a> Claim<'a> {
 
     /// Returns the display name, such as `Uelzen` or `Partner „TU Ilmenau“`.
     ///
-    /// The prefix `Gemeinde` or `Partner` comes first, so that a truncated name cannot be mistaken
-    /// for a county's name.
+    /// The prefix `Partner` comes first, so that a truncated name cannot be mistaken for a county's
+    /// name.
     pub fn name(&self) -> String {
-        match (self.class, self.ags) {
-            (Class::County, Some(ags)) => match county::by_ags(ags) {
+        match self.ags {
+            Some(ags) => match county::by_ags(ags) {
                 Some(county) if county.has_unique_name() => county.name().to_owned(),
                 _ => county_name(ags),
             },
-            (Class::Municipality, Some(ags)) => {
-                let name = quoted(self.name_without_class());
-                format!("Gemeinde {name} ({})", county_name(ags))
-            }
-            _ => format!("Partner {}", quoted(self.name)),
+            None => format!("Partner {}", quoted(self.name)),
         }
     }
 
     /// Returns the display name with its official prefix, such as `Landkreis Uelzen`.
     pub fn full_name(&self) -> String {
-        match (self.class, self.ags) {
-            (Class::County, Some(ags)) => county_name(ags),
-            _ => self.name(),
-        }
+        self.ags.map_or_else(|| self.name(), county_name)
     }
 
-    /// Returns the slug: `uelzen`, `gemeinde-bad-bevensen-03360002` or
-    /// `partner-tu-ilmenau-3e579776`.
+    /// Returns the slug, such as `uelzen` or `partner-tu-ilmenau-3e579776`.
     pub fn slug(&self, id: &PublisherId) -> String {
-        let (class, suffix) = match (self.class, self.ags) {
-            (Class::County, Some(ags)) => {
-                return county::by_ags(ags)
-                    .map_or_else(|| format!("kreis-{ags}"), |county| county.slug().to_owned());
-            }
-            (Class::Municipality, Some(ags)) => ("gemeinde", ags.to_string()),
-            _ => ("partner", short_id(id)),
-        };
+        if let Some(ags) = self.ags {
+            return county::by_ags(ags)
+                .map_or_else(|| format!("kreis-{ags}"), |county| county.slug().to_owned());
+        }
 
-        let mut name = text::slugify(self.name_without_class());
+        let mut name = text::slugify(self.name);
         name.truncate(SLUG_NAME_MAX);
-        text::slugify(&format!("{class} {name} {suffix}"))
+        text::slugify(&format!("partner {name} {}", short_id(id)))
     }
 
-    /// Whether `input` is an accepted short name for this municipality or partner.
+    /// Whether `input` is an accepted short name for this partner.
     ///
     /// Names that resemble a county's name are rejected.
     pub fn is_short_name(&self, input: &str) -> bool {
         let slug = text::slugify(input);
-        let is_own = |name| text::slugify(name) == slug;
-        self.class != Class::County
+        self.ags.is_none()
             && slug.contains(|c: char| c.is_ascii_alphabetic())
-            && (is_own(self.name) || is_own(self.name_without_class()))
+            && text::slugify(self.name) == slug
             && text::is_latin(self.name)
             && confusable::confusable_county(input).is_none()
-    }
-
-    fn name_without_class(&self) -> &'a str {
-        if self.class == Class::Municipality {
-            self.name.strip_prefix("Gemeinde ").unwrap_or(self.name)
-        } else {
-            self.name
-        }
     }
 }
 
@@ -110,7 +86,7 @@ pub fn short_id(id: &PublisherId) -> String {
 }
 
 fn county_name(ags: Ags) -> String {
-    county::by_ags(ags).map_or_else(|| format!("Kreis {}", ags.county()), County::full_name)
+    county::by_ags(ags).map_or_else(|| format!("Kreis {ags}"), County::full_name)
 }
 
 fn quoted(name: &str) -> String {

@@ -250,9 +250,8 @@ pub enum Listing {
 }
 
 /// Every class of publisher.
-const ALL_CLASSES: &[Class] = &[Class::County, Class::Municipality, Class::Partner];
-/// The classes of publisher that have an AGS.
-const WITH_AGS: &[Class] = &[Class::County, Class::Municipality];
+const ALL_CLASSES: &[Class] = &[Class::County, Class::Partner];
+const COUNTIES_ONLY: &[Class] = &[Class::County];
 
 /// External information needed by some validation rules. A rule is skipped if its information is
 /// missing.

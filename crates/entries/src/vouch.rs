@@ -37,7 +37,6 @@ impl Vouch {
         let publisher = PublisherId::from_bytes(body.get("publisher")?.as_bytes32()?);
         let class = match body.text("class")? {
             "county" | "city" => Class::County,
-            "municipality" => Class::Municipality,
             "partner" => Class::Partner,
             _ => return None,
         };

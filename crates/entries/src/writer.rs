@@ -33,7 +33,6 @@ impl Writer {
     pub(crate) const fn class_name(&self) -> &'static str {
         match self.class {
             Class::County => "county",
-            Class::Municipality => "municipality",
             Class::Partner => "partner",
         }
     }

@@ -1,4 +1,4 @@
-//! The AGS (Amtlicher Gemeindeschlüssel), the official code of German counties and municipalities.
+//! The AGS (Amtlicher Gemeindeschlüssel), the official code of a German county.
 
 use std::fmt;
 use std::str::FromStr;
@@ -7,18 +7,15 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 /// An AGS (Amtlicher Gemeindeschlüssel).
 ///
-/// A county's code has five digits, such as `03360`, and a municipality's has eight. Only the
-/// syntax is validated.
+/// A county's code has five digits, such as `03360`. Only the syntax is validated.
 #[derive(Clone, Copy, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct Ags {
-    digits: [u8; 8],
-    length: usize,
+    digits: [u8; 5],
 }
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum AgsError {
-    /// The length is neither five nor eight.
-    #[error("an AGS must have five digits (county) or eight (municipality)")]
+    #[error("an AGS must have five digits")]
     Length,
     #[error("an AGS must contain only digits")]
     NotADigit,
@@ -29,24 +26,12 @@ pub enum AgsError {
 
 impl Ags {
     pub fn as_str(&self) -> &str {
-        std::str::from_utf8(&self.digits[..self.length]).unwrap_or_default()
+        std::str::from_utf8(&self.digits).unwrap_or_default()
     }
 
     /// Returns the two-digit code of the federal state.
     pub fn land(&self) -> &str {
         &self.as_str()[..2]
-    }
-
-    /// Returns the five-digit county prefix.
-    pub fn county(&self) -> Self {
-        let mut digits = [0; 8];
-        digits[..5].copy_from_slice(&self.digits[..5]);
-        Self { digits, length: 5 }
-    }
-
-    /// Whether this is an eight-digit AGS.
-    pub const fn is_municipality(&self) -> bool {
-        self.length == 8
     }
 }
 
@@ -54,22 +39,14 @@ impl FromStr for Ags {
     type Err = AgsError;
 
     fn from_str(text: &str) -> Result<Self, AgsError> {
-        let bytes = text.as_bytes();
-        if bytes.len() != 5 && bytes.len() != 8 {
-            return Err(AgsError::Length);
-        }
-        if !bytes.iter().all(u8::is_ascii_digit) {
+        let digits: [u8; 5] = text.as_bytes().try_into().map_err(|_| AgsError::Length)?;
+        if !digits.iter().all(u8::is_ascii_digit) {
             return Err(AgsError::NotADigit);
         }
-        if !(b"01".as_slice()..=b"16".as_slice()).contains(&&bytes[..2]) {
+        if !(b"01".as_slice()..=b"16".as_slice()).contains(&&digits[..2]) {
             return Err(AgsError::Land);
         }
-        let mut digits = [0; 8];
-        digits[..bytes.len()].copy_from_slice(bytes);
-        Ok(Self {
-            digits,
-            length: bytes.len(),
-        })
+        Ok(Self { digits })
     }
 }
 
@@ -105,12 +82,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn parses_municipality() {
-        let town: Ags = "03360025".parse().unwrap();
-        assert_eq!(
-            (town.land(), town.county().as_str(), town.is_municipality()),
-            ("03", "03360", true)
-        );
+    fn parses_county() {
+        let uelzen: Ags = "03360".parse().unwrap();
+        assert_eq!((uelzen.land(), uelzen.as_str()), ("03", "03360"));
     }
 
     #[test]

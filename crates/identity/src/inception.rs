@@ -21,8 +21,6 @@ const VERSION: u64 = 1;
 pub enum Class {
     /// A rural county or an independent city. It has a five-digit AGS.
     County,
-    /// A municipality. It has an eight-digit AGS.
-    Municipality,
     /// A research institute, association or company. It has no AGS.
     Partner,
 }
@@ -50,8 +48,7 @@ impl cose::Payload for Inception {
 impl Inception {
     fn check(&self) -> Result<(), IdentityError> {
         let ags = match self.class {
-            Class::County => self.ags.is_some_and(|ags| !ags.is_municipality()),
-            Class::Municipality => self.ags.is_some_and(|ags| ags.is_municipality()),
+            Class::County => self.ags.is_some(),
             Class::Partner => self.ags.is_none(),
         };
         let name = (1..=NAME_BYTES_MAX).contains(&self.name.len())
@@ -96,13 +93,6 @@ pub enum IdentityError {
 /// A publisher's verified inception. The document never changes.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Identity(Verified<Inception>);
-
-/// The county or partner that a publisher belongs to. Municipalities belong to their county.
-#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
-pub enum Voice {
-    County(Ags),
-    Partner(PublisherId),
-}
 
 impl Identity {
     /// Creates a new identity and signs it with `root_keys`. `threshold` is the number of root keys
@@ -203,13 +193,6 @@ impl Identity {
     /// organisation.
     pub fn ags(&self) -> Option<Ags> {
         self.0.ags
-    }
-
-    pub fn voice(&self) -> Voice {
-        match self.ags() {
-            Some(ags) => Voice::County(ags.county()),
-            None => Voice::Partner(self.publisher()),
-        }
     }
 
     /// Returns the name that the publisher claims. This is untrusted text.

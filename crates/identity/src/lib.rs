@@ -40,7 +40,7 @@ pub use delegation::{
 pub use digest::Digest;
 pub use id::{CheckDigits, NetworkId, PublisherId, check_digits};
 pub use inception::{
-    Class, INCEPTION_BYTES_MAX, Identity, IdentityError, Inception, ROOT_KEYS_MAX, Voice,
+    Class, INCEPTION_BYTES_MAX, Identity, IdentityError, Inception, ROOT_KEYS_MAX,
 };
 pub use key::{BadSignature, PublicKey, PublicKeyError, SecretKey, Signature};
 pub use key_file::{KEY_FILE_BYTES_MAX, KeyFileError, KeyRole, decode_key_file, encode_key_file};

@@ -6,7 +6,7 @@
 use std::cmp::Reverse;
 use std::net::IpAddr;
 
-use kreisnetz_identity::Voice;
+use kreisnetz_identity::PublisherId;
 use libp2p::PeerId;
 use serde::{Deserialize, Serialize};
 
@@ -28,7 +28,7 @@ pub struct Candidate {
     /// can resolve.
     pub ip: Option<IpAddr>,
     /// The peer's county, if known.
-    pub voice: Option<Voice>,
+    pub owner: Option<PublisherId>,
     pub is_from_settings: bool,
     /// Whether the peer is already a long-term peer.
     pub is_anchor: bool,
@@ -68,7 +68,7 @@ pub fn choose(candidates: &[Candidate], rules: &DialRules) -> Vec<PeerId> {
         }
         let is_represented = anchors.iter().any(|anchor| {
             anchor.peer == candidate.peer
-                || anchor.voice.is_some() && anchor.voice == candidate.voice
+                || anchor.owner.is_some() && anchor.owner == candidate.owner
         });
         let is_block_full = candidate.ip.is_some_and(|ip| {
             let of_block = anchors
@@ -98,7 +98,7 @@ mod tests {
         Candidate {
             peer: numbered(number),
             ip: Some(ip.parse().unwrap()),
-            voice: None,
+            owner: None,
             is_from_settings: false,
             is_anchor: false,
             held_seconds,

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use kreisnetz_identity::Voice;
+use kreisnetz_identity::PublisherId;
 use libp2p::gossipsub::{self, MessageAcceptance, MessageId, PublishError};
 use libp2p::identity::PublicKey;
 use libp2p::swarm::NetworkBehaviour;
@@ -112,7 +112,7 @@ impl Behaviour {
     }
 
     /// Sets the peer IDs of the nodes that belong to members.
-    pub fn set_members(&mut self, members: BTreeMap<PeerId, Voice>) {
+    pub fn set_members(&mut self, members: BTreeMap<PeerId, PublisherId>) {
         let members = Arc::new(members);
         self.gossip.set_members(Arc::clone(&members));
         self.limits.set_members(members);

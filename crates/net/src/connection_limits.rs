@@ -15,7 +15,7 @@ use std::task::{Context, Poll};
 use std::time::Duration;
 
 use kreisnetz_address::ip_of;
-use kreisnetz_identity::Voice;
+use kreisnetz_identity::PublisherId;
 use libp2p::core::transport::PortUse;
 use libp2p::core::{ConnectedPoint, Endpoint};
 use libp2p::swarm::behaviour::{
@@ -33,9 +33,9 @@ use super::dial_rules::DialRules;
 use super::eviction::{Eviction, InboundConnection};
 use super::ip_block::IpBlock;
 use super::limits::{
-    CONNECTIONS_PER_PEER_MAX, CONNECTIONS_PER_VOICE_MAX, GUEST_IDLE, GUESTS_MAX,
-    GUESTS_PER_BLOCK_MAX, PENDING_CROWDED, PENDING_IN_MAX, PENDING_OUT_MAX, PENDING_PER_BLOCK_MAX,
-    PENDING_PER_MEMBER_BLOCK_CROWDED, PENDING_UNKNOWN_MAX, reserved_for_guests,
+    CONNECTIONS_PER_PEER_MAX, GUEST_IDLE, GUESTS_MAX, GUESTS_PER_BLOCK_MAX, PENDING_CROWDED,
+    PENDING_IN_MAX, PENDING_OUT_MAX, PENDING_PER_BLOCK_MAX, PENDING_PER_MEMBER_BLOCK_CROWDED,
+    PENDING_UNKNOWN_MAX, reserved_for_guests,
 };
 use super::reputation::{Penalty, Reputation};
 use super::translate::{self, Carrier};
@@ -76,7 +76,7 @@ pub struct ConnectionLimits {
     memory_bytes_max: usize,
     rules: DialRules,
     pub(super) standing: Reputation,
-    members: Arc<BTreeMap<PeerId, Voice>>,
+    members: Arc<BTreeMap<PeerId, PublisherId>>,
     anchors: BTreeSet<PeerId>,
     accept_rate: AcceptRate,
     eviction: Eviction,
@@ -122,38 +122,24 @@ impl ConnectionLimits {
     }
 
     /// Sets the peer IDs of the nodes that belong to members.
-    pub(super) fn set_members(&mut self, members: Arc<BTreeMap<PeerId, Voice>>) {
+    pub(super) fn set_members(&mut self, members: Arc<BTreeMap<PeerId, PublisherId>>) {
         self.members = members;
-        self.close_excess();
+        self.close_excess_guests();
     }
 
-    /// Closes the newest inbound connections of a voice, or of the guests, that has too many.
+    /// Closes the newest inbound connections of guests if there are too many.
     ///
-    /// A county decides which peers are its nodes. By changing that while they are connected, it
-    /// could otherwise exceed both limits.
-    fn close_excess(&mut self) {
-        let mut counts: BTreeMap<Option<Voice>, usize> = BTreeMap::new();
-        let mut excess = Vec::new();
-        for (id, connection) in self.inbound() {
-            let voice = self.voice(&connection.peer);
-            let max = if voice.is_some() {
-                CONNECTIONS_PER_VOICE_MAX
-            } else {
-                GUESTS_MAX
-            };
-            let count = counts.entry(voice).or_default();
-            *count += 1;
-            if *count > max {
-                excess.push(*id);
-            }
-        }
+    /// A county decides which peers are its nodes. By replacing them while they are connected, it
+    /// could otherwise exceed the limit on guests.
+    fn close_excess_guests(&mut self) {
+        let excess: Vec<_> = self.guests().skip(GUESTS_MAX).map(|(id, _)| *id).collect();
         for id in excess {
             self.evict(id);
         }
     }
 
-    /// Returns the voice of a member's node, or `None` for a guest.
-    pub(super) fn voice(&self, peer: &PeerId) -> Option<Voice> {
+    /// Returns the member whose node `peer` is, or `None` for a guest.
+    pub(super) fn owner(&self, peer: &PeerId) -> Option<PublisherId> {
         self.members.get(peer).copied()
     }
 
@@ -271,19 +257,17 @@ impl ConnectionLimits {
             let outbound = connections().filter(|other| !other.is_inbound);
             return check_limit(outbound.count(), max, "connections");
         }
-        match self.voice(peer) {
-            Some(voice) => self.make_room_for_member(*peer, voice),
+        match self.owner(peer) {
+            Some(owner) => self.make_room_for_member(*peer, owner),
             // Guests are limited separately, in `check_guest`.
             None => Ok(()),
         }
     }
 
     /// Frees a slot for a member if necessary. Call this after all other checks.
-    fn make_room_for_member(&mut self, peer: PeerId, voice: Voice) -> Result<(), Denied> {
-        let of_voice = self.inbound_members().filter(|other| other.voice == voice);
-        let is_voice_full = of_voice.count() >= CONNECTIONS_PER_VOICE_MAX;
+    fn make_room_for_member(&mut self, peer: PeerId, owner: PublisherId) -> Result<(), Denied> {
         let members_max = self.inbound_max - reserved_for_guests(self.inbound_max);
-        if !is_voice_full && self.inbound_members().count() < members_max {
+        if self.inbound_members().count() < members_max {
             if self.inbound().count() >= self.inbound_max {
                 self.close_idlest_guest();
             }
@@ -293,11 +277,10 @@ impl ConnectionLimits {
         let taken: Vec<_> = self
             .inbound_members()
             .filter(|other| !self.anchors.contains(&other.peer))
-            .filter(|other| !is_voice_full || other.voice == voice)
             .collect();
         let Some(evicted) =
             self.eviction
-                .evict_for(self.clock.now(), peer, voice, taken.into_iter())
+                .evict_for(self.clock.now(), peer, owner, taken.into_iter())
         else {
             self.record_turned_away(peer);
             return Err(Denied::TooMany("connections"));
@@ -311,7 +294,7 @@ impl ConnectionLimits {
             Some(InboundConnection {
                 connection: *id,
                 peer: connection.peer,
-                voice: self.voice(&connection.peer)?,
+                owner: self.owner(&connection.peer)?,
                 since: connection.since,
             })
         })

@@ -25,7 +25,7 @@ use std::net::IpAddr;
 use std::time::Duration;
 
 use kreisnetz_address::{Contact, ip_of};
-use kreisnetz_identity::Voice;
+use kreisnetz_identity::PublisherId;
 use kreisnetz_protocol::Backoff;
 use kreisnetz_protocol::limits::{BACKOFF_MS_MAX, BACKOFF_MS_MIN};
 use libp2p::{Multiaddr, PeerId};
@@ -229,9 +229,9 @@ pub struct Dialler {
     /// The peers that were dialled for a visit which has not ended yet.
     visited: BTreeSet<PeerId>,
     /// The county or partner of each member's node.
-    voices: BTreeMap<PeerId, Voice>,
+    owners: BTreeMap<PeerId, PublisherId>,
     /// Kept apart from the peers, so that a county gains no turn by listing new ones.
-    turns: BTreeMap<Voice, Turn>,
+    turns: BTreeMap<PublisherId, Turn>,
     /// Peers of long-inactive publishers. They are dialled last.
     silent: BTreeSet<PeerId>,
     backoff: Backoff<PeerId>,
@@ -254,7 +254,7 @@ impl Dialler {
             contacts: BTreeMap::new(),
             links: BTreeMap::new(),
             visited: BTreeSet::new(),
-            voices: BTreeMap::new(),
+            owners: BTreeMap::new(),
             turns: BTreeMap::new(),
             silent: BTreeSet::new(),
             backoff: Backoff::new(FAILED_PEERS_MAX),
@@ -325,18 +325,18 @@ impl Dialler {
     }
 
     /// Sets the county or partner that each member's node belongs to.
-    pub fn set_voices(
+    pub fn set_owners(
         &mut self,
-        voices: BTreeMap<PeerId, Voice>,
+        owners: BTreeMap<PeerId, PublisherId>,
         mut entropy: impl FnMut() -> u64,
     ) {
-        for voice in voices.values() {
-            self.turns.entry(*voice).or_insert_with(|| Turn {
+        for owner in owners.values() {
+            self.turns.entry(*owner).or_insert_with(|| Turn {
                 tried: None,
                 rank: entropy(),
             });
         }
-        self.voices = voices;
+        self.owners = owners;
     }
 
     /// Sets the peers of long-inactive publishers, which are dialled last.
@@ -371,8 +371,8 @@ impl Dialler {
             self.seeks_from = now + Duration::from_millis(jitter(known.rank)(SEEK_PAUSE_MS));
             self.rotates_from = now + Duration::from_millis(jitter(known.rank)(ROTATE_EVERY_MS));
         }
-        if let Some(voice) = self.voices.get(&peer)
-            && let Some(turn) = self.turns.get_mut(voice)
+        if let Some(owner) = self.owners.get(&peer)
+            && let Some(turn) = self.turns.get_mut(owner)
         {
             turn.tried = Some(now);
         }
@@ -610,7 +610,7 @@ impl Dialler {
         let settled = self.claimants().filter(|(_, link)| is_settled(link));
         let mut peers: Vec<PeerId> = settled.map(|(peer, _)| *peer).collect();
 
-        let anchored = self.voices_of(peers.iter().filter(|peer| self.is_anchor(peer)));
+        let anchored = self.owners_of(peers.iter().filter(|peer| self.is_anchor(peer)));
         peers.sort_by_key(|peer| {
             let known = self.contacts.get(peer);
             (
@@ -684,7 +684,7 @@ impl Dialler {
         let full = self.full_blocks();
         let outbound = self.outbound();
         let is_seeking = self.is_seeking(now);
-        let linked = self.voices_of(self.claimants().map(|(peer, _)| peer));
+        let linked = self.owners_of(self.claimants().map(|(peer, _)| peer));
         self.contacts
             .iter()
             // Cheapest filter first: this runs every second, and usually only anchors pass.
@@ -757,20 +757,20 @@ impl Dialler {
         self.contacts.get(peer).is_some_and(|known| known.is_anchor)
     }
 
-    fn voices_of<'a>(&self, peers: impl Iterator<Item = &'a PeerId>) -> BTreeSet<Voice> {
+    fn owners_of<'a>(&self, peers: impl Iterator<Item = &'a PeerId>) -> BTreeSet<PublisherId> {
         peers
-            .filter_map(|peer| self.voices.get(peer).copied())
+            .filter_map(|peer| self.owners.get(peer).copied())
             .collect()
     }
 
-    fn is_of_any(&self, voices: &BTreeSet<Voice>, peer: &PeerId) -> bool {
-        self.voices
+    fn is_of_any(&self, owners: &BTreeSet<PublisherId>, peer: &PeerId) -> bool {
+        self.owners
             .get(peer)
-            .is_some_and(|voice| voices.contains(voice))
+            .is_some_and(|owner| owners.contains(owner))
     }
 
     fn county_turn(&self, peer: &PeerId) -> Option<Turn> {
-        self.turns.get(self.voices.get(peer)?).copied()
+        self.turns.get(self.owners.get(peer)?).copied()
     }
 
     /// Returns the least recently dialled peer, if the node has no connections and a dial is due.
@@ -914,7 +914,7 @@ impl Dialler {
         Some(Candidate {
             peer,
             ip,
-            voice: self.voices.get(&peer).copied(),
+            owner: self.owners.get(&peer).copied(),
             is_from_settings: known.is_from_settings(),
             is_anchor: known.is_anchor,
             held_seconds: held.as_secs(),

@@ -231,7 +231,9 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
     let now = clocks.wall.now();
 
     let mut swarm = build(&settings.network, settings.memory.standing(now))?;
-    swarm.behaviour_mut().set_members(settings.view.voices());
+    swarm
+        .behaviour_mut()
+        .set_members(settings.view.owners.first_owners());
 
     let rules = dial_rules(&settings.network);
     let mut entropy = settings.entropy;
@@ -240,7 +242,7 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
     for (source, contacts) in remembered.into_iter().chain(settings.contacts) {
         dialler.learn(source, contacts, &mut entropy);
     }
-    dialler.set_voices(settings.view.voices(), &mut entropy);
+    dialler.set_owners(settings.view.owners.first_owners(), &mut entropy);
     dialler.restore_anchors(settings.memory.anchors());
 
     let (sender, commands) = mpsc::channel(COMMANDS_MAX);

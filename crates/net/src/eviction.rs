@@ -1,18 +1,18 @@
 //! Decides which member to evict when all inbound slots are taken. No I/O.
 //!
-//! Counties that cannot accept connections compete for the slots of the few reachable nodes. A
-//! county and its municipalities are one voice, and voices share the slots evenly: a newcomer takes
-//! a slot from the voice that has the most, if that has at least two more than its own.
+//! Counties that cannot accept connections compete for the slots of the few reachable nodes.
+//! Members share the slots evenly: a newcomer takes a slot from the member that has the most, if
+//! that member has at least two more than the newcomer's owner.
 //!
-//! Otherwise members take turns. A refused node retries soon only if it needs the connection (see
-//! [`super::dialler`]), so a prompt retry is granted a slot of its own voice or of a larger one. The
-//! longest-connected member is evicted: it has had the most time to find other peers.
+//! Otherwise nodes take turns. A refused node retries soon only if it needs the connection (see
+//! [`super::dialler`]), so a prompt retry is granted a slot of its owner or of a member with more
+//! slots. The longest-connected node is evicted: it has had the most time to find other peers.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use kreisnetz_identity::Voice;
+use kreisnetz_identity::PublisherId;
 use libp2p::PeerId;
 
 /// A connection counts as a retry if it arrives within this window after a refusal. The first
@@ -27,7 +27,7 @@ const PROTECTED_FOR: Duration = Duration::from_secs(600);
 pub struct InboundConnection<C> {
     pub connection: C,
     pub peer: PeerId,
-    pub voice: Voice,
+    pub owner: PublisherId,
     /// When the connection was established.
     pub since: Duration,
 }
@@ -49,26 +49,26 @@ impl Eviction {
         &mut self,
         now: Duration,
         peer: PeerId,
-        voice: Voice,
+        owner: PublisherId,
         taken: impl Iterator<Item = InboundConnection<C>>,
     ) -> Option<C> {
         let taken: Vec<_> = taken.collect();
-        let mut shares: BTreeMap<Voice, usize> = BTreeMap::new();
+        let mut shares: BTreeMap<PublisherId, usize> = BTreeMap::new();
         for inbound in &taken {
-            *shares.entry(inbound.voice).or_default() += 1;
+            *shares.entry(inbound.owner).or_default() += 1;
         }
-        let share = |voice: Voice| shares.get(&voice).copied().unwrap_or_default();
+        let share = |owner: PublisherId| shares.get(&owner).copied().unwrap_or_default();
 
         let of_largest = taken
             .iter()
-            .max_by_key(|inbound| (share(inbound.voice), Reverse(inbound.since)))?;
-        if share(of_largest.voice) > share(voice) + 1 {
+            .max_by_key(|inbound| (share(inbound.owner), Reverse(inbound.since)))?;
+        if share(of_largest.owner) > share(owner) + 1 {
             return Some(of_largest.connection);
         }
 
         let rivals = taken
             .into_iter()
-            .filter(|inbound| inbound.voice == voice || share(inbound.voice) > share(voice));
+            .filter(|inbound| inbound.owner == owner || share(inbound.owner) > share(owner));
         self.take_turn(now, peer, rivals)
     }
 
@@ -115,7 +115,7 @@ mod tests {
     use libp2p::PeerId;
 
     use super::{Eviction, InboundConnection};
-    use crate::test_peers::{COESFELD, UELZEN, numbered, peer, voice};
+    use crate::test_peers::{COESFELD, UELZEN, numbered, owner, peer};
 
     /// Simulates a connection attempt and returns the evicted peer.
     fn connects(
@@ -127,14 +127,14 @@ mod tests {
         let inbound = |(since, peer): (u64, &PeerId)| InboundConnection {
             connection: *peer,
             peer: *peer,
-            voice: voice(*peer),
+            owner: owner(*peer),
             since: Duration::from_secs(since),
         };
         let taken = (0..).zip(taken).map(inbound);
         eviction.evict_for(
             Duration::from_secs(second),
             newcomer,
-            voice(newcomer),
+            owner(newcomer),
             taken,
         )
     }

@@ -121,9 +121,6 @@ pub const PENDING_OUT_MAX: usize = 32;
 /// Maximum number of inbound connections. One node must be able to serve all 400 counties.
 pub const CONNECTIONS_IN_MAX: u32 = 512;
 
-/// Maximum number of inbound connections of one county and its municipalities, or of one partner.
-pub const CONNECTIONS_PER_VOICE_MAX: usize = 120;
-
 /// Maximum number of outbound connections.
 pub const CONNECTIONS_OUT_MAX: u32 = 48;
 

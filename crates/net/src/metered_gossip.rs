@@ -10,7 +10,7 @@ use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 use std::task::{Context, Poll};
 
-use kreisnetz_identity::Voice;
+use kreisnetz_identity::PublisherId;
 use kreisnetz_protocol::limits::GOSSIP_MESSAGE_BYTES_MAX;
 use kreisnetz_protocol::{Bucket, Taken};
 use libp2p::core::Endpoint;
@@ -78,7 +78,7 @@ pub struct MeteredGossip {
     gossip: Gossip,
     clock: Clock,
     rules: DialRules,
-    members: Arc<BTreeMap<PeerId, Voice>>,
+    members: Arc<BTreeMap<PeerId, PublisherId>>,
     /// The IP block of each connected peer. Bounded by the connection limits.
     blocks: BTreeMap<PeerId, IpBlock>,
     /// Number of control packets that each peer may still send before rate limiting applies.
@@ -125,7 +125,7 @@ impl MeteredGossip {
     }
 
     /// Sets the peer IDs of the nodes that belong to members.
-    pub(super) fn set_members(&mut self, members: Arc<BTreeMap<PeerId, Voice>>) {
+    pub(super) fn set_members(&mut self, members: Arc<BTreeMap<PeerId, PublisherId>>) {
         self.of_members.retain(|peer, _| members.contains_key(peer));
         self.members = members;
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use kreisnetz_identity::{Digest, Voice};
+use kreisnetz_identity::{Digest, PublisherId};
 use libp2p::PeerId;
 use libp2p::identity::Keypair;
 
@@ -34,12 +34,12 @@ fn from_seed(seed: [u8; 32]) -> PeerId {
     }
 }
 
-/// Returns a voice that only `peer` has.
-pub(crate) fn voice(peer: PeerId) -> Voice {
-    Voice::Partner(Digest::of(&peer.to_bytes()).into())
+/// Returns a publisher whose only node is `peer`.
+pub(crate) fn owner(peer: PeerId) -> PublisherId {
+    Digest::of(&peer.to_bytes()).into()
 }
 
-/// Makes each peer a member with a voice of its own.
-pub(crate) fn counties(peers: impl IntoIterator<Item = PeerId>) -> BTreeMap<PeerId, Voice> {
-    peers.into_iter().map(|peer| (peer, voice(peer))).collect()
+/// Makes each peer the node of a different member.
+pub(crate) fn counties(peers: impl IntoIterator<Item = PeerId>) -> BTreeMap<PeerId, PublisherId> {
+    peers.into_iter().map(|peer| (peer, owner(peer))).collect()
 }

@@ -90,7 +90,7 @@ pub fn publish(
     });
     let revision = Revision::next(prev.as_ref(), stored.tree(), changes, floor)?;
     if is_ordinary && revision.grows(stored.tree()) {
-        revision.check(CatalogLimits::of(signer.identity().class()).ordinary())?;
+        revision.check(CatalogLimits::ORDINARY)?;
     }
 
     let own = OwnUpdate::sign(reader, signer, revision, &stored, issued)?;

@@ -118,8 +118,7 @@ pub fn repair(
         }),
         foreign: &foreign,
     };
-    let limits = CatalogLimits::of(signer.identity().class());
-    let signed = match fork.merged_revision(limits)? {
+    let signed = match fork.merged_revision()? {
         Some(revision) => Some(OwnUpdate::sign(&reader, signer, revision, &stored, now)?),
         None => None,
     };
@@ -173,7 +172,7 @@ impl<'a> Fork<'a> {
     }
 
     /// Merges the two versions. Returns `None` if the winner is kept as it is.
-    fn merged_revision(&self, limits: CatalogLimits) -> Result<Option<Revision>, PublishError> {
+    fn merged_revision(&self) -> Result<Option<Revision>, PublishError> {
         let Some(ours) = self.ours else {
             return Ok(None);
         };
@@ -186,7 +185,7 @@ impl<'a> Fork<'a> {
 
         let entries = foreign.entries().values().cloned().collect();
         match Revision::merged(winner.head, &merge, entries) {
-            Ok(revision) if revision.check(limits).is_ok() => Ok(Some(revision)),
+            Ok(revision) if revision.check(CatalogLimits::MAX).is_ok() => Ok(Some(revision)),
             // The merged catalog would exceed a limit.
             Ok(_) | Err(RevisionError::SeqExhausted) => Ok(None),
             Err(error) => Err(error.into()),

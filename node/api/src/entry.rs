@@ -8,16 +8,15 @@ use serde::{Deserialize, Serialize};
 use super::{Day, Moment, UntrustedText};
 
 /// Separator between the usual slug and the short publisher id, used if the publisher's
-/// municipality code is disputed.
+/// AGS is disputed.
 pub const DISPUTED_INFIX: &str = "-umstritten-";
 
-/// A county, municipality or partner organisation that publishes a catalog.
+/// A county or partner organisation that publishes a catalog.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Publisher {
     /// The `PublisherId`, 64 hex digits.
     pub id: String,
-    /// Official municipality code (AGS); `null` for a partner organisation. It has 5 digits for a
-    /// county and 8 for a municipality.
+    /// The county's five-digit official code (AGS); `null` for a partner organisation.
     pub ags: Option<String>,
     /// Short name used in references and commands.
     pub slug: String,
@@ -27,20 +26,13 @@ pub struct Publisher {
     pub land: Option<String>,
     pub kind: PublisherKind,
     pub admission: Admission,
-    /// Whether another member claims the same municipality code. If so, part of the publisher's id
+    /// Whether another member claims the same AGS. If so, part of the publisher's id
     /// is appended to `name` and `slug`.
     #[serde(default)]
     pub disputed: bool,
 }
 
 impl Publisher {
-    /// Returns the five-digit code of the county that the publisher belongs to, or the publisher id
-    /// if it belongs to none.
-    pub fn voice(&self) -> &str {
-        let county = self.ags.as_ref().and_then(|ags| ags.get(..5));
-        county.unwrap_or(&self.id)
-    }
-
     /// Returns the slug without the suffix that is appended while `disputed` is set.
     pub fn stable_slug(&self) -> &str {
         match self.slug.rsplit_once(DISPUTED_INFIX) {
@@ -57,8 +49,6 @@ impl Publisher {
 pub enum PublisherKind {
     /// A Landkreis, Kreis or independent city.
     County,
-    /// A municipality (Gemeinde).
-    Municipality,
     /// A partner organisation, such as a research institute or an association.
     Partner,
 }

@@ -94,7 +94,7 @@ checks! {
     RestartNeeded "restart_needed" Warning;
     /// The local publisher is not a member of the network.
     NotAdmitted "not_admitted" Warning;
-    /// The municipality code of this county, or of a publisher it vouches for, is claimed by two
+    /// The AGS of this county, or of a publisher it vouches for, is claimed by two
     /// members.
     Disputed "disputed" Warning;
     /// Some data from members requires a newer version of the program.

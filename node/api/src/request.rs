@@ -293,7 +293,7 @@ pub struct TasksRequest {
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct CountyRequest {
-    /// The publisher's slug, municipality code (AGS), name or id. `self` means the local publisher.
+    /// The publisher's slug, AGS, name or id. `self` means the local publisher.
     pub county: String,
     /// Maximum number of its own entries. Defaults to 20.
     #[schemars(range(max = 1000))]
@@ -371,28 +371,28 @@ pub struct AdoptersRequest {
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct PublisherRequest {
-    /// The publisher's slug, municipality code (AGS), name or id. `self` means the local publisher.
+    /// The publisher's slug, AGS, name or id. `self` means the local publisher.
     pub county: String,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct HeadRequest {
-    /// The publisher's slug, municipality code (AGS), name or id. `self` means the local publisher.
+    /// The publisher's slug, AGS, name or id. `self` means the local publisher.
     pub county: String,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct LeavesRequest {
-    /// The publisher's slug, municipality code (AGS), name or id. `self` means the local publisher.
+    /// The publisher's slug, AGS, name or id. `self` means the local publisher.
     pub county: String,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct InceptionRequest {
-    /// The publisher's slug, municipality code (AGS), name or id. `self` means the local publisher.
+    /// The publisher's slug, AGS, name or id. `self` means the local publisher.
     pub county: String,
 }
 
@@ -687,7 +687,7 @@ pub struct VouchesRequest {}
 #[serde(default, deny_unknown_fields)]
 #[schemars(extend("required" = ["county"]))]
 pub struct VouchRequest {
-    /// Slug, municipality code (AGS), name or id of the publisher to vouch for.
+    /// Slug, AGS, name or id of the publisher to vouch for.
     pub county: String,
     /// The publisher's signed identity document, in hex. It is stored even in a dry run.
     pub identity: Option<String>,
@@ -704,14 +704,14 @@ pub struct PendingRequest {
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct TrustRequest {
-    /// The publisher's slug, municipality code (AGS), name or id. `self` means the local publisher.
+    /// The publisher's slug, AGS, name or id. `self` means the local publisher.
     pub county: String,
 }
 
 #[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct SetTrustRequest {
-    /// The publisher's slug, municipality code (AGS), name or id. With `/SLUG`, one of its entries.
+    /// The publisher's slug, AGS, name or id. With `/SLUG`, one of its entries.
     pub county: String,
     pub rule: crate::Decision,
     #[serde(default)]

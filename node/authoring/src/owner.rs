@@ -1,4 +1,4 @@
-//! The owner of a new identity: a county or independent city, a municipality, or a partner.
+//! The owner of a new identity: a county or independent city, or a partner.
 
 use kreisnetz_api::PublisherKind;
 use kreisnetz_entries::county::{self, County};
@@ -10,12 +10,6 @@ use kreisnetz_identity::{Ags, Class, Identity};
 pub enum IdentityOwner {
     /// A county or independent city from the official list.
     County(&'static County),
-    /// A municipality within a county, with a self-declared name.
-    Municipality {
-        /// The eight-digit AGS.
-        ags: Ags,
-        name: String,
-    },
     /// Another organisation, such as an association, company or research institute.
     Partner { name: String },
 }
@@ -25,10 +19,6 @@ impl IdentityOwner {
     pub fn from_identity(identity: &Identity) -> Option<Self> {
         match (identity.class(), identity.ags()) {
             (Class::County, Some(ags)) => county::by_ags(ags).map(Self::County),
-            (Class::Municipality, Some(ags)) => Some(Self::Municipality {
-                ags,
-                name: identity.name().to_owned(),
-            }),
             (Class::Partner, _) => Some(Self::Partner {
                 name: identity.name().to_owned(),
             }),
@@ -43,7 +33,6 @@ impl IdentityOwner {
     pub const fn class(&self) -> Class {
         match self {
             Self::County(_) => Class::County,
-            Self::Municipality { .. } => Class::Municipality,
             Self::Partner { .. } => Class::Partner,
         }
     }
@@ -51,7 +40,6 @@ impl IdentityOwner {
     pub fn kind(&self) -> PublisherKind {
         match self {
             Self::County(_) => PublisherKind::County,
-            Self::Municipality { .. } => PublisherKind::Municipality,
             Self::Partner { .. } => PublisherKind::Partner,
         }
     }
@@ -59,7 +47,6 @@ impl IdentityOwner {
     pub fn ags(&self) -> Option<Ags> {
         match self {
             Self::County(county) => Some(county.ags()),
-            Self::Municipality { ags, .. } => Some(*ags),
             Self::Partner { .. } => None,
         }
     }
@@ -67,7 +54,7 @@ impl IdentityOwner {
     pub fn full_name(&self) -> String {
         match self {
             Self::County(county) => county.full_name(),
-            Self::Municipality { name, .. } | Self::Partner { name } => name.clone(),
+            Self::Partner { name } => name.clone(),
         }
     }
 

@@ -9,8 +9,6 @@ use jiff::civil::{Date, date};
 use kreisnetz_api::ProblemLevel;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Language, msg};
-use kreisnetz_catalog::CatalogLimits;
-use kreisnetz_entries::draft::Context;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task;
 use kreisnetz_entries::vocabulary::AssetType;
@@ -72,15 +70,6 @@ struct ReportedUse {
 /// Adds a mirror for each solution and product. One that the county has withdrawn stays withdrawn.
 pub(crate) fn add(planner: &mut Planner<'_>) -> Result<(), Failure> {
     let mirrors = mirrors(planner.sources.clock.today()).map_err(Failure::internal)?;
-    let limit = CatalogLimits::of(planner.author().class())
-        .ordinary()
-        .entries;
-    if mirrors.len() > limit {
-        let message = msg!("problem-starter_too_large", actual = %mirrors.len(), %limit);
-        planner.report(ProblemLevel::Warning, "--starter", message);
-        return Ok(());
-    }
-
     for (name, fields) in mirrors {
         // The prefix keeps the solution's own name free for the county's use of it.
         let short_name = name.split('(').next().unwrap_or_default();

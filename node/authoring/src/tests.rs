@@ -677,7 +677,7 @@ async fn tracks_reuse_of_an_entry_through_its_stages() {
     let subject = (view.own(), "buergerbus".parse().unwrap());
     let counted = Solutions::new(&view.derived, &view.membership)
         .of_entry(&subject)
-        .counties();
+        .users();
     let counted: Vec<_> = counted
         .iter()
         .filter(|one| one.adoption().is_some())

@@ -8,7 +8,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{ApiResponse, IssuedVouch, Operation, VouchData, VouchRequest};
 use kreisnetz_catalog::Position;
-use kreisnetz_catalog::admission::{MUNICIPALITY_VOUCHES_MAX, VouchStatus};
+use kreisnetz_catalog::admission::VouchStatus;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::VERSION;
@@ -29,7 +29,7 @@ impl<N: Announce> Authoring<N> {
     /// Publishes a vouch, which states that another publisher's identity is genuine. A dry run only
     /// returns the plan.
     ///
-    /// Replaces our previous vouch for the same county or municipality.
+    /// Replaces our previous vouch for the same county.
     ///
     /// # Errors
     ///
@@ -178,20 +178,13 @@ fn check_eligible(
     if own.identity.ags() == known.identity.ags() {
         return refused(msg!("error-usage-vouch_self"));
     }
-    if !own.may_vouch_for(known) {
-        return Err(Failure::new(
-            ErrorCode::Usage,
-            msg!("error-usage-vouch_municipality", name = %known.name()),
-        )
-        .hint(msg!("hint-usage-vouch_municipality")));
-    }
     if view.membership.is_blocked(&id) {
         return Err(view.membership.admission_failure(&id, &known.slug()));
     }
     Ok(())
 }
 
-/// Whether two vouches are for the same county, municipality or partner organisation.
+/// Whether two vouches are for the same county or partner organisation.
 fn has_same_subject(one: &Vouch, other: &Vouch) -> bool {
     one.ags() == other.ags() && (one.ags().is_some() || one.publisher() == other.publisher())
 }
@@ -226,7 +219,6 @@ fn subject(vouch: &Vouch) -> String {
 fn build_entry(slug: &Slug, vouch: &Vouch, today: Date) -> Result<Entry, Failure> {
     let class = match vouch.class() {
         Class::County => "county",
-        Class::Municipality => "municipality",
         Class::Partner => "partner",
     };
     let mut body = TreeMap::from_iter([
@@ -273,13 +265,6 @@ fn require_capacity(
         return Ok(());
     }
 
-    let message = match vouch.class() {
-        Class::Municipality => {
-            msg!("error-vouch_limit-municipalities", limit = %MUNICIPALITY_VOUCHES_MAX)
-        }
-        Class::County | Class::Partner => {
-            msg!("error-vouch_limit-counties", limit = %register.vouches_max(&own))
-        }
-    };
+    let message = msg!("error-vouch_limit-counties", limit = %register.vouches_max(&own));
     Err(Failure::new(ErrorCode::VouchLimit, message))
 }

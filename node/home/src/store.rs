@@ -256,7 +256,6 @@ mod tests {
         let limits = CatalogLimits {
             entries: 250,
             bytes: 512 * 1024,
-            file_bytes: 0,
         };
         let failure = revision_failure(RevisionError::CatalogTooLarge(limits));
 

@@ -12,7 +12,7 @@ mod settings;
 #[cfg(test)]
 mod tests;
 
-pub use holder::{find_county, validate_name};
+pub use holder::find_county;
 pub use journal::Journal;
 pub use plan::{check_contact, check_proxy, no_network};
 pub use request::{InitRequest, RootKeys, RootKeysError};

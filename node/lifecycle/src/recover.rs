@@ -23,7 +23,6 @@ use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{
     AnswerSource, ApiResponse, CatalogSource, IgnoredChange, RecoverData, Warning, moment_of,
 };
-use kreisnetz_catalog::CatalogLimits;
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::{Chain, Head, Leaf, Ranked, VerifiedUpdate};
 use kreisnetz_entries::naming::Claim;
@@ -158,14 +157,12 @@ pub fn run(
     )?;
 
     let is_blocked = |slug: &_| charter.blocks_entry(&identity.publisher(), slug);
-    let limits = CatalogLimits::of(identity.class());
     let mut selection = Selection::new(
         base,
         &catalogs.all(),
         &request.drop,
         &request.keep,
         is_blocked,
-        limits,
     )?;
 
     // Stewards fetch the last files from the node that the catalog names.
@@ -176,13 +173,13 @@ pub fn run(
     };
     let left = request.leave.then(|| clock.today());
     let recalls = if is_stolen {
-        selection.recalls(identity, clock.today(), limits)
+        selection.recalls(identity, clock.today())
     } else {
         Vec::new()
     };
     let has_recalls = !recalls.is_empty();
     let added = added_entries(&selection, left, kept_transport.is_some(), recalls);
-    selection.add(&added, limits)?;
+    selection.add(&added)?;
 
     let epoch = next_epoch(clock.now(), catalogs.last_epoch());
     let recovery = Recovery {

@@ -11,7 +11,6 @@ use kreisnetz_entries::county::{find_strict, parse_ags};
 use kreisnetz_home::config::{Sources, load};
 use kreisnetz_home::entropy::Entropy;
 use kreisnetz_home::{Home, identity_file};
-use kreisnetz_identity::Class;
 use kreisnetz_lifecycle::application;
 use kreisnetz_lifecycle::founding::Founder;
 use kreisnetz_lifecycle::init::{self, InitOutcome, InitRequest, RootKeys};
@@ -36,9 +35,7 @@ pub(super) struct InitArgs {
     words: Vec<String>,
     #[arg(long, value_name = "X")]
     county: Option<String>,
-    #[arg(long, value_name = "NAME")]
-    name: Option<String>,
-    #[arg(long, value_name = "NAME", conflicts_with_all = ["county", "name"])]
+    #[arg(long, value_name = "NAME", conflicts_with = "county")]
     partner: Option<String>,
     #[arg(long, value_name = "MAIL")]
     contact: Option<String>,
@@ -82,12 +79,9 @@ impl InitArgs {
         if args.lacks_county()
             && let Ok(identity) = identity_file::read(&home.identity())
         {
-            let name = Some(identity.name().to_owned());
-            args.county = identity.ags().map(|ags| ags.to_string());
-            match identity.class() {
-                Class::County => {}
-                Class::Municipality => args.name = name,
-                Class::Partner => args.partner = name,
+            match identity.ags() {
+                Some(ags) => args.county = Some(ags.to_string()),
+                None => args.partner = Some(identity.name().to_owned()),
             }
         }
         args
@@ -131,11 +125,6 @@ fn answer_flags(args: &InitArgs, request: &InitRequest, host: Option<String>) ->
     let mut flags = Vec::new();
     if args.lacks_county() {
         flags.push(format!("--county={}", request.county));
-    }
-    if args.name.is_none()
-        && let Some(name) = &request.name
-    {
-        flags.push(format!("--name={name}"));
     }
     if args.contact.is_none() {
         flags.push(format!("--contact={}", request.contact));
@@ -379,7 +368,6 @@ fn build_request(
     if args.invitation().is_none() {
         require_no_member(session, args, &county)?;
     }
-    let name = ask_name(session, args, &county)?;
     let contact = ask_contact(session, args)?;
     let host = if is_prompting && args.found && args.address.is_empty() {
         ask_host(session)?
@@ -399,7 +387,6 @@ fn build_request(
     let request = InitRequest {
         home: session.home().into(),
         county,
-        name,
         partner: args.partner.clone(),
         root_keys: args.root_keys.unwrap_or_default(),
         contact,
@@ -418,31 +405,10 @@ fn ask_county(session: &mut Session<'_>, args: &InitArgs) -> Result<String, Fail
     if args.partner.is_some() {
         return Ok(String::new());
     }
-    let check = |answer: &str| {
-        if is_municipality(answer) {
-            Ok(())
-        } else {
-            init::find_county(answer).map(drop)
-        }
-    };
+    let check = |answer: &str| init::find_county(answer).map(drop);
     session
         .flag_or_prompt(args.county.clone(), "--county", msg!("init-county"), check)
         .map_err(|failure| with_example(failure, args))
-}
-
-/// Returns the name from its flag. Only a municipality needs one, and is prompted for it.
-fn ask_name(
-    session: &mut Session<'_>,
-    args: &InitArgs,
-    county: &str,
-) -> Result<Option<String>, Failure> {
-    if !is_municipality(county) {
-        return Ok(args.name.clone());
-    }
-    let check = |answer: &str| init::validate_name(answer, "--name").map(drop);
-    session
-        .flag_or_prompt(args.name.clone(), "--name", msg!("init-name"), check)
-        .map(Some)
 }
 
 /// Returns the mailbox from its flag or a prompt.
@@ -499,10 +465,6 @@ fn with_example(failure: Failure, args: &InitArgs) -> Failure {
         ErrorCode::MissingInput => failure.hint(msg!("hint-missing_input-init", start)),
         _ => failure,
     }
-}
-
-fn is_municipality(code: &str) -> bool {
-    parse_ags(code).is_some_and(|ags| ags.is_municipality())
 }
 
 /// Fails if a reader's catalogs show `county` as a member. Its IT then probably wants `recover`.

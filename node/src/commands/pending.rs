@@ -143,7 +143,6 @@ pub(super) fn describe_requirement(note: &UnmetCondition, screen: &Screen) -> St
         AdmissionCondition::Counties => msg!("lack-counties", missing, have, need),
         AdmissionCondition::Laender => msg!("lack-laender", missing, have, need),
         AdmissionCondition::Trustees => msg!("lack-trustees", missing, have, need),
-        AdmissionCondition::OwnCounty => msg!("lack-own_county"),
         AdmissionCondition::Capacity => msg!("lack-capacity"),
     };
     screen.say(message)

@@ -28,7 +28,7 @@ fn shared_repository_joins_no_costs() {
 #[test]
 fn claims_of_a_user_do_not_describe_the_product() {
     let text = terminal(&with_false_claims(), "Session");
-    assert!(text.contains("Probe 03360025"), "{text}");
+    assert!(text.contains("Gifhorn"), "{text}");
     for claim in ["Finger weg", "mallory", "Waffen"] {
         assert!(!text.contains(claim), "{claim} in {text}");
     }

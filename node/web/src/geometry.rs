@@ -45,11 +45,9 @@ pub(crate) fn outline(publisher: &Publisher) -> Option<&'static Shape> {
 }
 
 impl Geometry {
-    /// Returns the outline of the county that the AGS `ags` belongs to.
+    /// Returns the outline of the county with the AGS `ags`.
     pub(crate) fn shape(&self, ags: &str) -> Option<&'static Shape> {
-        let index = self
-            .shapes
-            .binary_search_by_key(&ags.get(..5)?, |shape| shape.ags);
+        let index = self.shapes.binary_search_by_key(&ags, |shape| shape.ags);
         self.shapes.get(index.ok()?)
     }
 }

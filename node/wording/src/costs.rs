@@ -2,8 +2,7 @@
 
 use kreisnetz_api::i18n::{Label, Language, integer, msg, with_fraction};
 use kreisnetz_api::{
-    Adopter, CostSummary, Costs, Price, PriceRange, PublisherKind, SearchHit, ShowData,
-    UntrustedText,
+    Adopter, CostSummary, Costs, Price, PriceRange, SearchHit, ShowData, UntrustedText,
 };
 
 use super::labels;
@@ -311,37 +310,21 @@ impl Row<'_> {
     }
 }
 
-/// Returns the rows of those who introduce or operate an entry: similar counties first, and
-/// municipalities last.
+/// Returns the rows of those who introduce or operate an entry, similar counties first.
 pub fn rows_of_entry(language: Language, data: &ShowData) -> Vec<Row<'_>> {
-    let remoteness = |user: &Adopter| match user.publisher.kind {
-        PublisherKind::County => user.distance.unwrap_or(f64::MAX),
-        PublisherKind::Municipality | PublisherKind::Partner => f64::INFINITY,
-    };
+    let remoteness = |user: &Adopter| user.distance.unwrap_or(f64::MAX);
     let mut rows = rows(language, &data.adopters_list);
     rows.sort_by(|a, b| remoteness(a.user).total_cmp(&remoteness(b.user)));
     rows
 }
 
 /// Returns a row for each of `users` that introduces or operates the solution.
-///
-/// As in a price, a county and its municipalities have one voice, so only one of their rows has
-/// amounts.
 pub fn rows(language: Language, users: &[Adopter]) -> Vec<Row<'_>> {
-    let mut rows = Vec::new();
-    for user in users.iter().filter(|user| user.stage.is_acquired()) {
-        let mut row = row(language, user);
-        if let Some(speaker) = &user.priced_by
-            && user.costs.has_amount()
-        {
-            row.year.clear();
-            row.per_inhabitant.clear();
-            row.once.clear();
-            row.note = language.say(msg!("cost-counted-once", name = speaker));
-        }
-        rows.push(row);
-    }
-    rows
+    users
+        .iter()
+        .filter(|user| user.stage.is_acquired())
+        .map(|user| row(language, user))
+        .collect()
 }
 
 fn row(language: Language, user: &Adopter) -> Row<'_> {

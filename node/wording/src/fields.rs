@@ -158,15 +158,10 @@ pub(super) fn value(language: Language, name: &str, shape: &Shape, raw: &Value) 
         }
         (Shape::Spdx, Value::String(licence)) => labels::licence(language, licence),
         (Shape::Task, Value::String(id)) => labels::task(language, id),
-        (Shape::Ags, Value::String(key)) => key
-            .parse()
-            .ok()
-            .and_then(county::by_ags)
-            .filter(|county| county.ags().to_string() == *key)
-            .map_or_else(
-                || terminal::line(key),
-                |county| format!("{} ({key})", county.name()),
-            ),
+        (Shape::Ags, Value::String(key)) => key.parse().ok().and_then(county::by_ags).map_or_else(
+            || terminal::line(key),
+            |county| format!("{} ({key})", county.name()),
+        ),
         (Shape::Euro, Value::Number(cents)) => cents
             .as_u64()
             .map_or_else(|| cents.to_string(), |cents| labels::euros(language, cents)),
@@ -226,7 +221,7 @@ fn table(language: Language, name: &str, fields: &[Field], map: &Map<String, Val
 }
 
 fn reference(to: &Value) -> String {
-    text(to.get("ref")).unwrap_or_default()
+    text(to.get("ref"))
 }
 
 fn date(value: Option<&Value>) -> Option<Day> {

@@ -2,8 +2,7 @@
 
 use kreisnetz_api::i18n::{Family, Language, integer, msg, utc_day, with_fraction};
 use kreisnetz_api::{
-    Admission, ContactInfo, Day, Entry, Freshness, Link, Operation, Publisher, PublisherKind,
-    terminal,
+    Admission, ContactInfo, Day, Entry, Freshness, Link, Operation, Publisher, terminal,
 };
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
@@ -94,9 +93,6 @@ pub fn freshness(language: Language, entry: &Entry) -> String {
 
 /// Looks up a publisher in the official list of counties.
 pub fn county_of(publisher: &Publisher) -> Option<&'static County> {
-    if publisher.kind != PublisherKind::County {
-        return None;
-    }
     county::by_ags(publisher.ags.as_ref()?.parse().ok()?)
 }
 

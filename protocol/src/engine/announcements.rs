@@ -109,8 +109,7 @@ impl<P: Clone + Ord> Engine<P> {
         if !self.is_member(&publisher) {
             return Verdict::Ignore(Reason::Unadmitted);
         }
-        let class = self.class(&publisher);
-        if let Taken::Wait(_) = self.intake.take_relay(head, class, now) {
+        if let Taken::Wait(_) = self.intake.take_relay(head, now) {
             return Verdict::Ignore(Reason::Rate);
         }
 

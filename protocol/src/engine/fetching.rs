@@ -326,10 +326,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
 
         if since == 0 {
-            let may_repeat = |party: Party| {
-                self.intake
-                    .may_repeat(party.voice, publisher, self.now.millis)
-            };
+            let may_repeat =
+                |party: Party| self.intake.may_repeat(party, publisher, self.now.millis);
             if delta_base(&head, self.held(&publisher)).is_some()
                 && !self.parties(peer).into_iter().any(may_repeat)
             {

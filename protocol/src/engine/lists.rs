@@ -96,7 +96,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.parties(peer).into_iter().any(|party| {
             let others = running.keys();
             let of_party = others.filter(|other| self.parties(other).contains(&party));
-            party == Party::GUESTS || of_party.count() < COMPARISONS_PER_PARTY_MAX
+            party == Party::Guests || of_party.count() < COMPARISONS_PER_PARTY_MAX
         })
     }
 

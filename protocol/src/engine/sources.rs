@@ -1,12 +1,12 @@
 //! Ranks the neighbours that offer a catalog, so that no source can withhold what another can
 //! deliver.
 //!
-//! Sources take turns by voice: the one that was asked longest ago goes first, and within a voice the
-//! county alternates with its municipalities. Among those that were not asked yet, members come before
-//! guests, and a source that has timed out comes last. A slow source also loses its pull to a member.
+//! Sources take turns by [`Party`]: the one that was asked longest ago goes first. Among those that
+//! were not asked yet, members come before guests, and a source that has timed out comes last. A slow
+//! source also loses its pull to a member.
 
 use kreisnetz_catalog::Rank;
-use kreisnetz_identity::{Class, PublisherId};
+use kreisnetz_identity::PublisherId;
 use rand_core::Rng;
 
 use super::Engine;
@@ -45,7 +45,6 @@ struct Place {
     /// member's first try, which goes to whichever source has the least load.
     waiting_since: Option<u64>,
     standing: Standing,
-    is_municipal: bool,
 }
 
 impl<P> Source<P> {
@@ -74,15 +73,9 @@ impl<P: Clone + Ord> Engine<P> {
             .owners
             .of(peer)
             .filter(|owner| self.is_other_member(owner) && !self.is_recovering(owner));
-        let party = |owner| Party {
-            voice: Some(self.voice(owner)),
-            is_municipal: self.class(owner) == Class::Municipality,
-        };
-        let mut parties: Vec<Party> = owners.map(party).collect();
-        parties.sort_unstable();
-        parties.dedup();
+        let mut parties: Vec<Party> = owners.copied().map(Party::Member).collect();
         if parties.is_empty() {
-            parties.push(Party::GUESTS);
+            parties.push(Party::Guests);
         }
         parties
     }
@@ -169,7 +162,6 @@ impl<P: Clone + Ord> Engine<P> {
             last_turn,
             waiting_since: is_queued.then_some(next.waiting_since),
             standing,
-            is_municipal: source.parties.iter().all(|party| party.is_municipal),
         })
     }
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use kreisnetz_catalog::{Head, Ranked, Since};
-use kreisnetz_identity::{Class, PublisherId, Verified};
+use kreisnetz_identity::{PublisherId, Verified};
 
 use super::Engine;
 use crate::backoff::Pace;
@@ -122,7 +122,7 @@ impl<P: Clone + Ord> Engine<P> {
         if storing.repeated_bytes > 0 {
             for party in self.parties(&storing.peer) {
                 self.intake.charge_repeated(
-                    party.voice,
+                    party,
                     publisher,
                     storing.repeated_bytes,
                     self.now.millis,
@@ -133,8 +133,7 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Returns when the quotas of its publisher allow the catalog of `head` to be fetched.
     pub(super) fn available_at(&mut self, head: &Head) -> u64 {
-        let class = self.class(&head.publisher);
-        self.intake.available_at(head, class, self.now.millis)
+        self.intake.available_at(head, self.now.millis)
     }
 
     /// Counts a catalog with `bytes` of new entries against its publisher's quotas.
@@ -142,15 +141,9 @@ impl<P: Clone + Ord> Engine<P> {
     /// Call this only after verifying the catalog, so that forged data cannot use up the quotas.
     pub(super) fn count_intake(&mut self, head: &Head, bytes: u64) {
         let publisher = head.publisher;
-        let class = self.class(&publisher);
         let now = self.now.millis;
-        if self.intake.charge(publisher, class, head.epoch, bytes, now) {
+        if self.intake.charge(publisher, head.epoch, bytes, now) {
             self.out(Output::Notice(Notice::QuotaExhausted { publisher }));
         }
-    }
-
-    pub(super) fn class(&self, publisher: &PublisherId) -> Class {
-        let identity = self.identity(publisher);
-        identity.map_or(Class::Municipality, |identity| identity.class())
     }
 }

@@ -153,23 +153,18 @@ const ATTACKS: &[Attack] = &[
     },
     Attack {
         name: "dishonest-member",
-        description: "a member with three identities that distorts hits, costs, findings and an inbox",
+        description: "a member with two identities that distorts hits, costs, findings and an inbox",
         run: dishonest_member::run,
     },
     Attack {
         name: "greedy-county",
-        description: "a county and 60 municipalities that fill their catalogs with costly entries",
+        description: "a county that fills its catalog with costly entries, and its quota with tiny files",
         run: greedy_county::run,
     },
     Attack {
         name: crowded_node::NAME,
         description: "the same beside 400 members over HTTPS; needs nginx, and is not part of `all`",
         run: crowded_node::run,
-    },
-    Attack {
-        name: "replaced-municipalities",
-        description: "the same county, which replaces all its municipalities five times",
-        run: greedy_county::run_replacing,
     },
     Attack {
         name: "full-store",

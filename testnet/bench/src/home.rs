@@ -26,7 +26,6 @@ pub(crate) fn make(folder: &Path, county: &str) -> anyhow::Result<Home> {
     let request = InitRequest {
         home: root.clone(),
         county: county.to_owned(),
-        name: None,
         partner: None,
         root_keys: RootKeys::default(),
         contact: "digital@kreis.example".to_owned(),

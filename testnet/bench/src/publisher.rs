@@ -18,16 +18,17 @@ pub(crate) struct Publisher {
 }
 
 impl Publisher {
-    /// Creates the county with the given number, from 1, or a municipality if no county is left.
+    /// Creates the county with the given number, from 1, or an invented one if no county is left.
     /// Uelzen and Coesfeld are left out, because they run the nodes.
     pub(crate) fn new(number: usize, network: NetworkId) -> Self {
         let [root, key] = [1, 2].map(|fill| prefixed_key(&(number as u64).to_be_bytes(), fill));
         let is_free = |county: &&County| !["uelzen", "coesfeld"].contains(&county.slug());
         let counties: Vec<_> = county::all().iter().filter(is_free).collect();
         let county = counties[(number - 1) % counties.len()];
-        let ags = match (number - 1) / counties.len() {
-            0 => county.ags().to_string(),
-            municipality => format!("{}{municipality:03}", county.ags()),
+        let ags = match (number - 1).checked_sub(counties.len()) {
+            None => county.ags().to_string(),
+            // No real county has a key from 16100 on.
+            Some(excess) => (16_100 + excess).to_string(),
         };
         let identity = identity(network, &ags, county.name(), &root);
         let signer = signer(&identity, &root, key, FIRST_EPOCH);

@@ -27,7 +27,6 @@ pub fn numbered_key(number: usize, epoch: u64) -> SecretKey {
 pub fn identity(network: NetworkId, ags: &str, name: &str, root: &SecretKey) -> Arc<Identity> {
     let ags: Option<Ags> = (!ags.is_empty()).then(|| ags.parse().expect("valid AGS"));
     let class = match ags {
-        Some(ags) if ags.is_municipality() => Class::Municipality,
         Some(_) => Class::County,
         None => Class::Partner,
     };

@@ -12,7 +12,6 @@ pub fn test_home(folder: &Path, county: &str, network: Option<&Path>) -> Home {
     let request = InitRequest {
         home: folder.join("home"),
         county: county.to_owned(),
-        name: None,
         partner: None,
         root_keys: RootKeys::default(),
         contact: "digital@uelzen.example".to_owned(),

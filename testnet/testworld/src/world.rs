@@ -30,14 +30,13 @@ pub const START: Timestamp = Timestamp::from_seconds(1_795_176_000);
 pub const UELZEN: &str = "03360";
 pub const COESFELD: &str = "05558";
 pub const LUECHOW: &str = "03354";
+pub const GIFHORN: &str = "03151";
 /// A second identity that claims to be the county of Uelzen, with a different key.
 pub const UELZEN_RIVAL: &str = "03360b";
-/// A municipality of Uelzen.
-pub const BEVENSEN: &str = "03360025";
-/// A municipality of Coesfeld.
-pub const DUELMEN: &str = "05558016";
-/// A municipality of Uelzen with a hostile name.
-pub const SUDERBURG: &str = "03360023";
+/// A partner organisation. It has no AGS, so this name stands in for one.
+pub const PARTNER: &str = "Heideinstitut";
+/// A partner organisation with a hostile name.
+pub const HOSTILE_PARTNER: &str = "hostile";
 
 /// A county's node, with its store in a temporary folder.
 pub struct World {
@@ -52,7 +51,7 @@ impl World {
     /// Creates the node of `own` in a network whose only members are `founders`.
     pub fn new(own: &'static str, founders: &[&'static str]) -> Self {
         let mut publishers = BTreeMap::new();
-        for ags in [UELZEN, UELZEN_RIVAL, COESFELD, LUECHOW, BEVENSEN, DUELMEN]
+        for ags in [UELZEN, UELZEN_RIVAL, COESFELD, LUECHOW]
             .iter()
             .chain(founders)
             .copied()
@@ -322,9 +321,10 @@ pub fn network() -> kreisnetz_identity::NetworkId {
 pub fn signer(ags: &str) -> Signer {
     let [root, key] = [1, 2].map(|purpose| prefixed_key(ags.as_bytes(), purpose));
     let ags = ags.trim_end_matches('b');
-    let name = match ags {
-        SUDERBURG => format!("=evil\"><script>\u{202e}{}", "W".repeat(150)),
-        _ => format!("Probe {ags}"),
+    let (ags, name) = match ags {
+        PARTNER => ("", PARTNER.to_owned()),
+        HOSTILE_PARTNER => ("", format!("=evil\"><script>\u{202e}{}", "W".repeat(150))),
+        _ => (ags, format!("Probe {ags}")),
     };
     let identity = identity(network(), ags, &name, &root);
     kreisnetz_testkit::signer(&identity, &root, key, FIRST_EPOCH)

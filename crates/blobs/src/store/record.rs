@@ -279,8 +279,8 @@ impl Kept {
     }
 }
 
-/// Identifies a file within this process in 8 bytes instead of 40, since a county and its
-/// municipalities may have 376,832 files. The key is random, so a peer cannot search for a collision.
+/// Identifies a file within this process in 8 bytes instead of 40, since one publisher may have
+/// 131,072 files. The key is random, so a peer cannot search for a collision.
 pub(super) fn fingerprint(blob: &Blob) -> u64 {
     static KEY: LazyLock<RandomState> = LazyLock::new(RandomState::new);
     KEY.hash_one(blob)

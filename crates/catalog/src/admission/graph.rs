@@ -97,7 +97,7 @@ impl Graph {
                 unmet: vec![UnmetRequirement::Capacity],
             },
             _ => MembershipReason::Pending {
-                unmet: support.tally.unmet(node.class(), self.thresholds).collect(),
+                unmet: support.tally.unmet(self.thresholds).collect(),
             },
         }
     }
@@ -188,6 +188,6 @@ impl Graph {
     /// Whether `node` is still undecided and now has enough vouches.
     fn can_admit(&self, node: &Node, support: &Support) -> bool {
         let is_undecided = node.fixed_status.is_none() && support.admitted_with.is_none();
-        is_undecided && support.tally.unmet(node.class(), self.thresholds).count() == 0
+        is_undecided && support.tally.unmet(self.thresholds).count() == 0
     }
 }

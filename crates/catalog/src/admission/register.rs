@@ -4,13 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kreisnetz_entries::Vouch;
-use kreisnetz_identity::{Ags, Class, PublisherId};
+use kreisnetz_identity::{Ags, PublisherId};
 
 use super::graph::{Graph, Node};
 use super::members::{Admission, MembershipReason};
 use super::policy::Policy;
 use super::profile::Profile;
-use super::rule::{MUNICIPALITY_VOUCHES_MAX, QUORUM, TRUSTEE_VOUCHES_MAX, Thresholds, VOUCHES_MAX};
+use super::rule::{QUORUM, TRUSTEE_VOUCHES_MAX, Thresholds, VOUCHES_MAX};
 use crate::charter::{Terms, Trustee};
 
 /// Maximum number of founding members whose identities are requested individually.
@@ -25,8 +25,7 @@ pub enum VouchStatus {
     Duplicate,
     /// The author has more vouches than allowed. The ones that count are chosen in slug order.
     OverLimit,
-    /// The author may not give this vouch. Only counties can vouch. A county cannot vouch for
-    /// itself or for another county's municipality.
+    /// The author may not give this vouch. Only counties can vouch, and not for themselves.
     NotEligible,
     /// The identity of the vouched-for publisher is unknown.
     Unknown,
@@ -186,12 +185,7 @@ impl Register {
             .blocked
             .extend(dropped.iter().filter(|id| !now.membership(id).is_member()));
 
-        let mut lapsed = before.admit().lapsed_in(&now);
-        lapsed.retain(|id| {
-            self.identity(id)
-                .is_some_and(|profile| profile.class() != Class::Municipality)
-        });
-        lapsed
+        before.admit().lapsed_in(&now)
     }
 
     /// Returns the members on which the membership of `publisher` depends, sorted by id. Losing any
@@ -208,8 +202,6 @@ impl Register {
         let county = self.identity(author).and_then(Profile::county);
         // A subject is identified by its AGS, or by its id if it has none.
         let mut subjects: BTreeSet<Result<Ags, PublisherId>> = BTreeSet::new();
-        let mut municipalities = 0;
-        let mut others = 0;
 
         self.vouches_by(author).iter().map(move |vouch| {
             let is_new_subject = subjects.insert(vouch.ags().ok_or(vouch.publisher()));
@@ -217,19 +209,9 @@ impl Register {
                 return (*vouch, VouchStatus::Duplicate);
             }
 
-            let is_municipality = vouch.class() == Class::Municipality;
-            let is_in_county = vouch.ags().map(|ags| ags.county()) == county;
-            let (used, limit) = if is_municipality && is_in_county {
-                (&mut municipalities, MUNICIPALITY_VOUCHES_MAX)
-            } else {
-                (&mut others, self.vouches_max(author))
-            };
-            *used += 1;
-
-            let is_foreign_municipality = is_municipality && !is_in_county;
-            let status = if *used > limit {
+            let status = if subjects.len() > self.vouches_max(author) {
                 VouchStatus::OverLimit
-            } else if county.is_none() || vouch.publisher() == *author || is_foreign_municipality {
+            } else if county.is_none() || vouch.publisher() == *author {
                 VouchStatus::NotEligible
             } else {
                 self.status_by_identity(vouch)

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kreisnetz_identity::{Ags, Class};
+use kreisnetz_identity::Ags;
 
 /// Number of vouches that a county or partner organisation needs to become a member, unless most
 /// trustees vouch for it.
@@ -11,13 +11,10 @@ pub const QUORUM: usize = 3;
 pub const LAENDER_MIN: usize = 2;
 /// Recommended number of vouches per member. It leaves a margin in case some are lost.
 pub const VOUCHES_RECOMMENDED: usize = 5;
-/// Maximum number of vouches that one county can give. Vouches for its own municipalities have a
-/// separate limit.
+/// Maximum number of vouches that one county can give.
 pub const VOUCHES_MAX: usize = 24;
 /// Replaces [`VOUCHES_MAX`] for a trustee, so that the trustees alone can admit every county.
 pub const TRUSTEE_VOUCHES_MAX: usize = 400;
-/// Maximum number of vouches that a county can give to its own municipalities.
-pub const MUNICIPALITY_VOUCHES_MAX: usize = 60;
 /// Maximum number of members in a network.
 pub const MEMBERS_MAX: usize = 16_384;
 
@@ -45,8 +42,6 @@ pub enum UnmetRequirement {
         /// More than half of the trustees that are counties.
         need: usize,
     },
-    /// The publisher is a municipality, and its own county has not vouched for it.
-    OwnCounty,
     /// The network already has [`MEMBERS_MAX`] members.
     Capacity,
 }
@@ -91,13 +86,7 @@ impl Tally {
     }
 
     /// Returns the membership requirements that are not met yet.
-    ///
-    /// For a municipality, the caller must count only the vouch from its own county.
-    pub(super) fn unmet(
-        &self,
-        class: Class,
-        need: Thresholds,
-    ) -> impl Iterator<Item = UnmetRequirement> + use<> {
+    pub(super) fn unmet(&self, need: Thresholds) -> impl Iterator<Item = UnmetRequirement> + use<> {
         let counties = self.counties.len();
         let laender = self.laender;
         let trustees = self.trustees;
@@ -105,14 +94,10 @@ impl Tally {
         let has_majority = need.trustees.is_some_and(|need| trustees >= need);
 
         // An array avoids an allocation for each vouch that the search visits.
-        let unmet = match class {
-            Class::Municipality => [
-                (counties == 0).then_some(UnmetRequirement::OwnCounty),
-                None,
-                None,
-            ],
-            Class::County | Class::Partner if has_quorum || has_majority => [None; 3],
-            Class::County | Class::Partner => [
+        let unmet = if has_quorum || has_majority {
+            [None; 3]
+        } else {
+            [
                 (counties < need.counties).then_some(UnmetRequirement::Counties {
                     have: counties,
                     need: need.counties,
@@ -125,7 +110,7 @@ impl Tally {
                     have: trustees,
                     need,
                 }),
-            ],
+            ]
         };
         unmet.into_iter().flatten()
     }

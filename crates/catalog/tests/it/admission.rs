@@ -5,8 +5,8 @@ mod oracle;
 use std::collections::BTreeMap;
 
 use kreisnetz_catalog::admission::{
-    MEMBERS_MAX, MUNICIPALITY_VOUCHES_MAX, MembershipReason, Policy, Profile, Register,
-    UnmetRequirement, VOUCHES_MAX, VouchStatus,
+    MEMBERS_MAX, MembershipReason, Policy, Profile, Register, UnmetRequirement, VOUCHES_MAX,
+    VouchStatus,
 };
 use kreisnetz_catalog::{Membership, Terms};
 use kreisnetz_entries::Vouch;
@@ -21,7 +21,6 @@ fn profile(name: &str) -> Profile {
     let ags: Option<Ags> = name.split('/').next().unwrap().parse().ok();
     let class = match ags {
         None => Class::Partner,
-        Some(ags) if ags.is_municipality() => Class::Municipality,
         Some(_) => Class::County,
     };
     Profile::new(class, ags)
@@ -131,7 +130,6 @@ fn dropping_members_also_drops_those_they_admitted() {
         net.vouch(&FOUNDERS[..1], name);
     }
     net.vouch(&admitted, indirect);
-    net.vouch(&[indirect], "13075001");
     net.register.set_trustees(sorted(&FOUNDERS));
     let lapsed = |dropped| {
         net.register
@@ -142,18 +140,9 @@ fn dropping_members_also_drops_those_they_admitted() {
 }
 
 #[test]
-fn municipality_needs_endorsement_from_its_county() {
-    let mut net = Network::founded_by(&FOUNDERS);
-    net.vouch(&["03354", "05558"], "03360025");
-    assert_eq!(net.unmet("03360025"), [UnmetRequirement::OwnCounty]);
-    net.vouch(&["03360"], "03360025");
-    assert_eq!(net.unmet("03360025"), []);
-}
-
-#[test]
 fn only_endorsements_by_counties_are_counted() {
-    let mut net = Network::founded_by(&["03360", "05558", "03354001", "institute"]);
-    net.vouch(&["03360", "05558", "03354001", "institute"], "08336");
+    let mut net = Network::founded_by(&["03360", "05558", "institute"]);
+    net.vouch(&["03360", "05558", "institute"], "08336");
     assert_eq!(
         net.unmet("08336"),
         [UnmetRequirement::Counties { have: 2, need: 3 }]
@@ -187,15 +176,13 @@ fn county_with_two_identities_cannot_vote_twice() {
 fn endorsements_over_the_limit_are_ignored() {
     let mut net = Network::founded_by(&FOUNDERS);
     let counties = (0..=VOUCHES_MAX).map(|number| format!("09{number:03}"));
-    let towns = (0..=MUNICIPALITY_VOUCHES_MAX).map(|number| format!("03360{number:03}"));
-    for name in counties.chain(towns).chain(["09000/new".to_owned()]) {
+    for name in counties.chain(["09000/new".to_owned()]) {
         net.vouch(&["03360"], &name);
     }
     let mut refused = net.register.vouch_statuses(&id_of("03360"));
     refused.retain(|(_, status)| *status != VouchStatus::Effective);
     let expected = [
         (vouch_for("09024"), VouchStatus::OverLimit),
-        (vouch_for("03360060"), VouchStatus::OverLimit),
         (vouch_for("09000/new"), VouchStatus::Duplicate),
     ];
     assert_eq!(refused, expected);
@@ -231,12 +218,13 @@ fn finds_endorsers_that_a_member_indirectly_depends_on() {
 fn counties_have_priority_at_the_member_limit() {
     let mut net = Network::founded_by(&FOUNDERS);
     let mut counties = FOUNDERS.map(str::to_owned).to_vec();
-    for number in 0..270 {
-        let name = format!("{:02}{:03}", 1 + number % 16, 600 + number);
+    for number in 0..MEMBERS_MAX / 8 + 10 {
+        let name = format!("{:02}{:03}", 1 + number % 16, 600 + number / 16);
         let authors: Vec<&str> = counties.iter().rev().take(3).map(String::as_str).collect();
         net.vouch(&authors, &name);
-        for town in 0..MUNICIPALITY_VOUCHES_MAX {
-            net.vouch(&[&name], &format!("{name}{town:03}"));
+        // Each county is an author in three rounds, which uses up its 24 vouches.
+        for partner in 0..7 {
+            net.vouch(&authors, &format!("partner {partner} of {name}"));
         }
         counties.push(name);
     }
@@ -247,7 +235,8 @@ fn counties_have_priority_at_the_member_limit() {
             .iter()
             .all(|name| admission.membership(&id_of(name)).is_member())
     );
-    assert_eq!(net.unmet("14869059"), [UnmetRequirement::Capacity]);
+    let late_partner = format!("partner 0 of {}", counties.last().unwrap());
+    assert_eq!(net.unmet(&late_partner), [UnmetRequirement::Capacity]);
 }
 
 #[test]

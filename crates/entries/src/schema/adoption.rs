@@ -7,14 +7,16 @@
 
 use super::check::Check;
 use super::envelope::{COSTS, FILES, MANIFEST};
-use super::{Facet, Field, Label, Listing, Origin, Path, Schema, Shape, Targets, WITH_AGS, slug};
+use super::{
+    COUNTIES_ONLY, Facet, Field, Label, Listing, Origin, Path, Schema, Shape, Targets, slug,
+};
 use crate::vocabulary::{OPERATING_MODEL, STAGE};
 
 pub(super) const ADOPTION: Schema = Schema {
     name: "adoption",
     de: Label::new("Nutzung", "Nutzungen"),
     en: Label::new("adoption", "Adoptions"),
-    writers: WITH_AGS,
+    writers: COUNTIES_ONLY,
     origin: Origin::Command,
     has_title: false,
     listing: Listing::Search,

@@ -74,7 +74,7 @@ pub enum Shape {
     Task,
     /// A reference to an entry (`ref(k)`).
     Ref(Targets),
-    /// The official code of a county or municipality (`ags`).
+    /// The official code of a county (`ags`).
     Ags,
     /// An SPDX licence expression.
     Spdx,

@@ -1,14 +1,14 @@
 //! `service`: what a county offers its citizens, courses included. Other counties may be able to join it.
 
 use super::envelope::{COSTS, FILES, MANIFEST};
-use super::{Facet, Field, Kind, Label, Listing, Schema, Shape, Targets, WITH_AGS};
+use super::{COUNTIES_ONLY, Facet, Field, Kind, Label, Listing, Schema, Shape, Targets};
 use crate::vocabulary::{AUDIENCE, SOLUTION_STATE};
 
 pub(super) const SERVICE: Schema = Schema {
     name: "service",
     de: Label::new("Dienst", "Dienste"),
     en: Label::new("service", "Services"),
-    writers: WITH_AGS,
+    writers: COUNTIES_ONLY,
     adoptable: true,
     listing: Listing::Start,
     facets: &[Facet::field("audience")],

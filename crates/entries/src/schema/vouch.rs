@@ -1,17 +1,15 @@
 //! `vouch`: an attestation that another publisher's identity is genuine. The catalog crate decides
 //! which vouches count.
 
-use kreisnetz_identity::Class;
-
 use super::check::Check;
-use super::{Field, Label, Listing, Origin, Path, Schema, Shape, slug};
+use super::{COUNTIES_ONLY, Field, Label, Listing, Origin, Path, Schema, Shape, slug};
 use crate::vocabulary::LEVEL;
 
 pub(super) const VOUCH: Schema = Schema {
     name: "vouch",
     de: Label::new("Bürgschaft", "Bürgschaften"),
     en: Label::new("vouch", "Vouches"),
-    writers: &[Class::County],
+    writers: COUNTIES_ONLY,
     origin: Origin::Command,
     listing: Listing::Hidden,
     overview: &["class", "ags"],
@@ -43,11 +41,7 @@ fn check_ags(check: &mut Check<'_>) {
         return;
     };
 
-    let digits = match class {
-        "municipality" => 8,
-        "partner" => 0,
-        _ => 5,
-    };
+    let digits = if class == "partner" { 0 } else { 5 };
     if check.body().text("ags").map_or(0, str::len) != digits {
         let args = [("expected", digits.to_string())];
         check.report_at(Path::from_key("ags"), slug::AGS_LENGTH, args);

@@ -118,7 +118,6 @@ pub const LEVEL: Vocabulary = Vocabulary {
     terms: &[
         term("county", "Landkreis, Kreis", "county"),
         term("city", "kreisfreie Stadt", "independent city"),
-        term("municipality", "Gemeinde", "municipality"),
         term("partner", "Partner", "partner"),
     ],
 };

@@ -9,7 +9,7 @@ use kreisnetz_entries::template::Template;
 use proptest::prelude::*;
 
 use crate::examples::{ADOPTION, ASSET, COUNTY, EVALUATION, NODE, SERVICE};
-use crate::support::{add, county, edit, municipality, partner};
+use crate::support::{add, county, edit, partner};
 
 #[test]
 fn reports_all_problems_with_positions() {
@@ -188,7 +188,6 @@ fn publisher_type_restricts_entry_types() {
     partner().assert_problem("landraeume", SERVICE, "kind_not_for_class", "kind");
     partner().assert_problem("nachnutzung-kuubu", ADOPTION, "kind_not_for_class", "kind");
     assert_eq!(partner().problems("kuubu", ASSET), []);
-    assert_eq!(municipality().problems("landraeume", SERVICE), []);
 }
 
 #[test]

@@ -3,18 +3,13 @@
 use kreisnetz_entries::county;
 use kreisnetz_entries::naming::Claim;
 use kreisnetz_entries::reference::PUBLISHER_CHARS_MAX;
-use kreisnetz_identity::{Class, PublisherId};
+use kreisnetz_identity::PublisherId;
 
 const ID: PublisherId = PublisherId::from_bytes([0xab; 32]);
 
 fn claim<'a>(ags: &str, name: &'a str) -> Claim<'a> {
-    let class = match ags.len() {
-        5 => Class::County,
-        8 => Class::Municipality,
-        _ => Class::Partner,
-    };
     let ags = ags.parse().ok();
-    Claim { class, ags, name }
+    Claim { ags, name }
 }
 
 #[test]
@@ -29,45 +24,37 @@ fn county_name_is_derived_from_county_code() {
 }
 
 #[test]
-fn displayed_name_includes_publisher_type_and_county() {
-    for (ags, name, shown) in [
-        (
-            "03360023",
-            "Gemeinde Suderburg",
-            "Gemeinde „Suderburg“ (Landkreis Uelzen)",
-        ),
-        (
-            "03999001",
-            "Landkreis Uelzen",
-            "Gemeinde „Landkreis Uelzen“ (Kreis 03999)",
-        ),
-        ("", "Bundesamt", "Partner „Bundesamt“"),
-        ("", "A“ und „B", "Partner „A' und 'B“"),
-        ("", "U\u{435}lzen", "Partner „U⟨U+0435⟩lzen“"),
-        ("", "A\u{202e}B", "Partner „A⟨U+202E⟩B“"),
+fn partner_name_is_labelled_and_quoted() {
+    for (name, shown) in [
+        ("Bundesamt", "Partner „Bundesamt“"),
+        ("A“ und „B", "Partner „A' und 'B“"),
+        ("U\u{435}lzen", "Partner „U⟨U+0435⟩lzen“"),
+        ("A\u{202e}B", "Partner „A⟨U+202E⟩B“"),
     ] {
-        assert_eq!(claim(ags, name).name(), shown);
+        assert_eq!(claim("", name).name(), shown);
     }
 }
 
 #[test]
 fn publishers_with_same_name_get_different_slugs() {
-    let slug = |ags| claim(ags, "Neustadt").slug(&ID);
-    assert_eq!(slug("03360001"), "gemeinde-neustadt-03360001");
-    assert_eq!(slug("03354001"), "gemeinde-neustadt-03354001");
-    assert_eq!(slug(""), "partner-neustadt-abababab");
+    let slug = |id| claim("", "Neustadt").slug(&id);
+    assert_eq!(slug(ID), "partner-neustadt-abababab");
+    assert_eq!(
+        slug(PublisherId::from_bytes([1; 32])),
+        "partner-neustadt-01010101"
+    );
     assert_eq!(claim("", "Уезд").slug(&ID), "partner-abababab");
     // The slug must leave room for the suffix that marks a disputed publisher.
-    assert!(claim("03360001", &"w".repeat(200)).slug(&ID).len() + 9 <= PUBLISHER_CHARS_MAX);
+    assert!(claim("", &"w".repeat(200)).slug(&ID).len() + 9 <= PUBLISHER_CHARS_MAX);
 }
 
 #[test]
 fn chosen_name_cannot_impersonate_a_county() {
     for county in county::all() {
-        assert!(!county.slug().starts_with("gemeinde-") && !county.slug().starts_with("partner-"));
+        assert!(!county.slug().starts_with("partner-"));
         for name in [county.slug(), county.name(), county.ags().as_str()] {
             assert!(!claim("", name).is_short_name(name), "{name}");
         }
     }
-    assert!(claim("03360002", "Bad Bevensen").is_short_name("bad-bevensen"));
+    assert!(claim("", "TU Ilmenau").is_short_name("tu-ilmenau"));
 }

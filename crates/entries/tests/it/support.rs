@@ -42,15 +42,6 @@ pub(crate) fn partner() -> Author {
     author(Writer::new(id_of("begleitforschung"), Class::Partner, None))
 }
 
-/// Returns an author for a municipality in the county of Uelzen.
-pub(crate) fn municipality() -> Author {
-    author(Writer::new(
-        id_of("bad-bevensen"),
-        Class::Municipality,
-        Some("03360025".parse().unwrap()),
-    ))
-}
-
 fn author(writer: Writer) -> Author {
     Author {
         writer,

@@ -6,7 +6,7 @@ use kreisnetz_entries::tree::Tree;
 use kreisnetz_identity::Class;
 
 use crate::examples::{SERVICE, VOUCH};
-use crate::support::{Author, county, edit, municipality, partner};
+use crate::support::{Author, county, edit, partner};
 
 const SLUG: &str = "vouch-03354";
 
@@ -63,18 +63,13 @@ fn accepts_unknown_but_well_formed_county_code() {
 
 #[test]
 fn only_counties_can_endorse_members() {
-    municipality().assert_problem(SLUG, VOUCH, "kind_not_for_class", "kind");
     partner().assert_problem(SLUG, VOUCH, "kind_not_for_class", "kind");
 }
 
 #[test]
-fn municipality_code_must_match_publisher_type() {
-    for (key, value, problem) in [
-        ("ags", "\"03354006\"", "ags_length"),
-        ("class", "\"municipality\"", "ags_length"),
-        ("class", "\"partner\"", "ags_length"),
-    ] {
-        county("uelzen").assert_problem(SLUG, &edit(VOUCH, key, Some(value)), problem, "ags");
+fn ags_must_match_publisher_type() {
+    for (key, value) in [("ags", None), ("class", Some("\"partner\""))] {
+        county("uelzen").assert_problem(SLUG, &edit(VOUCH, key, value), "ags_length", "ags");
     }
 }
 

@@ -65,16 +65,12 @@ fn rejects_missing_duplicate_or_excess_root_keys() {
 }
 
 #[test]
-fn rejects_invalid_municipality_code_or_name() {
+fn rejects_invalid_ags_or_name() {
     let create = |class, ags: &str, name| {
         Identity::create(network(), class, ags.parse().ok(), name, &[&key(1)], 1).err()
     };
     let bounds = |field| Some(IdentityError::InvalidField(field));
-    assert_eq!(create(Class::County, "03360025", "Uelzen"), bounds("ags"));
-    assert_eq!(
-        create(Class::Municipality, "03360", "Uelzen"),
-        bounds("ags")
-    );
+    assert_eq!(create(Class::County, "", "Uelzen"), bounds("ags"));
     assert_eq!(create(Class::Partner, "03360", "Uelzen"), bounds("ags"));
     assert_eq!(create(Class::County, "03360", "Uel\x1bzen"), bounds("name"));
     assert_eq!(create(Class::County, "03360", ""), bounds("name"));

@@ -25,11 +25,12 @@ impl Driver {
                 let _ = done.send(());
             }
             Command::View { view, done } => {
-                let members = view.voices();
+                let members = view.owners.first_owners();
                 self.swarm.behaviour_mut().set_members(members);
                 self.peers
                     .set_owners(&view.owners, self.clocks.waiting.now());
-                self.dialler.set_voices(view.voices(), &mut self.entropy);
+                self.dialler
+                    .set_owners(view.owners.first_owners(), &mut self.entropy);
                 self.feed(Input::View(view));
                 let _ = done.send(());
             }

@@ -1,10 +1,10 @@
 //! Limits the large responses that are being sent to members. No I/O.
 //!
 //! When a large catalog changes, hundreds of members ask a reachable node for it at once. The only
-//! response of a voice is never interrupted, so such a crowd makes progress. A member that reads
+//! response to a member is never interrupted, so such a crowd makes progress. A member that reads
 //! many responses slowly loses them to the others.
 
-use kreisnetz_identity::Voice;
+use kreisnetz_identity::PublisherId;
 use libp2p::PeerId;
 use tokio_util::sync::CancellationToken;
 
@@ -17,7 +17,7 @@ pub(super) struct MemberResponses(Vec<Response>);
 #[derive(Debug)]
 struct Response {
     peer: PeerId,
-    voice: Voice,
+    owner: PublisherId,
     ended: CancellationToken,
 }
 
@@ -25,12 +25,12 @@ impl MemberResponses {
     /// Takes a slot, or returns `None` if the peer has to ask again.
     ///
     /// The caller cancels the token when it has finished, and stops if the token is cancelled.
-    pub(super) fn begin(&mut self, peer: PeerId, voice: Voice) -> Option<CancellationToken> {
+    pub(super) fn begin(&mut self, peer: PeerId, owner: PublisherId) -> Option<CancellationToken> {
         self.0.retain(|response| !response.ended.is_cancelled());
         let ended = CancellationToken::new();
         self.0.push(Response {
             peer,
-            voice,
+            owner,
             ended: ended.clone(),
         });
 
@@ -42,11 +42,11 @@ impl MemberResponses {
         (!ended.is_cancelled()).then_some(ended)
     }
 
-    /// Counts the responses to the same voice, and those to the same peer.
+    /// Counts the responses to the same member, and those to the same peer.
     fn shares(&self, response: &Response) -> (usize, usize) {
-        let of_voice = self.0.iter().filter(|other| other.voice == response.voice);
+        let of_owner = self.0.iter().filter(|other| other.owner == response.owner);
         let of_peer = self.0.iter().filter(|other| other.peer == response.peer);
-        (of_voice.count(), of_peer.count())
+        (of_owner.count(), of_peer.count())
     }
 }
 
@@ -54,10 +54,10 @@ impl MemberResponses {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
-    use crate::test_peers::{numbered, voice};
+    use crate::test_peers::{numbered, owner};
 
     fn begin(responses: &mut MemberResponses, node: u64, county: u64) -> Option<CancellationToken> {
-        responses.begin(numbered(node), voice(numbered(county)))
+        responses.begin(numbered(node), owner(numbered(county)))
     }
 
     #[test]

@@ -150,8 +150,8 @@ impl Driver {
 
     /// Takes a slot for a large response. The future holds the slot, and completes if it is evicted.
     fn response_slot(&mut self, peer: PeerId) -> Option<BoxFuture<'static, ()>> {
-        if let Some(voice) = self.swarm.behaviour().limits.voice(&peer) {
-            let ended = self.member_responses.begin(peer, voice)?;
+        if let Some(owner) = self.swarm.behaviour().limits.owner(&peer) {
+            let ended = self.member_responses.begin(peer, owner)?;
             let slot = ended.clone().drop_guard();
             return Some(ended.cancelled_owned().map(|()| drop(slot)).boxed());
         }

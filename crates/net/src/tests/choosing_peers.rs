@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use kreisnetz_address::Contact;
-use kreisnetz_identity::Voice;
 use libp2p::PeerId;
 
 use crate::addresses::AddressSource;
@@ -12,7 +11,7 @@ use crate::dial_failure::DialOutcome;
 use crate::dial_rules::DialRules;
 use crate::dialler::Dialler;
 use crate::limits::HANDSHAKE_OUT_MAX;
-use crate::test_peers::{UELZEN, numbered, peer};
+use crate::test_peers::{UELZEN, numbered, owner, peer};
 
 const HOUR: u64 = 3_600;
 
@@ -56,11 +55,9 @@ impl Node {
 
     /// Puts the peers up to `last` into one county, and gives each other peer a county of its own.
     fn with_large_county(mut self, last: u64) -> Self {
-        let voices = (0..149).map(|number: u64| {
-            let ags = format!("03{:03}", 100 + number.max(last));
-            (numbered(number), Voice::County(ags.parse().unwrap()))
-        });
-        self.dialler.set_voices(voices.collect(), || 0);
+        let owners =
+            (0..149).map(|number: u64| (numbered(number), owner(numbered(number.max(last)))));
+        self.dialler.set_owners(owners.collect(), || 0);
         self
     }
 

@@ -16,7 +16,7 @@ use crate::connection_limits::ConnectionLimits;
 use crate::dial_rules::DialRules;
 use crate::limits::{CONNECTIONS_IN_MAX, GUESTS_MAX};
 use crate::reputation::Reputation;
-use crate::test_peers::{COESFELD, UELZEN, counties, numbered, peer, voice};
+use crate::test_peers::{COESFELD, UELZEN, counties, numbered, owner, peer};
 
 const EXEMPT: &str = "127.0.0.0/8";
 
@@ -356,10 +356,10 @@ fn real_limits() -> ConnectionLimits {
     )
 }
 
-/// Makes the peers below 400 counties, and `nodes` the nodes of Uelzen and its municipalities.
+/// Makes the peers below 400 counties, and `nodes` the nodes of Uelzen.
 fn list_for_uelzen(limits: &mut ConnectionLimits, nodes: Range<u64>) {
     let mut members = counties((0..400).map(numbered));
-    members.extend(nodes.map(|node| (numbered(node), voice(peer(UELZEN)))));
+    members.extend(nodes.map(|node| (numbered(node), owner(peer(UELZEN)))));
     limits.set_members(Arc::new(members));
 }
 
@@ -371,23 +371,14 @@ fn accepted(limits: &mut ConnectionLimits, peers: Range<usize>) -> usize {
 }
 
 #[test]
-fn county_with_its_municipalities_gets_120_slots() {
-    let mut limits = real_limits();
-    list_for_uelzen(&mut limits, 1000..1244);
-    assert_eq!(accepted(&mut limits, 1000..1244), 120);
-    assert_eq!(accepted(&mut limits, 1120..1121), 1, "they take turns");
-    assert_eq!(yielded(&mut limits), [numbered(1000)]);
-}
-
-#[test]
 fn county_cannot_crowd_out_another() {
     let mut limits = real_limits();
     list_for_uelzen(&mut limits, 1000..1244);
-    assert_eq!(accepted(&mut limits, 0..200), 200);
+    assert_eq!(accepted(&mut limits, 0..300), 300);
     accepted(&mut limits, 1000..1244);
-    // After a retry, all of Uelzen's connections are in their protected turn.
-    assert_eq!(accepted(&mut limits, 1120..1240), 120);
-    assert_eq!(accepted(&mut limits, 200..400), 200);
+    // After a retry, some of Uelzen's connections are in their protected turn.
+    assert_eq!(accepted(&mut limits, 1204..1244), 40);
+    assert_eq!(accepted(&mut limits, 300..400), 100);
     for _ in 0..2 {
         accepted(&mut limits, 1000..1120);
     }
@@ -404,9 +395,7 @@ fn county_cannot_crowd_out_another() {
 fn relisting_connected_nodes_gains_no_slots() {
     let mut limits = real_limits();
     list_for_uelzen(&mut limits, 1000..1120);
-    assert_eq!(accepted(&mut limits, 1000..1130), 130);
-    list_for_uelzen(&mut limits, 1000..1130);
-    assert_eq!(yielded(&mut limits).len(), 10);
+    assert_eq!(accepted(&mut limits, 1000..1120), 120);
     list_for_uelzen(&mut limits, 2000..2120);
     assert_eq!(limits.guests().count(), GUESTS_MAX);
 }

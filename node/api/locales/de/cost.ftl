@@ -3,8 +3,7 @@ cost-by-publisher = { $name } rechnet mit { $costs }
 cost-column-once = Einmalig
 cost-column-per-inhabitant = Je Einwohner
 cost-column-year = Im Jahr
-cost-compared = Die Beträge sind brutto und ohne eigenes Personal. Ein Kreis zählt mit seinen Gemeinden einmal. Schätzungen und Angaben von 0{"\u00A0"}€ bleiben bei der Preisspanne unberücksichtigt.
-cost-counted-once = es zählt der Betrag von { $name }
+cost-compared = Die Beträge sind brutto und ohne eigenes Personal. Schätzungen und Angaben von 0{"\u00A0"}€ bleiben bei der Preisspanne unberücksichtigt.
 cost-counties =
     laut { $count ->
         [one] einem Kreis

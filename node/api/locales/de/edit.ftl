@@ -141,7 +141,6 @@ edit-label-own_share = Eigenanteil in Prozent
 edit-label-privacy = Welche Daten werden damit verarbeitet?
 edit-label-product = Produkt
 edit-label-product-name = Name des Produkts
-edit-label-product-url = Internetadresse
 edit-label-programme-amount = Höchstbetrag je Vorhaben in Euro
 edit-label-recall-reason = Grund des Rückrufs
 edit-label-release-release_notes = Was ist neu?
@@ -223,7 +222,6 @@ edit-ours = Unsere Einträge ändern oder zurückziehen
 edit-outdated = Der veröffentlichte Eintrag wurde geändert, seit dieses Formular ausgefüllt wurde.
 edit-outdated-text = Ihre Angaben sind erhalten, enthalten diese Änderung aber nicht. Gehen Sie weiter zur Vorschau: Dort sehen Sie alles, was Sie überschreiben würden. Sie können den Vorschlag auch verwerfen und mit dem aktuellen Eintrag neu beginnen.
 edit-owner = Administration
-edit-place = Name des Kreises oder achtstelliger Gemeindeschlüssel.
 
 edit-pointer-all_clear = Für diese Lösung gilt bereits ein Rückruf.
 edit-pointer-all_clear-link = Entwarnung geben
@@ -243,7 +241,6 @@ edit-pointer-withdraw = Soll der Eintrag ganz verschwinden?
 edit-pointer-withdraw-link = Aus dem Katalog zurückziehen
 
 edit-preview = Vorschau
-
 
 edit-profile = Unser Profil ändern
 edit-profile-contact = Öffentlicher Kontakt (aus unserem Profil)

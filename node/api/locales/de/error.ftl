@@ -398,8 +398,7 @@ error-usage-missing =
        *[other] { $missing }
     } fehlt
 error-usage-name_alike = „{ $name }“ könnte für { $county } gehalten werden
-error-usage-name_invalid = „{ $value }“ ist kein gültiger Name für { $flag }
-error-usage-name_needless = Der Name eines Kreises ergibt sich aus dem amtlichen Verzeichnis; --name gilt nur für Gemeinden
+error-usage-name_invalid = „{ $value }“ ist kein gültiger Name für --partner
 error-usage-new_kind = Diese Art von Eintrag wird nicht mit „neu“ angelegt
 error-usage-no_value = { $flag } verlangt einen Wert
 error-usage-not_adoptable = { $ref } ist ein Eintrag der Art { TERM($kind, of: "kind") } und lässt sich nicht nachnutzen
@@ -445,14 +444,12 @@ error-usage-values =
         [SLUG] den Namen
        *[other] { $flag }
     }; erlaubt: { $allowed }
-error-usage-vouch_class = Nur Kreise können bürgen, Gemeinden und Partner nicht
-error-usage-vouch_municipality = Für { $name } kann nur der eigene Kreis bürgen
+error-usage-vouch_class = Nur Kreise können bürgen, Partner nicht
 error-usage-vouch_self = Für sich selbst oder den eigenen AGS können Sie weder bürgen noch eine Regel eintragen
 error-usage-wrong_proxy = --proxy { $value } ist keine Adresse eines Proxys
 
 error-vouch_limit = Die Höchstzahl an Bürgschaften ist erreicht
 error-vouch_limit-counties = Ein Kreis kann für höchstens { $limit } Kreise und Partner bürgen
-error-vouch_limit-municipalities = Ein Kreis kann für höchstens { $limit } Gemeinden bürgen
 
 error-withdrawn = Der Eintrag wurde zurückgezogen
 error-withdrawn-copy = { $ref } wurde vom Herausgeber aus Rechts- oder Datenschutzgründen zurückgezogen

@@ -11,7 +11,7 @@ help-check-copies_refused = Dieser Knoten soll eine Kopie dieser Dateien aufbewa
 help-check-disk_full = { help-slug-disk_full }
 help-check-disk_low = Der Betrieb ist noch nicht eingeschränkt. Wird der Platz noch knapper, nimmt der Knoten erst keine Dateien und dann keine fremden Kataloge mehr an. Die Warnschwelle steht in health.disk_free_min.
 help-check-disk_scarce = Der restliche Speicherplatz ist für Ihren Kreis reserviert: Sie können weiter veröffentlichen und zurückziehen. Kataloge und Dateien anderer werden geladen, sobald wieder Platz ist.
-help-check-disputed = Zwei Mitglieder haben denselben AGS: nach einem Wechsel der Identität oder weil sich jemand als der Kreis ausgibt. Beide sind überall als umstritten gekennzeichnet und zählen als eines. Die Bürgen rufen den Kreis an und bürgen für die echte Identität; das beendet ihre Bürgschaft für die andere. Ist die falsche Identität Treuhänder oder sind ihre Bürgen nicht erreichbar, sperren die Treuhänder sie in der Satzung.
+help-check-disputed = Zwei Mitglieder haben denselben AGS: nach einem Wechsel der Identität oder weil sich jemand als der Kreis ausgibt. Beide sind überall als umstritten gekennzeichnet. Die Bürgen rufen den Kreis an und bürgen für die echte Identität; das beendet ihre Bürgschaft für die andere. Ist die falsche Identität Treuhänder oder sind ihre Bürgen nicht erreichbar, sperren die Treuhänder sie in der Satzung.
 help-check-entry_blocked = Eine Mehrheit der Treuhänder hat diese Einträge gesperrt; die anderen Knoten haben sie gelöscht. Ihr Knoten und seine Sicherungen bewahren sie verborgen auf, und sie erscheinen wieder, wenn die Treuhänder die Sperre aufheben. Fragen Sie einen Treuhänder nach dem Grund. Ist die Sperre berechtigt, ziehen Sie die Einträge zurück; damit sind sie auch hier gelöscht.
 help-check-erasure_overdue = Um gelöschte Einträge zu vernichten, kopiert der Knoten seine Datenbank in eine neue Datei. Das ist fehlgeschlagen, meist aus Platzmangel. Der Grund steht im Protokoll unter erasure_overdue.
 help-check-few_copies = Außer dem Herausgeber und den Nachnutzern speichern einige automatisch bestimmte Mitglieder (die Verwahrer) eine Kopie der Dateien eines Eintrags. Der Knoten lässt sich täglich von allen ein zufälliges Stück schicken und prüft es. Entweder gelang das bei keinem anderen Mitglied, oder zu vielen fehlen die Dateien, etwa aus Platzmangel. Im Übrigen führt ein Mitglied, das von hier nicht erreichbar ist, zu keiner Warnung. Verwahrer laden die Dateien, sobald sie einen Knoten mit einer Kopie erreichen.
@@ -26,7 +26,7 @@ help-check-lag = Alle paar Minuten gleicht der Knoten seine Kataloge mit anderen
 help-check-last_copy = Der Knoten fragt täglich nach, wer seine Dateien außerdem hat. Für diese konnte es niemand nachweisen. Die Warnung endet, sobald ein anderes Mitglied oder die letzte Sicherung sie enthält.
 help-check-mail = Der Knoten konnte eine E-Mail nicht zustellen. Sie bleibt in mail.json im Datenordner, auch über einen Neustart hinweg, und der Knoten versucht es weiter; nach `sudo systemctl reload { $service_unit }` sofort. `{ $kreisnetz } doctor` sendet eine Testnachricht. Für Postfix oder Exim auf diesem Rechner setzen Sie mail.relay auf localhost:25 und mail.tls auf false. Um wartende Nachrichten zu verwerfen, halten Sie den Knoten an und löschen mail.json.
 help-check-members_silent = Diese Mitglieder haben seit neun Tagen nichts signiert und waren in dieser Zeit nicht mit diesem Knoten verbunden. Ein laufender Knoten signiert einmal pro Woche. Die Einträge dieser Mitglieder bleiben verfügbar.
-help-check-memory_short = Der Knoten belegt mehr als 256 MiB, die Hälfte dessen, was dem Dienst zusteht. Mitglieder können sich weiterhin verbinden. Die Sperre eines Herausgebers gibt den Speicher seines Katalogs wieder frei. Die Gemeinden sind bei ihrem Kreis mitgezählt.
+help-check-memory_short = Der Knoten belegt mehr als 256 MiB, die Hälfte dessen, was dem Dienst zusteht. Mitglieder können sich weiterhin verbinden. Die Sperre eines Herausgebers gibt den Speicher seines Katalogs wieder frei.
 help-check-moved = { help-slug-moved }
 help-check-no_copy = Die hiesige Kopie ist unvollständig oder beschädigt, und kein anderes Mitglied konnte eine nachweisen. Der Knoten behält die unversehrten Stücke und fragt weiter nach dem Rest.
 help-check-no_peers = Der Knoten hat seit zwei Minuten keine Verbindung zum Knoten eines anderen Mitglieds; Gäste zählen nicht. Sie können in den gespeicherten Katalogen suchen; Ihre Veröffentlichungen werden später übertragen. Abhilfe: kreisnetz hilfe reachability
@@ -42,9 +42,9 @@ help-check-restart_needed = Manche Einstellungen gelten erst nach einem Neustart
 help-check-settings_refused = Der laufende Knoten bleibt bei den bisherigen Einstellungen. Korrigieren Sie die Datei vor dem nächsten Start, der sonst scheitert.
 help-check-silent = Der Knoten signiert seinen Katalog jede Woche als Lebenszeichen. Das gelingt nicht, solange er ausgeschaltet ist oder niemanden erreicht.
 help-check-site_outdated = Eine exportierte Website ändert sich nicht von selbst. Exportieren Sie sie erneut, und achten Sie darauf, dass beim Hochladen auch Dateien gelöscht werden, wie mit `rsync --delete`. Haben Sie die Website abgeschaltet, löschen Sie site.txt im Datenordner.
-help-check-slots_full = Der Knoten hat 504 Plätze für Mitglieder; ein Kreis erhält mit seinen Gemeinden höchstens 120 davon. Mitglieder ohne Platz wechseln sich ab und erhalten Neuigkeiten und Rückrufe unter Umständen Minuten später. Die Warnung endet eine Stunde nach der letzten Abweisung.
+help-check-slots_full = Der Knoten hat 504 Plätze für Mitglieder. Mitglieder ohne Platz wechseln sich ab und erhalten Neuigkeiten und Rückrufe unter Umständen Minuten später. Die Warnung endet eine Stunde nach der letzten Abweisung.
 help-check-stopped = Der Knoten läuft nicht. Sie können in den gespeicherten Katalogen suchen; Daten werden erst nach dem Start wieder ausgetauscht. Wenn Sie künftig ohne Server arbeiten, löschen Sie im Datenordner die Datei run/service.
-help-check-store_full = Ein Knoten fasst 120.000 Einträge oder 256 MiB. Darüber hinaus nimmt er keine neuen Herausgeber auf und keinen Katalog, der auf einmal um mehr als 64 KiB wächst. Rückrufe und Bürgschaften kommen weiterhin an. Die Gemeinden sind bei ihrem Kreis mitgezählt.
+help-check-store_full = Ein Knoten fasst 120.000 Einträge oder 256 MiB. Darüber hinaus nimmt er keine neuen Herausgeber auf und keinen Katalog, der auf einmal um mehr als 64 KiB wächst. Rückrufe und Bürgschaften kommen weiterhin an.
 help-check-support_ending = Ein Eintrag, den Ihr Kreis nachnutzt, wurde gesperrt oder eingestellt, seine Wartung endet innerhalb von 180 Tagen oder ist beendet, oder sein Herausgeber ist seit 30 Tagen inaktiv oder kein Mitglied mehr. `{ $kreisnetz } posteingang` nennt die Postfächer der weiteren Nachnutzer, damit Sie sich abstimmen können. Die Warnung endet mit `{ $kreisnetz } inbox read ID`; `{ $kreisnetz } adoptions` zeigt die Nachricht weiterhin.
 help-check-upgrade_needed = Mitglieder verwenden ein Format, das diese Version nicht kennt. Betroffene Einträge fehlen in der Suche; betroffene Kataloge und die Satzung bleiben auf dem letzten lesbaren Stand. Nach dem Aktualisieren holt der Knoten alles von selbst nach. Gibt es keine neuere Version, ist die Software eines Mitglieds fehlerhaft.
 
@@ -231,8 +231,7 @@ help-command-init =
     Fragt fehlende Angaben ab, nutzt die Einladung wie „verbinden“ und entwirft die
     E-Mail an mögliche Bürgen. Ein zweiter Aufruf behält die Identität bei.
 
-      --county X           Name, Kurzname oder AGS des Kreises; AGS der Gemeinde
-      --name NAME          Name der Gemeinde
+      --county X           Name, Kurzname oder AGS des Kreises
       --partner NAME       ein Verband, ein Unternehmen: kein Kreis, kein AGS
       --contact MAIL       Funktionspostfach, nie das einer Person
       --sheet DATEI        das Wiederherstellungsblatt speichern, statt es zu zeigen;
@@ -448,7 +447,7 @@ help-command-vouch =
     fragt, ob sie am Telefon verglichen wurden, und veröffentlicht die
     Bürgschaft. Sie gilt bis zur Rücknahme und ersetzt Ihre Bürgschaft für eine
     frühere Identität desselben AGS. Wer dadurch ausscheidet, wird vorher genannt.
-    Höchstens: 24 Kreise und Partner (als Treuhänder 400), dazu 60 eigene Gemeinden.
+    Höchstens: 24 Kreise und Partner (als Treuhänder 400).
 
       --withdraw           die Bürgschaft für KREIS zurücknehmen
 help-command-web =
@@ -630,7 +629,7 @@ help-slug-too_large = Ein Eintrag hat höchstens 32 KiB, eine Datei oder eine An
 help-slug-unknown_command = Befehle können Sie auf Englisch oder Deutsch eingeben, etwa search oder suchen, publish oder veröffentlichen. Eine Übersicht zeigt `kreisnetz hilfe`.
 help-slug-unknown_field = Die Anfrage enthält einen Parameter, den es an dieser Stelle nicht gibt. Die Meldung zählt die vorhandenen auf.
 help-slug-usage = Eine Option oder Angabe fehlt, ist unbekannt oder ungültig. Es wurde nichts geändert.
-help-slug-vouch_limit = Zum Schutz vor Missbrauch bürgt ein Kreis für höchstens 24 Kreise und Partner (als Treuhänder für 400) sowie für 60 eigene Gemeinden.
+help-slug-vouch_limit = Zum Schutz vor Missbrauch bürgt ein Kreis für höchstens 24 Kreise und Partner (als Treuhänder für 400).
 help-slug-withdrawn = Der Herausgeber hat den Eintrag zurückgezogen. Ein Hinweis mit dem Grund bleibt 180 Tage sichtbar. Wenn Sie eine Nachnutzung beenden, führen Sie `{ $kreisnetz } adopt EINTRAG --stage ended` aus. Geht es um personenbezogene Daten oder rechtliche Gründe, blendet der Knoten die nachgenutzten Dateien aus und löscht sie mit dem Ende der Nachnutzung. Löschen Sie auch selbst gespeicherte Kopien, etwa Ordner aus adopt --to.
 
 help-top =
@@ -670,7 +669,7 @@ help-topic-admission =
     Durchsucht und weitergegeben werden nur Kataloge von Mitgliedern. Mitglied
     ist, wen die Satzung nennt, sowie jeder Kreis und Partner, für den
     3 Mitgliedskreise aus 2 Ländern bürgen oder mehr als die Hälfte der Kreise, die
-    Treuhänder sind. Eine Gemeinde braucht den eigenen Kreis. Nur Kreise bürgen.
+    Treuhänder sind. Nur Kreise bürgen.
     Eine Bürgschaft gilt bis zur Rücknahme, auch wenn der Bürge seinen Knoten
     abschaltet.
 

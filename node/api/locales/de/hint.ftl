@@ -385,7 +385,7 @@ hint-usage-licence = nennen Sie eine SPDX-Kennung wie CC-BY-4.0 oder DL-DE-BY-2.
 hint-usage-list =
     möglich sind themen, kreise, nachbarn, aufgaben, andere, neueste, meistgenutzt, alle oder der Name eines Handlungsfelds, einer Art oder eines Kreises
     danach suchen: { $kreisnetz } suche { $words }
-hint-usage-name_alike = wählen Sie einen Namen mit Rechtsform: Stadt …, Zweckverband …, … GmbH
+hint-usage-name_alike = wählen Sie einen Namen mit Rechtsform: Zweckverband …, … GmbH
 hint-usage-name_invalid = 3 bis 100 Zeichen in lateinischer Schrift, in einer Zeile
 hint-usage-nearest = meinten Sie „{ $nearest }“?
 hint-usage-new_kind = verwenden Sie { $kreisnetz } bearbeiten county, { $kreisnetz } bearbeiten node, { $kreisnetz } bürgen oder { $kreisnetz } rückruf
@@ -401,7 +401,6 @@ hint-usage-row = suchen Sie erneut (die Nummern gelten zehn Minuten), oder nenne
 hint-usage-sheet_in_home = einen anderen Speicherort angeben, etwa einen USB-Stick
 hint-usage-sync_dry_run = er ruft nur Daten ab; den bisherigen Stand zeigt: { $kreisnetz } status
 hint-usage-task = Die Aufgaben: kreisnetz hilfe aufgaben
-hint-usage-vouch_municipality = verweisen Sie die Gemeinde an ihren Kreis; dessen Bürgschaft genügt
 hint-usage-wrong_proxy = zum Beispiel --proxy http://proxy.intern:3128; möglich sind auch env und none
 
 hint-vouch_limit =

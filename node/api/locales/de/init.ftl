@@ -8,7 +8,6 @@ init-for = Für: { $name }, { $land }, AGS { $ags }
 init-home = Ordner
 init-keys = Schlüssel für { $publisher } im Netz „{ $network }“ erzeugt
 init-keys-kept = Schlüssel für { $publisher } im Netz „{ $network }“ beibehalten
-init-name = Name der Gemeinde:
 init-network = Netz „{ $name }“, Prüfziffern der Satzung: { $digits }
 init-next = Weiter: { $command }
 init-not-admitted = Noch nicht aufgenommen. Sie können bereits suchen und nachnutzen; andere finden Ihren Katalog nach der Aufnahme

@@ -307,7 +307,7 @@ invite-note = Senden Sie diese Zeile an alle, die die Kataloge des Netzes „{ $
 
 join-ask =
     { $count ->
-        [0] Derzeit kann kein Mitglied für Sie bürgen. Eine Gemeinde benötigt die Bürgschaft ihres Kreises; dieser muss zuerst beitreten.
+        [0] Derzeit kann kein Mitglied für Sie bürgen.
         [one] Bitten Sie dieses Mitglied um eine Bürgschaft:
        *[other] Bitten Sie diese Mitglieder um eine Bürgschaft. Nötig sind drei aus zwei Ländern oder mehr als die Hälfte der Treuhänder; weitere geben Sicherheit:
     }
@@ -349,7 +349,6 @@ lack-laender =
         [one] eine Bürgschaft aus einem weiteren Land
        *[other] eine Bürgschaft aus jedem von { $missing } Ländern
     } (Länder bisher: { $have }, erforderlich: { $need })
-lack-own_county = die Bürgschaft des eigenen Kreises; sie genügt
 lack-trustees =
     oder stattdessen { $missing ->
         [one] die Bürgschaft eines Treuhänders
@@ -484,7 +483,6 @@ row-entries = { $count ->
     }
 row-joinable = Dienst zur Mitnutzung
 row-link-only = { $type }, nur Link
-row-municipality = Gemeinde
 row-partner = Partner
 row-task = Aufgabe
 row-topic = Handlungsfeld

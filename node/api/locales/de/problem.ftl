@@ -2,7 +2,7 @@
 
 problem-ags_length = Zu dieser Ebene gehört ein AGS mit { $expected } Ziffern
 problem-bad_address = „{ $actual }“ ist keine Adresse wie /ip4/203.0.113.10/tcp/4480 oder /dns/kreisnetz.landkreis-x.de/tcp/4480
-problem-bad_ags = „{ $actual }“ ist kein AGS: 5 Ziffern für einen Kreis, 8 für eine Gemeinde, in Anführungszeichen
+problem-bad_ags = „{ $actual }“ ist kein AGS; erwartet werden 5 Ziffern in Anführungszeichen
     .form = „{ $actual }“ ist nicht eindeutig. Schreiben Sie etwa „Landkreis Uelzen“ oder den amtlichen Schlüssel.
 problem-bad_date = „{ $actual }“ ist kein Datum zwischen 1990 und 2099; schreiben Sie etwa "01.03.2026" oder 2026-03-01
     .form = Bitte schreiben Sie ein Datum wie 01.03.2026.
@@ -139,7 +139,6 @@ problem-kind_changed = Der Eintrag wurde als { TERM($before, of: "kind") } verö
 problem-kind_not_for_class =
     { $actual ->
         [county] Ein Kreis
-        [municipality] Eine Gemeinde
        *[other] Ein Partner
     } darf Einträge dieser Art nicht schreiben
 problem-licence_overruled = die publiccode.yml nennt eine andere Lizenz: { $actual }. Bitte berichtigen Sie das, denn spätere Versionen greifen auf diese Angabe zurück
@@ -200,7 +199,6 @@ problem-set_by_publish = Dieses Feld wird beim Veröffentlichen ausgefüllt; ent
 problem-slug_fixed = Ein Eintrag dieser Art heißt { $expected }
 problem-slug_reserved = Dieser Kurzname ist für die Art { TERM($expected, of: "kind") } reserviert
 problem-spdx_case = „{ $actual }“ schreibt man „{ $nearest }“
-problem-starter_too_large = ausgelassen: Der Startbestand hat { $actual } Einträge, eine Gemeinde darf { $limit } veröffentlichen. Sie sehen ihn, sobald ein Kreis ihn veröffentlicht
 problem-summary_unstated = beschreiben Sie die Software in einem deutschen Satz, mit --summary oder in der publiccode.yml
     .form = Beschreiben Sie die Software in einem deutschen Satz.
 problem-text_character = Das Zeichen { $character } ist nicht erlaubt: keine Steuer-, unsichtbaren oder privaten Zeichen

@@ -3,8 +3,7 @@ cost-by-publisher = { $name } expects { $costs }
 cost-column-once = One-off
 cost-column-per-inhabitant = Per inhabitant
 cost-column-year = A year
-cost-compared = Amounts are gross and exclude own staff. A county and its municipalities count once. Estimates and amounts of €0 are no part of a range.
-cost-counted-once = the amount of { $name } counts
+cost-compared = Amounts are gross and exclude own staff. Estimates and amounts of €0 are no part of a range.
 cost-counties =
     according to { $count ->
         [one] one county

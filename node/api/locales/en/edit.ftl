@@ -141,7 +141,6 @@ edit-label-own_share = Own share in per cent
 edit-label-privacy = Which data does it process?
 edit-label-product = Product
 edit-label-product-name = Name of the product
-edit-label-product-url = Web address
 edit-label-programme-amount = Maximum amount for each project, in euros
 edit-label-recall-reason = Reason for the recall
 edit-label-release-release_notes = What is new?
@@ -223,7 +222,6 @@ edit-ours = Change or withdraw our entries
 edit-outdated = The published entry has changed since this form was filled in.
 edit-outdated-text = Your input has been kept, but it does not include that change. Continue to the preview: it shows everything that you would overwrite. You can also discard this proposal and start again from the current entry.
 edit-owner = Administrator
-edit-place = Name of the county, or the eight-digit key of a municipality.
 
 edit-pointer-all_clear = A recall of this solution is already in force.
 edit-pointer-all_clear-link = Give the all-clear
@@ -243,7 +241,6 @@ edit-pointer-withdraw = Should the entry disappear altogether?
 edit-pointer-withdraw-link = Withdraw from the catalog
 
 edit-preview = Preview
-
 
 edit-profile = Change our profile
 edit-profile-contact = Public contact (from our profile)

@@ -381,8 +381,7 @@ error-usage-missing =
        *[other] { $missing }
     } is missing
 error-usage-name_alike = "{ $name }" could be mistaken for { $county }
-error-usage-name_invalid = "{ $value }" is not a valid name for { $flag }
-error-usage-name_needless = counties use their name from the official list; --name is only for municipalities
+error-usage-name_invalid = "{ $value }" is not a valid name for --partner
 error-usage-new_kind = this kind of entry is not written with new
 error-usage-no_value = { $flag } needs a value
 error-usage-not_adoptable = { $ref } is of the kind { TERM($kind, of: "kind") }, which cannot be adopted
@@ -424,14 +423,12 @@ error-usage-terminal = a file is not written to a terminal; redirect it, or name
 error-usage-unknown_flag = unknown flag "{ $flag }"
 error-usage-value = "{ $value }" is not a valid value for { $flag }
 error-usage-values = "{ $value }" is not a valid value for { $flag }; allowed: { $allowed }
-error-usage-vouch_class = only counties can vouch, municipalities and partners cannot
-error-usage-vouch_municipality = only its own county can vouch for { $name }
+error-usage-vouch_class = only counties can vouch, partners cannot
 error-usage-vouch_self = you cannot vouch or set a rule for yourself or your own AGS
 error-usage-wrong_proxy = --proxy { $value } is not an address of a proxy
 
 error-vouch_limit = the limit of vouches is reached
 error-vouch_limit-counties = a county can vouch for at most { $limit } counties and partners
-error-vouch_limit-municipalities = a county can vouch for at most { $limit } municipalities
 
 error-withdrawn = the entry was withdrawn
 error-withdrawn-copy = { $ref } was withdrawn by its publisher for legal or data protection reasons

@@ -11,7 +11,7 @@ help-check-copies_refused = This node should keep a copy of these files, and no 
 help-check-disk_full = { help-slug-disk_full }
 help-check-disk_low = Nothing stops yet. With less space, the node first refuses files, and then the catalogs of others; health.disk_free_min sets the warning threshold.
 help-check-disk_scarce = The remaining disk space is reserved for this county: it can still publish and withdraw. Catalogs and files of others are fetched once there is space.
-help-check-disputed = Two members have one AGS, after a change of identity or because somebody poses as the county. Both are marked as disputed everywhere and count as one. The vouchers call the county and vouch for the genuine identity, which ends their vouch for the other. If the false identity is a trustee or its vouchers are silent, the trustees block it in the charter.
+help-check-disputed = Two members have one AGS, after a change of identity or because somebody poses as the county. Both are marked as disputed everywhere. The vouchers call the county and vouch for the genuine identity, which ends their vouch for the other. If the false identity is a trustee or its vouchers are silent, the trustees block it in the charter.
 help-check-entry_blocked = A majority of the trustees has blocked these entries, and the other nodes have deleted them. Your node and its backups keep them, hidden, and they return when the trustees lift the block. Ask a trustee for the reason. If the block is justified, withdraw the entries, which deletes them here too.
 help-check-erasure_overdue = To destroy deleted entries, the node copies its database into a new file. This has failed, usually for lack of space. The log gives the reason under erasure_overdue.
 help-check-few_copies = Besides the publisher and the adopters, a few members that are chosen automatically (the stewards) keep a copy of an entry's files. Each day the node asks them all for a random piece and verifies it. Either no other member passed, or too many answered that they lack the files, perhaps for lack of space. Otherwise, a member that cannot be reached from here causes no warning. Stewards fetch the files as soon as they reach a node that has them.
@@ -26,7 +26,7 @@ help-check-lag = The node compares its catalogs with those of its peers every fe
 help-check-last_copy = Each day the node asks who else has the files that it keeps. Nobody could prove it for these. The warning ends when another member has them, or the latest backup does.
 help-check-mail = The node could not deliver a message. It stays in mail.json in the data folder, also across a restart, and the node keeps trying; after `sudo systemctl reload { $service_unit }` it tries at once. `{ $kreisnetz } doctor` sends a test message. For Postfix or Exim on this machine, set mail.relay to localhost:25 and mail.tls to false. To discard waiting messages, stop the node and delete mail.json.
 help-check-members_silent = For nine days, these members have neither signed anything nor been connected to this node. A running node signs once a week. Their entries stay available.
-help-check-memory_short = The node uses more than 256 MiB, half of what its unit allows. Members can still connect. Blocking a publisher frees the memory that its catalog takes. A county is listed together with its municipalities.
+help-check-memory_short = The node uses more than 256 MiB, half of what its unit allows. Members can still connect. Blocking a publisher frees the memory that its catalog takes.
 help-check-moved = { help-slug-moved }
 help-check-no_copy = The copy here is incomplete or damaged, and no other member could prove that it has one. The node keeps the intact pieces, and keeps asking for the rest.
 help-check-no_peers = For two minutes, the node has had no connection with another member's node; guests do not count. Reading works from its own disk; what it publishes reaches others later. See kreisnetz help reachability
@@ -42,9 +42,9 @@ help-check-restart_needed = Some settings can be changed while the node is runni
 help-check-settings_refused = The running node keeps its previous settings. Correct the file before the next start, which would fail with it.
 help-check-silent = The node signs its catalog every week as a sign of life. It cannot while it is switched off or reaches nobody.
 help-check-site_outdated = An exported site does not change by itself. Export it again, and make sure that the upload also deletes files, as `rsync --delete` does. If you have taken the site down, delete site.txt in the data folder.
-help-check-slots_full = The node has 504 slots for members, of which a county and its municipalities get at most 120. Members without a slot take turns, so news and recalls may reach them minutes late. The warning ends an hour after the last member was turned away.
+help-check-slots_full = The node has 504 slots for members. Members without a slot take turns, so news and recalls may reach them minutes late. The warning ends an hour after the last member was turned away.
 help-check-stopped = No node runs on this home. Searching and showing work from its own disk; nothing comes in or goes out until it runs again. To work without a server from now on, delete the file run/service in the data folder.
-help-check-store_full = A node holds 120,000 entries or 256 MiB. Beyond that it takes no new publishers, and no catalog that grows by more than 64 KiB at once. Recalls and vouches still arrive. A county is listed together with its municipalities.
+help-check-store_full = A node holds 120,000 entries or 256 MiB. Beyond that it takes no new publishers, and no catalog that grows by more than 64 KiB at once. Recalls and vouches still arrive.
 help-check-support_ending = An entry that your county adopted was blocked or discontinued, its maintenance ends within 180 days or has ended, or its publisher has been silent for 30 days or is no longer a member. `{ $kreisnetz } inbox` names the mailboxes of the other users, so that you can plan together. The warning ends with `{ $kreisnetz } inbox read ID`; `{ $kreisnetz } adoptions` keeps showing the message.
 help-check-upgrade_needed = Members use a format that this version does not know. Such entries are missing from searches; such catalogs and the charter stay at their last readable state. After an upgrade the node catches up by itself. If there is no newer version, the software of a member is faulty.
 
@@ -226,8 +226,7 @@ help-command-init =
     Prompts for missing values, takes the invitation as "connect" does, and writes
     the e-mail that asks for vouches. A second run keeps the identity.
 
-      --county X           name, slug or AGS of a county, or AGS of a municipality
-      --name NAME          name of the municipality
+      --county X           name, slug or AGS of a county
       --partner NAME       join as an association or company, without an AGS
       --contact MAIL       role mailbox, not a personal address
       --sheet FILE         save the recovery sheet instead of showing it. Must be
@@ -438,7 +437,7 @@ help-command-vouch =
     asks whether you compared them, and publishes the vouch. It is valid until
     withdrawn, and replaces your vouch for an earlier identity with the same AGS.
     Any publishers that would lose membership are listed first. You can vouch for
-    up to 24 counties and partners (400 as a trustee), and 60 own municipalities.
+    up to 24 counties and partners (400 as a trustee).
 
       --withdraw           withdraw your vouch for COUNTY
 help-command-web =
@@ -619,7 +618,7 @@ help-slug-too_large = An entry is limited to 32 KiB; files and requests also hav
 help-slug-unknown_command = Commands have English and German names, such as search and suchen. `kreisnetz help` lists them.
 help-slug-unknown_field = The request has a parameter that this endpoint does not know. The message lists those that it does.
 help-slug-usage = A flag or argument is unknown, missing or has an invalid value. Nothing was done.
-help-slug-vouch_limit = To limit abuse, a county vouches for at most 24 counties and partners (a trustee for 400), and for 60 of its own municipalities.
+help-slug-vouch_limit = To limit abuse, a county vouches for at most 24 counties and partners (a trustee for 400).
 help-slug-withdrawn = The publisher withdrew the entry. A note with the reason stays visible for 180 days. If you stop using an adopted entry, run `{ $kreisnetz } adopt REF --stage ended`. If the reason is personal data or legal, the node hides the files that you adopted, and deletes them when you end the adoption. Delete the copies that you saved too, such as folders written by adopt --to.
 
 help-top =
@@ -659,9 +658,8 @@ help-topic-admission =
     Only the catalogs of members are searched and relayed. Members are those that
     the charter names, and every county or partner that has vouches from 3 member
     counties in at least 2 Länder, or from more than half of the counties that are
-    trustees. A municipality needs a vouch from its own county. Only counties can
-    vouch. A vouch is valid until it is withdrawn, even if the vouching county
-    shuts down its node.
+    trustees. Only counties can vouch. A vouch is valid until it is withdrawn, even
+    if the vouching county shuts down its node.
 
     To join, run { $kreisnetz } init INVITATION, and send the e-mail that init
     writes (buergschaft.txt in the data folder). The members compare check digits

@@ -385,7 +385,7 @@ hint-usage-licence = give an SPDX identifier such as CC-BY-4.0 or DL-DE-BY-2.0, 
 hint-usage-list =
     choose topics, counties, neighbours, tasks, others, newest, most-used, all, or name a topic, a kind or a county
     to search for it: { $kreisnetz } search { $words }
-hint-usage-name_alike = choose a name that includes your legal form: Stadt …, Zweckverband …, … GmbH
+hint-usage-name_alike = choose a name that includes your legal form: Zweckverband …, … GmbH
 hint-usage-name_invalid = use 3 to 100 characters in Latin script, on one line
 hint-usage-nearest = did you mean "{ $nearest }"?
 hint-usage-new_kind = use { $kreisnetz } edit county, { $kreisnetz } edit node, { $kreisnetz } vouch or { $kreisnetz } recall
@@ -401,7 +401,6 @@ hint-usage-row = search again (numbers are valid for ten minutes), or name the e
 hint-usage-sheet_in_home = name a file elsewhere, such as on a USB stick
 hint-usage-sync_dry_run = it only fetches data; to see how old yours is: { $kreisnetz } status
 hint-usage-task = The tasks: kreisnetz help tasks
-hint-usage-vouch_municipality = refer the municipality to its county; that one vouch is enough
 hint-usage-wrong_proxy = such as --proxy http://proxy.intern:3128, or env or none
 
 hint-vouch_limit =

@@ -8,7 +8,6 @@ init-for = For: { $name }, { $land }, AGS { $ags }
 init-home = Home
 init-keys = Keys made for { $publisher } in the network "{ $network }"
 init-keys-kept = Keys kept for { $publisher } in the network "{ $network }"
-init-name = Name of the municipality:
 init-network = Network "{ $name }", check digits of its charter: { $digits }
 init-next = Next: { $command }
 init-not-admitted = Not admitted yet. Search and adopt work; other counties find your catalog once you are admitted

@@ -286,7 +286,7 @@ invite-note = Send this line to anybody who wants to read the catalogs of "{ $ne
 
 join-ask =
     { $count ->
-        [0] No member can vouch for you at present. A municipality needs the vouch of its own county, which must join first.
+        [0] No member can vouch for you at present.
         [one] Ask this member for a vouch:
        *[other] Ask these members for a vouch. You need three from two Länder, or more than half of the trustees; more are better:
     }
@@ -328,7 +328,6 @@ lack-laender =
         [one] a vouch from another Land
        *[other] vouches from { $missing } different Länder
     } (Länder so far: { $have }, needs { $need })
-lack-own_county = the vouch of its own county, which is enough
 lack-trustees =
     or instead { $missing ->
         [one] the vouch of 1 trustee
@@ -463,7 +462,6 @@ row-entries = { $count ->
     }
 row-joinable = service to join
 row-link-only = { $type }, link only
-row-municipality = municipality
 row-partner = partner
 row-task = task
 row-topic = topic

@@ -2,7 +2,7 @@
 
 problem-ags_length = an AGS of { $expected } digits belongs to this level
 problem-bad_address = "{ $actual }" is not an address such as /ip4/203.0.113.10/tcp/4480 or /dns/kreisnetz.landkreis-x.de/tcp/4480
-problem-bad_ags = "{ $actual }" is not an AGS: 5 digits for a county, 8 for a municipality, in quotation marks
+problem-bad_ags = "{ $actual }" is not an AGS; write 5 digits in quotation marks
     .form = “{ $actual }” is not clear. Write, for example, “Landkreis Uelzen” or the official key.
 problem-bad_date = "{ $actual }" is not a date between 1990 and 2099, such as 2026-03-01 or "01.03.2026"
     .form = Please write a date such as 1 March 2026.
@@ -134,7 +134,6 @@ problem-kind_changed = this slug was published as { $before }; a kind never chan
 problem-kind_not_for_class =
     { $actual ->
         [county] a county
-        [municipality] a municipality
        *[other] a partner
     } may not write entries of this kind
 problem-licence_overruled = publiccode.yml names another licence, { $actual }. Correct it, because later releases read the licence from there
@@ -195,7 +194,6 @@ problem-set_by_publish = publish sets this itself; remove the line
 problem-slug_fixed = an entry of this kind is named { $expected }
 problem-slug_reserved = this slug belongs to the kind { $expected }
 problem-spdx_case = "{ $actual }" is written "{ $nearest }"
-problem-starter_too_large = left out: the starter content has { $actual } entries, and a municipality may publish { $limit }. You see it as soon as any county publishes it
 problem-summary_unstated = say in one German sentence what the software does, with --summary or in publiccode.yml
     .form = Say in one German sentence what the software does.
 problem-text_character = the character { $character } is not allowed: no control, invisible or private one

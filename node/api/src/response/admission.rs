@@ -34,7 +34,7 @@ pub struct IssuedVouch {
     #[serde(rename = "ref")]
     pub reference: String,
     /// Id of the identity whose earlier vouch is revoked by this one, if any. Both identities have
-    /// the same municipality code.
+    /// the same AGS.
     pub replaces: Option<String>,
     /// Members that lose their membership because of this change.
     pub lapsing: Vec<Publisher>,
@@ -68,8 +68,8 @@ pub struct VouchItem {
 pub enum VouchValidity {
     /// The vouch is valid while its author is a member.
     Yes,
-    /// The author has another vouch for the same county, municipality or partner. Only the first
-    /// vouch in slug order counts.
+    /// The author has another vouch for the same county or partner. Only the first vouch in slug
+    /// order counts.
     Duplicate,
     /// The author has issued more vouches than allowed. Only the first ones in slug order count.
     OverLimit,
@@ -78,7 +78,7 @@ pub enum VouchValidity {
     /// The publisher's identity does not match the details stated in the vouch.
     Mismatch,
     /// The author is not allowed to vouch for this publisher. Only counties can vouch. A county
-    /// cannot vouch for itself or for another county's municipality.
+    /// cannot vouch for itself.
     NotEligible,
 }
 
@@ -101,7 +101,7 @@ pub struct PendingItem {
     /// Check digits for verifying the publisher's id over the telephone.
     pub check_digits: String,
     pub standing: PendingStatus,
-    /// Id of the member that already has the claimed municipality code, if any.
+    /// Id of the member that already has the claimed AGS, if any.
     pub held_by: Option<String>,
     /// Members that vouch for this publisher.
     pub vouchers: Vec<Publisher>,
@@ -121,7 +121,7 @@ pub enum PendingStatus {
     Pending,
     /// The publisher is a former member whose catalog is still stored.
     Lapsed,
-    /// Another member has taken over the publisher's municipality code.
+    /// Another member has taken over the publisher's AGS.
     Replaced,
     /// The network's charter blocks the publisher.
     BlockedByCharter,
@@ -150,8 +150,6 @@ pub enum AdmissionCondition {
     Laender,
     /// Too few trustees vouch for the publisher. Their vouches would replace the two conditions above.
     Trustees,
-    /// The publisher is a municipality, and its own county does not vouch for it.
-    OwnCounty,
     /// The network has its maximum number of members.
     Capacity,
 }

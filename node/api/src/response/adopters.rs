@@ -13,7 +13,7 @@ pub struct AdoptersData {
     /// Reference of the entry, `county/slug`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// One item for each county and each municipality.
+    /// One item for each county.
     pub items: Vec<Adopter>,
     /// Number of counties in each state of adoption, including those not listed in `items`.
     pub counts: AdoptionCounts,

@@ -28,7 +28,7 @@ pub enum CharterOperation {
 
 /// Proposed changes to the charter.
 ///
-/// Publishers are given by slug, municipality code, name or id.
+/// Publishers are given by slug, AGS, name or id.
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct CharterProposal {

@@ -45,7 +45,7 @@ pub struct Figure {
     pub cents: u64,
 }
 
-/// What the users of a solution pay. A county and its municipalities give one figure.
+/// What the users of a solution pay. Each county gives one figure.
 #[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Price {

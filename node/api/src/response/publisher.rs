@@ -22,7 +22,7 @@ pub struct PublisherData {
     pub path: AdmissionPath,
     /// Up to 64 stored versions of the publisher's catalog head, newest first.
     pub heads: Vec<HeadInfo>,
-    /// Other publishers that claim the same municipality code.
+    /// Other publishers that claim the same AGS.
     pub rivals: Vec<Publisher>,
     /// Evidence that the publisher signed two conflicting catalog versions, if any.
     pub conflict: Option<ConflictInfo>,

@@ -33,7 +33,7 @@ pub struct RecoverData {
     pub entries: Vec<RecoveredEntry>,
     /// Slugs left out of the recovered catalog.
     pub dropped: Vec<String>,
-    /// Municipality codes or ids of the publishers that lose this county's vouch.
+    /// Official codes (AGS) or ids of the publishers that lose this county's vouch.
     pub ended_vouches: Vec<String>,
     /// Members that lose their membership because of the recovery; `null` if unknown.
     pub lapsing: Option<Vec<crate::Publisher>>,

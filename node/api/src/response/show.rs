@@ -36,7 +36,7 @@ pub struct ShowData {
     pub first_file: Option<UntrustedText>,
     /// Number of members that store the files; `null` unless this node has checked in 30 days.
     pub copies: Option<crate::Copies>,
-    /// The counties and municipalities that use the entry, counties first.
+    /// The counties that use the entry.
     pub adopters_list: Vec<Adopter>,
     /// Sorted names of the counties that have it in operation.
     #[serde(default)]
@@ -110,18 +110,12 @@ impl ShowData {
         };
 
         let mut reports: Vec<_> = self.reports_list.iter().collect();
-        // A municipality speaks for its county only if the county has published no report.
-        reports.sort_by_key(|report| {
-            let is_municipality = report.publisher.kind == crate::PublisherKind::Municipality;
-            (is_municipality, significance(report))
-        });
+        reports.sort_by_key(significance);
 
-        let mut voices = std::collections::BTreeSet::new();
-        let (mut first, further): (Vec<&ReportInfo>, _) = reports
+        let mut authors = std::collections::BTreeSet::new();
+        reports
             .into_iter()
-            .partition(|&report| voices.insert(report.publisher.voice()));
-        first.sort_by_key(significance);
-        (first, further)
+            .partition(|&report| authors.insert(&report.publisher.id))
     }
 }
 
@@ -185,7 +179,7 @@ pub struct Link {
     pub label: Option<UntrustedText>,
 }
 
-/// A county or municipality that uses an entry, and what it says in its adoption.
+/// A county that uses an entry, and what it says in its adoption.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Adopter {
     pub publisher: Publisher,
@@ -210,9 +204,6 @@ pub struct Adopter {
     /// The organisation that operates or supplies the solution.
     pub provider: Option<UntrustedText>,
     pub costs: Costs,
-    /// The publisher whose amounts count for this county instead, if that is another one.
-    #[serde(default)]
-    pub priced_by: Option<UntrustedText>,
     /// Effort in person-days.
     pub effort_days: Option<u64>,
     /// The description of the adoption, in Markdown.

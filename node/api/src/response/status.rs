@@ -164,11 +164,11 @@ pub struct Replica {
 /// Membership statistics, and the vouches for the local publisher.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Members {
-    /// Number of members, counting each municipality code once.
+    /// Number of members, counting each AGS once.
     pub admitted: u64,
     /// Number of known publishers that have too few vouches to be members.
     pub pending: u64,
-    /// Number of municipality codes that more than one member claims.
+    /// Number of official codes (AGS) that more than one member claims.
     pub disputed: u64,
     /// Former members that no longer have enough vouches.
     pub lapsed: Vec<Publisher>,

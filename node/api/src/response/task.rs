@@ -106,7 +106,7 @@ pub struct TasksData {
     pub items: Vec<TaskCount>,
 }
 
-/// Who uses or offers something for a task. A county counts once with its municipalities.
+/// Who uses or offers something for a task.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct TaskCount {
     pub id: String,

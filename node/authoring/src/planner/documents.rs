@@ -6,7 +6,7 @@ use std::path::Path;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Problem, ProblemLevel};
-use kreisnetz_catalog::CatalogLimits;
+use kreisnetz_catalog::CATALOG_BYTES_MAX;
 use kreisnetz_entries::draft::{Content, Context, Draft, ListedFile};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
@@ -167,7 +167,7 @@ impl Planner<'_> {
                 .map(|(slug, entry)| (slug, entry.words().len())),
         );
         sizes.remove(slug);
-        let limit = CatalogLimits::of(self.own.identity.class()).bytes as usize / CATALOG_DIVISOR;
+        let limit = CATALOG_BYTES_MAX as usize / CATALOG_DIVISOR;
         Ok(limit.saturating_sub(sizes.values().sum()))
     }
 }

@@ -6,7 +6,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{Problem, ProblemKind, ProblemLevel};
 use kreisnetz_blobs::claimed_bytes;
-use kreisnetz_catalog::CatalogLimits;
+use kreisnetz_catalog::FILE_QUOTA_BYTES;
 use kreisnetz_entries::draft::Draft;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
@@ -149,15 +149,29 @@ pub(super) fn beyond_quota(planner: &Planner<'_>) -> Result<Option<Problem>, Fai
     let total: u64 = manifests
         .map(|files| claimed_bytes(files.bytes(), files.files()))
         .sum();
-    let limit = CatalogLimits::of(planner.own.identity.class()).file_bytes;
-    if total <= limit {
-        return Ok(None);
+    Ok(quota_warning(planner.own.slug(), total))
+}
+
+fn quota_warning(publisher: String, total_bytes: u64) -> Option<Problem> {
+    if total_bytes <= FILE_QUOTA_BYTES {
+        return None;
     }
-    let actual = total.div_ceil(1_000_000).to_string();
-    let limit = (limit / 1_000_000).to_string();
-    Ok(Some(Problem::new(
+    let actual = total_bytes.div_ceil(1_000_000).to_string();
+    let limit = (FILE_QUOTA_BYTES / 1_000_000).to_string();
+    Some(Problem::new(
         ProblemLevel::Warning,
-        planner.own.slug(),
+        publisher,
         msg!("problem-files_beyond_quota", actual, limit),
-    )))
+    ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn warns_about_files_beyond_the_quota() {
+        assert!(quota_warning("uelzen".into(), FILE_QUOTA_BYTES).is_none());
+        assert!(quota_warning("uelzen".into(), FILE_QUOTA_BYTES + 1).is_some());
+    }
 }

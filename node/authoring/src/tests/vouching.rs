@@ -226,7 +226,7 @@ async fn county_claimed_by_two_identities_is_ambiguous() {
 async fn publisher_cannot_impersonate_a_county_by_name() {
     let [uelzen] = network(["uelzen"]);
     add_identity(&uelzen, "", "Landkreis Celle").await;
-    add_identity(&uelzen, "03360001", "Neustadt").await;
+    let first = add_identity(&uelzen, "", "Heideinstitut").await;
     let shown = |county: &str| {
         let request = PublisherRequest {
             county: county.to_owned(),
@@ -237,11 +237,11 @@ async fn publisher_cannot_impersonate_a_county_by_name() {
             .map_err(|failure| failure.code())
     };
     assert_eq!(shown("landkreis-celle"), Err(ErrorCode::NotFound));
-    let town = "gemeinde-neustadt-03360001";
-    assert_eq!(shown("03360001").unwrap(), town);
-    add_identity(&uelzen, "03354001", "Neustadt").await;
-    assert_eq!(shown(town).unwrap(), town);
-    assert_eq!(shown("neustadt"), Err(ErrorCode::Ambiguous));
+    let slug = format!("partner-heideinstitut-{}", &first.to_string()[..8]);
+    assert_eq!(shown("heideinstitut").unwrap(), slug);
+    add_identity(&uelzen, "", "Heideinstitut").await;
+    assert_eq!(shown(&slug).unwrap(), slug);
+    assert_eq!(shown("heideinstitut"), Err(ErrorCode::Ambiguous));
 }
 
 #[tokio::test]
@@ -301,8 +301,6 @@ async fn enforces_endorsement_limit() {
     assert_eq!(uelzen.seq(), seq);
     let replacement = add_identity(&uelzen, "09900", "Kreis").await;
     vouch(&uelzen, &replacement.to_string()).await.unwrap();
-    add_identity(&uelzen, "03360002", "Bad Bevensen").await;
-    vouch(&uelzen, "bad-bevensen").await.unwrap();
 }
 
 #[tokio::test]
@@ -336,8 +334,6 @@ async fn endorsement_command_validates_its_arguments() {
         slug(vouch(uelzen, &id(coesfeld).to_string()).await),
         ErrorCode::NotFound
     );
-    add_identity(uelzen, "03354006", "Gartow").await;
-    assert_eq!(slug(vouch(uelzen, "gartow").await), ErrorCode::Usage);
     let planned = vouch_with(uelzen, "03354", |request| request.dry_run = true)
         .await
         .unwrap();

@@ -8,7 +8,7 @@ use kreisnetz_api::FetchProgress;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_blobs::{Blob, BlobStore, FileSet, Purpose, RoomError, WriteError};
-use kreisnetz_catalog::CatalogLimits;
+use kreisnetz_catalog::FILE_QUOTA_BYTES;
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_identity::Digest;
@@ -329,11 +329,8 @@ impl Assets {
     /// Checks the quotas for a new copy, before its manifest is requested.
     fn admit_copy(&self, asset: &AssetFiles, purpose: Purpose) -> Result<(), Failure> {
         let publisher = asset.subject.0;
-        let derived = self.store_view.derived();
-        let known = derived.publisher(&publisher).ok_or(ErrorCode::NotFound)?;
-        let quota = CatalogLimits::of(known.identity.class()).file_bytes;
         self.store
-            .admit_copy(publisher, &asset.summary, purpose, quota)
+            .admit_copy(publisher, &asset.summary, purpose, FILE_QUOTA_BYTES)
             .and_then(|()| self.store.check_room(purpose, asset.summary.bytes))
             .map_err(|error| self.no_room(&asset.set(), &error))
     }

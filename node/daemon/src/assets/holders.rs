@@ -140,11 +140,7 @@ impl Assets {
         if let Some(audit) = audit {
             likely.extend(audit.holders);
         }
-        // One for each county, so that invented municipalities do not delay the search.
-        let mut voices = BTreeSet::new();
-        likely.retain(|id| {
-            is_live(id) && voices.insert(derived.publisher(id).map(|known| known.voice()))
-        });
+        likely.retain(is_live);
 
         likely.extend(stewards(&digest, &publisher, self.candidates()));
         likely.push(publisher);

@@ -11,7 +11,7 @@ use kreisnetz_api::FetchProgress;
 use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_blobs::Purpose;
 use kreisnetz_catalog::{Rank, Ranked};
-use kreisnetz_identity::{PublisherId, Voice};
+use kreisnetz_identity::PublisherId;
 use kreisnetz_net::handle::{Link, NetworkEvent};
 use kreisnetz_net::translate::Direction;
 use tokio::sync::broadcast::error::RecvError;
@@ -33,8 +33,8 @@ const IDLE_RETRIES_MAX: usize = 12;
 const IDLE_BACKOFF_MAX: u64 = 8;
 /// Maximum number of rounds between two garbage collections.
 const GC_EVERY_ROUNDS: u64 = 30;
-/// Maximum time per round for one partner, or one county with its municipalities.
-const VOICE_TIMEOUT: Duration = Duration::from_secs(120);
+/// Maximum time per round for one publisher.
+const TURN_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// The members with an inbound connection to this node, and their heads.
 ///
@@ -143,37 +143,40 @@ pub(super) async fn run(assets: Assets, is_steward: bool, stop: CancellationToke
     }
 }
 
-/// The latest turn of each voice. A member can interrupt rounds at will, so the order of the turns
-/// must outlast a round.
+/// The latest turn of each publisher. A member can interrupt rounds at will, so the order of the
+/// turns must outlast a round.
 #[derive(Debug, Default)]
 struct Turns {
-    latest: BTreeMap<Voice, Turn>,
+    latest: BTreeMap<PublisherId, Turn>,
 }
 
 #[derive(Debug)]
 struct Turn {
     began: Instant,
-    /// Number of turns that the voice had before this one.
+    /// Number of turns that the publisher had before this one.
     earlier: usize,
 }
 
 impl Turns {
     /// Returns a sort key that puts first who has waited longest. Callers get a head start.
-    fn rank(&self, voice: Voice, is_caller: bool) -> (Option<Instant>, bool) {
+    fn rank(&self, publisher: PublisherId, is_caller: bool) -> (Option<Instant>, bool) {
         let delay = if is_caller {
             Duration::ZERO
         } else {
-            VOICE_TIMEOUT
+            TURN_TIMEOUT
         };
-        let waiting_since = self.latest.get(&voice).map(|turn| turn.began + delay);
+        let waiting_since = self.latest.get(&publisher).map(|turn| turn.began + delay);
         (waiting_since, !is_caller)
     }
 
     /// Records a turn, and returns the number of earlier ones.
-    fn begin(&mut self, voice: Voice, now: Instant) -> usize {
-        let earlier = self.latest.get(&voice).map_or(0, |turn| turn.earlier + 1);
+    fn begin(&mut self, publisher: PublisherId, now: Instant) -> usize {
+        let earlier = self
+            .latest
+            .get(&publisher)
+            .map_or(0, |turn| turn.earlier + 1);
         self.latest.insert(
-            voice,
+            publisher,
             Turn {
                 began: now,
                 earlier,
@@ -242,43 +245,41 @@ impl Assets {
         turns: &mut Turns,
         callers: &Callers,
     ) -> bool {
-        let mut groups: Vec<_> = self.by_voice(missing).into_iter().collect();
-        groups.sort_by_cached_key(|(voice, assets)| {
-            let is_caller = assets
-                .iter()
-                .any(|(asset, _)| callers.contains_key(&asset.subject.0));
-            turns.rank(*voice, is_caller)
+        let mut groups: Vec<_> = self.by_publisher(missing).into_iter().collect();
+        groups.sort_by_cached_key(|(publisher, _)| {
+            turns.rank(*publisher, callers.contains_key(publisher))
         });
 
         let mut is_done = true;
         let started = Instant::now();
-        for (voice, assets) in groups {
+        for (publisher, assets) in groups {
             if started.elapsed() > self.timing.round_pause && self.has_new_caller(callers).await {
                 return false;
             }
 
             // Rotate the order, so that a slow asset does not starve the rest.
-            let turn = turns.begin(voice, Instant::now());
+            let turn = turns.begin(publisher, Instant::now());
             let (back, front) = assets.split_at(turn % assets.len());
             let rotated = front.iter().chain(back).copied();
-            is_done &= timeout(VOICE_TIMEOUT, self.fetch_each(rotated))
+            is_done &= timeout(TURN_TIMEOUT, self.fetch_each(rotated))
                 .await
                 .is_ok();
         }
         is_done
     }
 
-    /// Groups assets by the voice of their publisher, and omits those of unknown publishers.
-    fn by_voice<'a>(
+    /// Groups assets by their publisher, and omits those of unknown publishers.
+    fn by_publisher<'a>(
         &self,
         missing: &'a [(AssetFiles, Purpose)],
-    ) -> BTreeMap<Voice, Vec<&'a (AssetFiles, Purpose)>> {
+    ) -> BTreeMap<PublisherId, Vec<&'a (AssetFiles, Purpose)>> {
         let derived = self.store_view.derived();
-        let mut groups: BTreeMap<Voice, Vec<_>> = BTreeMap::new();
+        let mut groups: BTreeMap<PublisherId, Vec<_>> = BTreeMap::new();
         for item in missing {
             let (asset, _) = item;
-            if let Some(publisher) = derived.publisher(&asset.subject.0) {
-                groups.entry(publisher.voice()).or_default().push(item);
+            let publisher = asset.subject.0;
+            if derived.publisher(&publisher).is_some() {
+                groups.entry(publisher).or_default().push(item);
             }
         }
         groups
@@ -322,8 +323,7 @@ mod tests {
 
     #[test]
     fn caller_cannot_starve_others_by_interrupting_rounds() {
-        let [caller, other] =
-            [1, 2].map(|byte| Voice::Partner(PublisherId::from_bytes([byte; 32])));
+        let [caller, other] = [1, 2].map(|byte| PublisherId::from_bytes([byte; 32]));
         let mut turns = Turns::default();
         let start = Instant::now();
         // Each round is interrupted after a minute, during its first turn.

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::health::CheckId;
-use kreisnetz_api::{Check, InboxItem, InboxKind, Level, Publisher};
+use kreisnetz_api::{Check, InboxItem, InboxKind, Level};
 use serde::{Deserialize, Serialize};
 
 use super::compose::Composer;
@@ -24,7 +24,7 @@ const ALERT_INTERVAL: u64 = 6 * HOUR;
 /// Maximum number of inbox items in one message.
 const ITEMS_MAX: usize = 60;
 /// Maximum number of inbox items per county in the summary mail.
-const ITEMS_PER_VOICE: usize = 10;
+const ITEMS_PER_PUBLISHER: usize = 10;
 /// Seconds for which a health check's result must stay the same to count as stable.
 const SETTLE_TIME: u64 = 15 * 60;
 /// Health checks that may fail briefly in normal operation.
@@ -175,13 +175,16 @@ impl Schedule {
             !times.is_empty()
         });
 
-        let mut by_voice: BTreeMap<&str, Vec<&InboxItem>> = BTreeMap::new();
+        let mut by_publisher: BTreeMap<&str, Vec<&InboxItem>> = BTreeMap::new();
         for item in urgent().filter(|item| !self.alerted.contains(&event(item))) {
-            by_voice.entry(voice(item)).or_default().push(item);
+            by_publisher
+                .entry(publisher_id(item))
+                .or_default()
+                .push(item);
         }
-        for (voice, mut items) in by_voice {
+        for (publisher, mut items) in by_publisher {
             items.truncate(ITEMS_MAX);
-            let times = self.alert_times.entry(voice.to_owned()).or_default();
+            let times = self.alert_times.entry(publisher.to_owned()).or_default();
             let is_allowed = times.len() < ALERT_BURST
                 || times.iter().all(|at| now.abs_diff(*at) >= ALERT_INTERVAL);
             if is_allowed && self.outbox.push(composer.alert(&items)) {
@@ -251,8 +254,10 @@ const fn is_urgent(item: &InboxItem) -> bool {
         )
 }
 
-fn voice(item: &InboxItem) -> &str {
-    item.publisher.as_ref().map_or("", Publisher::voice)
+fn publisher_id(item: &InboxItem) -> &str {
+    item.publisher
+        .as_ref()
+        .map_or("", |publisher| &publisher.id)
 }
 
 fn ids<'a>(items: impl Iterator<Item = &'a InboxItem>) -> BTreeSet<String> {
@@ -274,8 +279,10 @@ fn fair_share<'a>(items: impl Iterator<Item = &'a InboxItem>) -> (Vec<&'a InboxI
     let mut listed: Vec<&InboxItem> = Vec::new();
     let mut omitted = 0;
     for item in items {
-        let share = listed.iter().filter(|other| voice(other) == voice(item));
-        if listed.len() < ITEMS_MAX && share.count() < ITEMS_PER_VOICE {
+        let share = listed
+            .iter()
+            .filter(|other| publisher_id(other) == publisher_id(item));
+        if listed.len() < ITEMS_MAX && share.count() < ITEMS_PER_PUBLISHER {
             listed.push(item);
         } else {
             omitted += 1;

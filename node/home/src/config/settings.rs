@@ -24,7 +24,7 @@ use crate::Home;
 settings! {
     /// The publisher and its files. `kreisnetz init` sets `county` and `contact`.
     node: Node {
-        /// Official municipality code (AGS) of the county or municipality. A partner organisation
+        /// Official code (AGS) of the county. A partner organisation
         /// enters its slug instead.
         county: String = "", Text(ANY), Restart;
         /// Email address of a team or office, never of a person.

@@ -5,7 +5,6 @@ use kreisnetz_api::i18n::msg;
 use kreisnetz_entries::confusable;
 use kreisnetz_entries::county::{self, County, CountyError};
 use kreisnetz_entries::text::{self, TextFormat};
-use kreisnetz_identity::Ags;
 
 use crate::init::InitRequest;
 
@@ -14,16 +13,16 @@ use kreisnetz_authoring::owner::IdentityOwner;
 /// Allowed length of a name, in grapheme clusters.
 const NAME_CLUSTERS: std::ops::RangeInclusive<usize> = 3..=100;
 
-/// Returns the county, municipality or partner that will own the new identity.
+/// Returns the county or partner that will own the new identity.
 ///
 /// # Errors
 ///
-/// - `missing_input` if neither county nor partner is given, or a municipality has no name
+/// - `missing_input` if neither county nor partner is given
 /// - `not_found` or `ambiguous` if the county cannot be determined
 /// - `usage` for an invalid name
 pub(super) fn from_request(request: &InitRequest) -> Result<IdentityOwner, Failure> {
     if let Some(name) = &request.partner {
-        let name = validate_name(name, "--partner")?;
+        let name = validate_name(name)?;
         if let Some(county) = confusable::confusable_county(&name) {
             return Err(name_alike(&name, county));
         }
@@ -38,46 +37,7 @@ pub(super) fn from_request(request: &InitRequest) -> Result<IdentityOwner, Failu
         .hint(msg!("hint-missing_input-flag", flag = "--county")));
     }
 
-    if let Some(ags) = county::parse_ags(&request.county)
-        && ags.is_municipality()
-    {
-        return municipality(ags, request.name.as_deref());
-    }
-
-    if request.name.is_some() {
-        return Err(Failure::new(
-            ErrorCode::Usage,
-            msg!("error-usage-name_needless"),
-        ));
-    }
     find_county(&request.county).map(IdentityOwner::County)
-}
-
-/// Returns the municipality with the official code `ags`, which must have a valid `name`.
-fn municipality(ags: Ags, name: Option<&str>) -> Result<IdentityOwner, Failure> {
-    let Some(county) = county::by_ags(ags) else {
-        return Err(Failure::new(
-            ErrorCode::NotFound,
-            msg!("error-not_found-county", county = %ags),
-        )
-        .hint(msg!("hint-not_found-county")));
-    };
-    let Some(name) = name else {
-        return Err(Failure::new(
-            ErrorCode::MissingInput,
-            msg!("error-missing_input-flag", flag = "--name"),
-        )
-        .hint(msg!("hint-missing_input-flag", flag = "--name")));
-    };
-    let name = validate_name(name, "--name")?;
-
-    // A town may have the same name as its own county, but not the name of another county.
-    if let Some(alike) = confusable::confusable_county(&name)
-        && alike.name() != county.name()
-    {
-        return Err(name_alike(&name, alike));
-    }
-    Ok(IdentityOwner::Municipality { ags, name })
 }
 
 /// Returns the error for a name that could be mistaken for that of `county`.
@@ -90,7 +50,7 @@ fn name_alike(name: &str, county: &County) -> Failure {
 }
 
 /// Normalises a name and checks that it is one line of Latin script.
-pub fn validate_name(name: &str, flag: &str) -> Result<String, Failure> {
+fn validate_name(name: &str) -> Result<String, Failure> {
     let name = text::normalise(name);
     let is_valid = NAME_CLUSTERS.contains(&text::grapheme_count(&name))
         && text::check(&name, TextFormat::Line).is_ok()
@@ -100,7 +60,7 @@ pub fn validate_name(name: &str, flag: &str) -> Result<String, Failure> {
     }
     Err(Failure::new(
         ErrorCode::Usage,
-        msg!("error-usage-name_invalid", flag, value = %confusable::escape_non_latin(&name)),
+        msg!("error-usage-name_invalid", value = %confusable::escape_non_latin(&name)),
     )
     .hint(msg!("hint-usage-name_invalid")))
 }

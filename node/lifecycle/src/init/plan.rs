@@ -157,7 +157,6 @@ pub fn check_contact(contact: &str) -> Result<(), Failure> {
 pub(super) fn publisher(plan: &Plan, id: &PublisherId) -> Publisher {
     let holder = &plan.holder;
     let claim = Claim {
-        class: holder.class(),
         ags: holder.ags(),
         name: &holder.full_name(),
     };

@@ -12,10 +12,8 @@ use crate::founding::Founder;
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct InitRequest {
     pub home: PathBuf,
-    /// Official code, slug or name of the county. A municipality must give its official code.
+    /// Official code, slug or name of the county.
     pub county: String,
-    /// Name of the municipality. Not needed for a county.
-    pub name: Option<String>,
     /// Name of a partner organisation. Used instead of `county`.
     pub partner: Option<String>,
     /// Total and required number of recovery keys.

@@ -15,7 +15,6 @@ fn request(folder: &Path) -> InitRequest {
     InitRequest {
         home: folder.join("home"),
         county: "Uelzen".to_owned(),
-        name: None,
         partner: None,
         root_keys: RootKeys::default(),
         contact: "digital@uelzen.example".to_owned(),
@@ -180,30 +179,7 @@ fn rejects_invalid_input_before_writing() {
                 county: "03360025".to_owned(),
                 ..good.clone()
             },
-            ErrorCode::MissingInput,
-        ),
-        (
-            InitRequest {
-                county: "03999001".to_owned(),
-                name: Some("Neustadt".to_owned()),
-                ..good.clone()
-            },
             ErrorCode::NotFound,
-        ),
-        (
-            InitRequest {
-                name: Some("Uelzen".to_owned()),
-                ..good.clone()
-            },
-            ErrorCode::Usage,
-        ),
-        (
-            InitRequest {
-                county: "03360002".to_owned(),
-                name: Some("Gifhorn".to_owned()),
-                ..good.clone()
-            },
-            ErrorCode::Usage,
         ),
         (
             InitRequest {
@@ -346,34 +322,7 @@ fn rejects_recovery_key_file_inside_data_directory() {
 }
 
 #[test]
-fn non_county_publishers_can_choose_their_names() {
-    let folder = TempDir::new().unwrap();
-    let town = InitRequest {
-        county: "03360025".to_owned(),
-        name: Some("Uelzen".to_owned()),
-        ..request(folder.path())
-    };
-    let data = init_seeded(&town).unwrap().data;
-    let publisher = &data.publisher;
-    assert_eq!(
-        (publisher.ags.as_deref(), publisher.slug.as_str()),
-        (Some("03360025"), "gemeinde-uelzen-03360025"),
-        "uelzen is the county"
-    );
-    assert_eq!(
-        (publisher.kind, publisher.land.as_deref()),
-        (kreisnetz_api::PublisherKind::Municipality, Some("03"))
-    );
-    assert!(init_seeded(&town).unwrap().unchanged);
-    let other = InitRequest {
-        name: Some("Hansestadt Uelzen".to_owned()),
-        ..town
-    };
-    assert_eq!(
-        init_seeded(&other).unwrap_err().code(),
-        ErrorCode::AlreadyInitialised
-    );
-
+fn partner_can_choose_its_name() {
     let folder = TempDir::new().unwrap();
     let partner = InitRequest {
         partner: Some("Netzwerk ländliche Räume e. V.".to_owned()),
@@ -389,6 +338,16 @@ fn non_county_publishers_can_choose_their_names() {
             .unwrap()
             .class(),
         kreisnetz_identity::Class::Partner
+    );
+
+    assert!(init_seeded(&partner).unwrap().unchanged);
+    let other = InitRequest {
+        partner: Some("Heideinstitut".to_owned()),
+        ..partner
+    };
+    assert_eq!(
+        init_seeded(&other).unwrap_err().code(),
+        ErrorCode::AlreadyInitialised
     );
 }
 

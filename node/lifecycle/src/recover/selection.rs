@@ -7,7 +7,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{IgnoredChange, LeafChange, RecoveredEntry};
 use kreisnetz_authoring::{forged_releases, theft_recall};
-use kreisnetz_catalog::CatalogLimits;
+use kreisnetz_catalog::{CatalogLimits, ENTRIES_MAX};
 use kreisnetz_catalog::{Content, Leaf, Ranked, Revision};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::entry::EntryRef;
@@ -59,7 +59,6 @@ impl<'a> Selection<'a> {
         drop: &[String],
         keep: &[String],
         is_blocked: impl Fn(&Slug) -> bool,
-        limits: CatalogLimits,
     ) -> Result<Self, Failure> {
         let mut selection = Self::unchanged(base, known);
         selection.apply_patterns(keep, drop)?;
@@ -69,7 +68,7 @@ impl<'a> Selection<'a> {
             }
         }
         selection.require_bytes()?;
-        selection.limit_tombstones(limits);
+        selection.limit_tombstones();
         Ok(selection)
     }
 
@@ -115,10 +114,10 @@ impl<'a> Selection<'a> {
     }
 
     /// Removes tombstones if a thief may have filled the catalog with them. Erasures go last.
-    fn limit_tombstones(&mut self, limits: CatalogLimits) {
+    fn limit_tombstones(&mut self) {
         let is_flooded = |chosen: &Leaves<'_>| {
             let tombstones = chosen.values().filter(|leaf| leaf.entry().is_none());
-            tombstones.count() > limits.entries / 2
+            tombstones.count() > ENTRIES_MAX / 2
         };
         if is_flooded(&self.chosen) {
             self.chosen
@@ -129,18 +128,14 @@ impl<'a> Selection<'a> {
         }
     }
 
-    /// Adds entries, and checks that the catalog is within `limits`.
-    pub(super) fn add(
-        &mut self,
-        added: &'a [(Leaf, Vec<u8>)],
-        limits: CatalogLimits,
-    ) -> Result<(), Failure> {
+    /// Adds entries, and checks that the catalog is within its limits.
+    pub(super) fn add(&mut self, added: &'a [(Leaf, Vec<u8>)]) -> Result<(), Failure> {
         self.chosen
             .extend(added.iter().map(|(leaf, _)| (leaf.slug(), leaf)));
         self.added = added;
         let revision = Revision::first_of_epoch(&self.leaves(), Vec::new());
         revision
-            .and_then(|revision| revision.check(limits))
+            .and_then(|revision| revision.check(CatalogLimits::MAX))
             .map_err(|error| {
                 Failure::new(
                     ErrorCode::Usage,
@@ -186,12 +181,7 @@ impl<'a> Selection<'a> {
 
     /// Returns recalls of the files that the newest catalog has in place of ours, and of the assets that
     /// only it has or had. Our own entries come first, if there is no room for all.
-    pub(super) fn recalls(
-        &self,
-        own: &Identity,
-        today: Date,
-        limits: CatalogLimits,
-    ) -> Vec<Vec<u8>> {
+    pub(super) fn recalls(&self, own: &Identity, today: Date) -> Vec<Vec<u8>> {
         let forged = self
             .newest
             .values()
@@ -214,7 +204,7 @@ impl<'a> Selection<'a> {
                 today,
             )
         };
-        let room = limits.entries - limits.ordinary().entries;
+        let room = ENTRIES_MAX - CatalogLimits::ORDINARY.entries;
         replaced
             .into_iter()
             .chain(added)

@@ -4,9 +4,7 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt;
 
 use kreisnetz_api::LeafChange;
-use kreisnetz_catalog::CatalogLimits;
 use kreisnetz_catalog::{Change, LeafTree, Revision};
-use kreisnetz_identity::Class;
 use kreisnetz_store::{Publication, publish};
 use kreisnetz_testkit::{key, withdraw};
 use tempfile::TempDir;
@@ -278,14 +276,9 @@ fn recovery_fails_if_a_required_entry_is_missing() {
         .entries
         .remove(&catalog.leaves[0].entry().unwrap().0);
     let blocking = |blocked| {
-        Selection::new(
-            Some(&catalog),
-            &[],
-            &[],
-            &[],
-            |slug| slug.as_str() == blocked,
-            CatalogLimits::of(Class::County),
-        )
+        Selection::new(Some(&catalog), &[], &[], &[], |slug| {
+            slug.as_str() == blocked
+        })
     };
     assert_eq!(blocking("a").unwrap().dropped(), ["a"]);
     assert_eq!(blocking("b").unwrap_err().code(), ErrorCode::ImportInvalid);
@@ -359,14 +352,7 @@ fn missing_entries_are_filled_from_other_peers() {
     newest.entries.remove(&b.unwrap().entry().unwrap().0);
     let mut fetched = Fetched::default();
     let select = |fetched: &Fetched| {
-        let selection = Selection::new(
-            fetched.catalog.as_ref(),
-            &[],
-            &[],
-            &[],
-            |_| false,
-            CatalogLimits::of(Class::County),
-        );
+        let selection = Selection::new(fetched.catalog.as_ref(), &[], &[], &[], |_| false);
         selection
             .map(|selection| selection.bytes().count())
             .map_err(|failure| failure.code())
@@ -598,7 +584,6 @@ fn duplicate_recovery_keys_count_only_once() {
     let request = InitRequest {
         home: county.home.root().to_owned(),
         county: "uelzen".to_owned(),
-        name: None,
         partner: None,
         root_keys: "2/3".parse().unwrap(),
         contact: "digital@uelzen.example".to_owned(),
@@ -649,15 +634,7 @@ fn recovery_limits_the_number_of_tombstones() {
         catalog
             .leaves
             .extend((0..9_000).map(|number| tombstone(format!("{reason}-{number}"), reason)));
-        let selection = Selection::new(
-            Some(&catalog),
-            &[&catalog],
-            &[],
-            &[],
-            |_| false,
-            CatalogLimits::of(Class::County),
-        )
-        .unwrap();
+        let selection = Selection::new(Some(&catalog), &[&catalog], &[], &[], |_| false).unwrap();
         assert_eq!(selection.leaves().len(), remaining);
     }
 }
@@ -671,7 +648,6 @@ fn explicitly_kept_entries_are_not_dropped() {
         &["*".into()],
         &["b".into()],
         |_| false,
-        CatalogLimits::of(Class::County),
     )
     .unwrap();
     assert_eq!(selection.dropped(), ["a", "evil"]);

@@ -25,7 +25,7 @@ impl QueryView {
         let digest = found.entry.manifest()?.digest();
         let audit = copies::read(&self.reader, &found.subject().0).remove(&digest)?;
         Some(Copies {
-            confirmed: audit.copies(&self.derived, &self.membership, self.now)? as u64,
+            confirmed: audit.copies(&self.membership, self.now)? as u64,
             checked: moment_of(audit.at),
         })
     }
@@ -98,14 +98,14 @@ impl QueryView {
 
     /// Whether the files are known to have had too few copies for longer than the grace period.
     fn is_low(&self, audit: &Audit) -> bool {
-        let Some(confirmed) = audit.copies(&self.derived, &self.membership, self.now) else {
+        let Some(confirmed) = audit.copies(&self.membership, self.now) else {
             return false;
         };
         // Members that this node cannot ask may have fetched the files from another holder.
         let own = self.membership.own;
 
         let copies = if audit.has_holder_besides(&own) {
-            audit.copies_at_most(&self.derived, &self.membership)
+            audit.copies_at_most(&self.membership)
         } else {
             confirmed
         };
@@ -119,7 +119,6 @@ impl QueryView {
         let live = self
             .searched()
             .filter(|(_, known)| !known.is_silent(self.now));
-        let voices: BTreeSet<_> = live.map(|(_, known)| known.voice()).collect();
-        voices.len().clamp(1, COPIES_MIN)
+        live.count().clamp(1, COPIES_MIN)
     }
 }

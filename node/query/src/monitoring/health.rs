@@ -12,8 +12,8 @@ use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_home::clock::ClockComparison;
 use kreisnetz_home::config::Size;
 use kreisnetz_home::{Home, SpaceLevel, proposals};
+use kreisnetz_identity::PublisherId;
 use kreisnetz_identity::Timestamp;
-use kreisnetz_identity::{Class, PublisherId};
 use kreisnetz_protocol::Behind;
 use kreisnetz_replica::derived::{KnownPublisher, Subject};
 use kreisnetz_replica::index::IndexState;
@@ -340,27 +340,18 @@ impl QueryView {
         names.join(", ")
     }
 
-    /// Lists the voices with the most bytes. A county is named for its municipalities.
+    /// Lists the publishers with the most bytes.
     fn largest<'a>(&self, sizes: impl Iterator<Item = (&'a KnownPublisher, u64)>) -> Value {
-        let mut voices = BTreeMap::new();
-        for (known, bytes) in sizes {
-            let (sum, named) = voices.entry(known.voice()).or_insert((0, known));
-            *sum += bytes;
-            if known.identity.class() == Class::County {
-                *named = known;
-            }
-        }
-
-        let mut voices: Vec<_> = voices.into_values().collect();
-        voices.sort_by_key(|(bytes, _)| Reverse(*bytes));
-        let name = |(bytes, known): &(u64, &KnownPublisher)| {
+        let mut sizes: Vec<_> = sizes.collect();
+        sizes.sort_by_key(|(_, bytes)| Reverse(*bytes));
+        let name = |(known, bytes): &(&KnownPublisher, u64)| {
             msg!(
                 "check-item",
                 name = known.slug(),
                 detail = Value::size(*bytes)
             )
         };
-        Value::list(voices.iter().take(NAMES_MAX).map(name))
+        Value::list(sizes.iter().take(NAMES_MAX).map(name))
     }
 
     /// Reports the open warnings about saved releases, and the loss of their record.

@@ -181,7 +181,7 @@ impl QueryView {
         {
             return None;
         }
-        audit.copies(&self.derived, &self.membership, self.now)
+        audit.copies(&self.membership, self.now)
     }
 
     /// Whether the set is erased or blocked. The record of a stopped node may not say so yet.

@@ -76,7 +76,7 @@ impl QueryView {
                 .transpose()?
                 .unwrap_or_default(),
             replica: self.replica(node, &home)?,
-            members: self.members(known, node.map(|node| &node.network)),
+            members: self.members(node.map(|node| &node.network)),
             files: files.figures,
             inbox: Inbox {
                 unread: Some(self.unread()?),

@@ -141,11 +141,7 @@ impl QueryView {
     }
 
     /// Returns the membership section of the `status` response.
-    pub(crate) fn members(
-        &self,
-        own: Option<&KnownPublisher>,
-        network: Option<&Connectivity>,
-    ) -> Members {
+    pub(crate) fn members(&self, network: Option<&Connectivity>) -> Members {
         let membership = &self.membership;
         let admission = &membership.admission;
         let known = || self.derived.publishers.iter();
@@ -153,9 +149,6 @@ impl QueryView {
             |id: &PublisherId| admission.disputes(id).iter().all(|other| id < other);
 
         let is_vouched = admission.membership(&membership.own) == Membership::Admitted;
-        // More vouches do not help a municipality: only its county's vouch counts.
-        let advised =
-            is_vouched && own.is_some_and(|own| own.identity.class() != Class::Municipality);
 
         let lapsed = known().filter(|(id, _)| {
             !admission.membership(id).is_member()
@@ -178,7 +171,7 @@ impl QueryView {
             vouches: admission.vouchers(&membership.own).len() as u64,
             // This is advice and not a health check, because a member of a small network cannot get
             // that many vouches.
-            vouches_advised: advised.then_some(VOUCHES_RECOMMENDED as u64),
+            vouches_advised: is_vouched.then_some(VOUCHES_RECOMMENDED as u64),
             sole_supports: if is_vouched {
                 membership.publishers(&self.derived, membership.sole_supports().iter().copied())
             } else {
@@ -305,7 +298,6 @@ impl QueryView {
                 UnmetRequirement::Trustees { have, need } => {
                     (AdmissionCondition::Trustees, *have, *need)
                 }
-                UnmetRequirement::OwnCounty => (AdmissionCondition::OwnCounty, 0, 1),
                 UnmetRequirement::Capacity => (AdmissionCondition::Capacity, 0, 1),
             };
             UnmetCondition {
@@ -358,7 +350,7 @@ impl QueryView {
             PendingStatus::Pending | PendingStatus::Lapsed => {
                 // We vouch for only one identity per AGS. We switch to another identity only if
                 // that county requests it.
-                let may_vouch = own.may_vouch_for(known) && !self.is_taken(known, own);
+                let may_vouch = own.identity.class() == Class::County && !self.is_taken(known, own);
                 may_vouch.then(|| SuggestedCommand::new(["vouch", name]))
             }
             PendingStatus::Blocked => Some(SuggestedCommand::new(["trust", name, "--forget"])),

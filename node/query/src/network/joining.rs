@@ -14,7 +14,7 @@ use kreisnetz_api::{
 use kreisnetz_catalog::admission::{LAENDER_MIN, QUORUM, VOUCHES_RECOMMENDED};
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_identity::{Class, Digest, Identity, PublisherId};
+use kreisnetz_identity::{Digest, Identity, PublisherId};
 
 use crate::{Context, HomeView, Query, QueryView};
 
@@ -74,13 +74,8 @@ impl QueryView {
                 Some(known) => &known.identity,
                 None => &self.membership.charter.trustee(&id)?.identity,
             };
-            if identity.class() != Class::County {
-                return None;
-            }
-
             let county = county::by_ags(identity.ags()?)?;
             let vouches = self.derived.vouches.by_author(&id);
-            let vouches = vouches.filter(|(_, vouch)| vouch.class() != Class::Municipality);
             Some(Candidate {
                 id,
                 county,
@@ -155,12 +150,6 @@ impl QueryView {
 fn select(newcomer: &Identity, candidates: &[Candidate]) -> Vec<Candidate> {
     let ags = newcomer.ags();
     let mut rest = candidates.to_vec();
-    if newcomer.class() == Class::Municipality {
-        rest.retain(|candidate| Some(candidate.county.ags()) == ags.map(|ags| ags.county()));
-        rest.truncate(1);
-        return rest;
-    }
-
     rest.retain(|candidate| Some(candidate.county.ags()) != ags);
     sort_by_preference(newcomer, &mut rest);
 

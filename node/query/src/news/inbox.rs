@@ -25,7 +25,7 @@ use crate::solutions::fair_share;
 use crate::solutions::item::{best_text, title};
 use crate::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{Adoption, KnownPublisher, Row, Subject, Use};
+use kreisnetz_replica::derived::{Adoption, KnownPublisher, Row, Subject};
 
 /// Store key for the ids of read messages.
 pub const READ_IDS_KEY: &str = "inbox_read_1";
@@ -271,8 +271,7 @@ impl QueryView {
         uses.retain(|one| {
             self.derived.adopted_by(one.row) == Some(subject) && !one.row.is_product_use()
         });
-        let counties = Use::one_per_county(&uses).into_iter();
-        counties
+        uses.into_iter()
             .filter_map(|one| Some((one.known, one.adoption()?)))
             .collect()
     }

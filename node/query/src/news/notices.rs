@@ -342,7 +342,7 @@ impl QueryView {
     /// Returns the email addresses of the other adopters, those in operation first.
     fn other_adopter_emails(&self, subject: &Subject) -> Result<Vec<UntrustedText>, Failure> {
         let solution = self.solutions().of_entry(subject);
-        let mut counted = solution.counties();
+        let mut counted = solution.users();
         counted.retain(|one| {
             let adopter = *one.row.publisher();
             one.stage() != Stage::Ended

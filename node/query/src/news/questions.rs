@@ -11,7 +11,7 @@ use kreisnetz_identity::Timestamp;
 use kreisnetz_replica::derived::{Key, Row};
 
 use crate::QueryView;
-use crate::solutions::fair_share::Shares;
+use crate::solutions::fair_share::{Shares, in_turns};
 use crate::solutions::item::text_language;
 
 /// How long a question stays in the shared message.
@@ -51,8 +51,8 @@ impl QueryView {
             is_recent && !has_our_task && *row.publisher() != self.membership.own
         });
         let mut shares = Shares::new(SHARE_MAX);
-        rows.retain(|row| self.voice_of(row).is_some_and(|voice| shares.take(voice)));
-        let rows: Vec<&Row> = self.in_turns(rows).collect();
+        rows.retain(|row| shares.take(*row.publisher()));
+        let rows: Vec<&Row> = in_turns(rows).collect();
         let Some(newest) = rows.first() else {
             return Ok(None);
         };

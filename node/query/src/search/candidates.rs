@@ -4,7 +4,7 @@
 //! publisher can hide the entries of another.
 
 use std::cell::OnceCell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task::Task;
@@ -62,9 +62,9 @@ impl<'a> Candidate<'a> {
         }
     }
 
-    /// See [`Solution::counties`].
+    /// See [`Solution::users`].
     pub(super) fn counties(&self) -> &[Use<'a>] {
-        self.counties.get_or_init(|| self.solution.counties())
+        self.counties.get_or_init(|| self.solution.users())
     }
 
     /// Counts the counties that use the solution, as its entry shows them.

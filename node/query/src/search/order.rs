@@ -6,7 +6,7 @@ use std::mem::discriminant;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::vocabulary::Stage;
-use kreisnetz_identity::{PublisherId, Timestamp, Voice};
+use kreisnetz_identity::{PublisherId, Timestamp};
 use kreisnetz_replica::derived::{KnownPublisher, Row, SolutionId};
 use kreisnetz_search::Tier;
 
@@ -100,7 +100,7 @@ pub(super) struct Ranked<'a> {
     known: &'a KnownPublisher,
     /// The counties that publish the solution. Together they have one share of a page, so mirrors that
     /// several counties have copied do not displace the own work of any one of them.
-    authors: BTreeSet<Voice>,
+    authors: BTreeSet<PublisherId>,
     key: SortKey,
     tier: Tier,
 }
@@ -227,15 +227,12 @@ impl<'a> Ranker<'a> {
         })
     }
 
-    fn authors(&self, candidate: &Candidate<'_>) -> BTreeSet<Voice> {
+    fn authors(&self, candidate: &Candidate<'_>) -> BTreeSet<PublisherId> {
         let mut rows = vec![candidate.row];
         if let SolutionId::Product(key) = candidate.solution.id {
             rows.extend(self.view.solutions().mirrors(key));
         }
-        rows.into_iter()
-            .filter_map(|row| self.view.derived.publisher(row.publisher()))
-            .map(KnownPublisher::voice)
-            .collect()
+        rows.into_iter().map(|row| *row.publisher()).collect()
     }
 
     fn merits(

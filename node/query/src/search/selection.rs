@@ -78,7 +78,6 @@ impl Origin {
     fn of(known: &KnownPublisher) -> Self {
         let county_type = known.county().map(|county| county.county_type());
         let level = match known.identity.class() {
-            Class::Municipality => "municipality",
             Class::Partner => "partner",
             Class::County if county_type == Some(CountyType::City) => "city",
             Class::County => "county",

@@ -1,19 +1,18 @@
 //! The `adopters` query: the counties that use an entry, according to what they have signed.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Adopter, AdoptionCounts, Costs, Warning, moment_of};
+use kreisnetz_api::{Adopter, AdoptionCounts, Costs, moment_of};
 use kreisnetz_api::{AdoptersData, AdoptersRequest, ApiResponse, ApiResult, CostSummary, Day};
 use kreisnetz_entries::release::Release;
 use kreisnetz_entries::similarity::Distance;
 use kreisnetz_entries::vocabulary::Stage;
-use kreisnetz_identity::Class;
 
 use crate::resolve::ResolvedEntry;
 use crate::solutions::costs;
 use crate::solutions::item::best_text;
 use crate::solutions::similar::distance;
 use crate::{Context, Query, QueryView};
-use kreisnetz_replica::derived::{Solution, SolutionId, Use};
+use kreisnetz_replica::derived::{Solution, Use};
 
 impl QueryView {
     /// Lists the adopters of an entry.
@@ -69,35 +68,20 @@ impl QueryView {
             .unwrap_or_default()
     }
 
-    /// Describes `users`, from "in operation" to "ended" and counties first.
+    /// Describes `users`, from "in operation" to "ended".
     pub(crate) fn describe_users(
         &self,
         mut users: Vec<Use<'_>>,
         lang: &str,
     ) -> Result<Vec<Adopter>, Failure> {
-        users.sort_by_cached_key(|one| {
-            (
-                one.precedence(),
-                one.known.identity.class() != Class::County,
-                one.known.slug(),
-            )
-        });
+        users.sort_by_cached_key(|one| (one.precedence(), one.known.slug()));
 
-        let speakers = costs::one_for_each_voice(&users);
-        let users = users
-            .into_iter()
-            .map(|one| self.adopter(one, &speakers, lang));
+        let users = users.into_iter().map(|one| self.adopter(one, lang));
         users.filter_map(Result::transpose).collect()
     }
 
-    /// Returns `None` if the adoption or the service has just been withdrawn. `speakers` are the
-    /// users whose amounts count.
-    pub(crate) fn adopter(
-        &self,
-        one: Use<'_>,
-        speakers: &[Use<'_>],
-        lang: &str,
-    ) -> Result<Option<Adopter>, Failure> {
+    /// Returns `None` if the adoption or the service has just been withdrawn.
+    pub(crate) fn adopter(&self, one: Use<'_>, lang: &str) -> Result<Option<Adopter>, Failure> {
         let Some(found) = self.live_entry(&one.row.subject)? else {
             return Ok(None);
         };
@@ -119,7 +103,6 @@ impl QueryView {
             operating_model: None,
             provider: None,
             costs: Costs::default(),
-            priced_by: None,
             effort_days: None,
             note: None,
             experience: None,
@@ -131,14 +114,6 @@ impl QueryView {
             return Ok(Some(adopter));
         };
         adopter.costs = costs::stated(&found.entry, lang).unwrap_or_default();
-        let speaker = speakers
-            .iter()
-            .find(|speaker| speaker.known.voice() == known.voice());
-        if let Some(speaker) = speaker
-            && speaker.row.publisher() != one.row.publisher()
-        {
-            adopter.priced_by = Some(speaker.known.name().as_ref().into());
-        }
         adopter.since = adoption.since.map(Day::from);
         adopter.version = self.version_in_use(adoption)?;
         if let Some(adopted) = self.derived.adopted_by(one.row) {

@@ -16,7 +16,7 @@ use kreisnetz_entries::text::shorten;
 use kreisnetz_entries::vocabulary::STATE;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, Vocabulary};
-use kreisnetz_identity::{PublisherId, Voice};
+use kreisnetz_identity::PublisherId;
 use kreisnetz_replica::derived::Use;
 
 use crate::QueryView;
@@ -40,7 +40,7 @@ struct OwnWork {
     services: usize,
     assets: usize,
     /// The counties whose adoption of one of these entries has not ended.
-    adopters: BTreeSet<Voice>,
+    adopters: BTreeSet<PublisherId>,
 }
 
 impl QueryView {
@@ -135,12 +135,12 @@ impl QueryView {
             .map(|report| (&report.publisher, &report.text));
         let experience = users.iter().map(|user| (&user.publisher, &user.experience));
         let notes = users.iter().map(|user| (&user.publisher, &user.note));
-        let mut voices = BTreeSet::new();
+        let mut quoted = BTreeSet::new();
         let mut quotations = Vec::new();
         for (publisher, text) in findings.chain(experience).chain(notes) {
             if let Some(text) = text
                 && quotations.len() < QUOTATIONS_MAX
-                && voices.insert(publisher.voice())
+                && quoted.insert(&publisher.id)
             {
                 // A quotation mark inside the text could put words into another county's mouth.
                 let text = shorten(text.as_untrusted(), QUOTATION_CHARS_MAX)
@@ -191,7 +191,7 @@ impl QueryView {
             let solution = solutions.of_row(row);
             for one in solution.users() {
                 if one.stage() != Stage::Ended && !solution.is_made_by(one.known) {
-                    work.adopters.insert(one.known.voice());
+                    work.adopters.insert(*one.row.publisher());
                 }
             }
         }

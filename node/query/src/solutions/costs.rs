@@ -4,7 +4,6 @@ use kreisnetz_api::{Costs, Figure, Price, PriceRange};
 use kreisnetz_entries::county::County;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::similarity::{Distance, Profile};
-use kreisnetz_identity::Class;
 use kreisnetz_replica::derived::{Amounts, KnownPublisher, Use};
 
 use crate::solutions::item::best_text;
@@ -40,7 +39,11 @@ pub(crate) fn price(
     compared: Option<&'static County>,
     amount: impl Fn(Amounts) -> Option<u64>,
 ) -> Option<Price> {
-    let stated: Vec<Stated<'_>> = one_for_each_voice(users)
+    let mut users = users.to_vec();
+    users.retain(|user| user.stage().is_acquired());
+    // If two counties tie, every page names the same one.
+    users.sort_by_key(|user| (user.known.identity.ags(), user.row.publisher()));
+    let stated: Vec<Stated<'_>> = users
         .into_iter()
         .filter_map(|user| {
             Some(Stated {
@@ -64,27 +67,6 @@ pub(crate) fn price(
         return Some(Price::Estimate(estimate.figure()));
     }
     (!stated.is_empty()).then_some(Price::Zero(stated.len() as u64))
-}
-
-/// Returns the users whose amounts count. A municipality speaks for its county only if the county
-/// states no amount.
-pub(crate) fn one_for_each_voice<'a>(users: &[Use<'a>]) -> Vec<Use<'a>> {
-    let mut users = users.to_vec();
-    users.retain(|user| {
-        user.stage().is_acquired()
-            && (user.amounts().yearly.is_some() || user.amounts().once.is_some())
-    });
-    users.sort_by_key(|user| {
-        let identity = &user.known.identity;
-        (
-            user.known.voice(),
-            identity.class() != Class::County,
-            identity.ags(),
-            identity.publisher(),
-        )
-    });
-    users.dedup_by_key(|user| user.known.voice());
-    users
 }
 
 fn range(paid: &[&Stated<'_>]) -> Option<PriceRange> {

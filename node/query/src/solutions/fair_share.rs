@@ -4,11 +4,8 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use kreisnetz_api::InboxItem;
-use kreisnetz_identity::Class;
-use kreisnetz_identity::Voice;
+use kreisnetz_identity::PublisherId;
 use kreisnetz_replica::derived::{KnownPublisher, Row};
-
-use crate::QueryView;
 
 /// Maximum number of reports per county for one solution.
 const REFERRERS_MAX: usize = 5;
@@ -18,7 +15,7 @@ const MESSAGES_MAX: usize = 5;
 /// Counts the items of each county against a limit.
 pub(crate) struct Shares {
     limit: usize,
-    counts: BTreeMap<Voice, usize>,
+    counts: BTreeMap<PublisherId, usize>,
 }
 
 impl Shares {
@@ -30,65 +27,51 @@ impl Shares {
     }
 
     /// Counts one item, and returns whether it is within the limit.
-    pub(crate) fn take(&mut self, voice: Voice) -> bool {
-        let count = self.counts.entry(voice).or_default();
+    pub(crate) fn take(&mut self, publisher: PublisherId) -> bool {
+        let count = self.counts.entry(publisher).or_default();
         *count += 1;
         *count <= self.limit
     }
 }
 
-impl QueryView {
-    pub(crate) fn voice_of(&self, row: &Row) -> Option<Voice> {
-        self.derived
-            .publisher(row.publisher())
-            .map(KnownPublisher::voice)
+/// Returns the first row of every county, then the second, and so on.
+pub(crate) fn in_turns(rows: Vec<&Row>) -> impl Iterator<Item = &Row> {
+    let mut counts: BTreeMap<_, usize> = BTreeMap::new();
+    let mut turns = Vec::new();
+    for row in rows {
+        let count = counts.entry(row.publisher()).or_default();
+        turns.push((*count, row));
+        *count += 1;
     }
-
-    /// Returns the first row of every county, then the second, and so on.
-    pub(crate) fn in_turns<'a>(
-        &self,
-        rows: Vec<&'a Row>,
-    ) -> impl Iterator<Item = &'a Row> + use<'a> {
-        let mut counts: BTreeMap<_, usize> = BTreeMap::new();
-        let mut turns = Vec::new();
-        for row in rows {
-            let count = counts.entry(self.voice_of(row)).or_default();
-            turns.push((*count, row));
-            *count += 1;
-        }
-        turns.sort_by_key(|(turn, _)| *turn);
-        turns.into_iter().map(|(_, row)| row)
-    }
+    turns.sort_by_key(|(turn, _)| *turn);
+    turns.into_iter().map(|(_, row)| row)
 }
 
-/// Selects the newest referrers of each county, preferring its own to its municipalities'.
+/// Selects the newest referrers of each county.
 ///
 /// The `u64` is the number omitted from that county. It is zero for all but the county's first.
 pub(crate) fn referrers<'a>(
     all: Vec<(&'a KnownPublisher, &'a Row)>,
 ) -> Vec<(&'a KnownPublisher, &'a Row, u64)> {
-    let mut by_voice: BTreeMap<Voice, Vec<_>> = BTreeMap::new();
+    // The key puts the counties in their official order, and the partners after them.
+    let mut by_publisher: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for (known, referrer) in all {
-        by_voice
-            .entry(known.voice())
+        let ags = known.identity.ags();
+        by_publisher
+            .entry((ags.is_none(), ags, referrer.publisher()))
             .or_default()
             .push((known, referrer, 0));
     }
 
-    for list in by_voice.values_mut() {
-        list.sort_by_key(|(known, referrer, _)| {
-            (
-                known.identity.class() == Class::Municipality,
-                Reverse(referrer.modified),
-            )
-        });
+    for list in by_publisher.values_mut() {
+        list.sort_by_key(|(_, referrer, _)| Reverse(referrer.modified));
         let omitted = list.len().saturating_sub(REFERRERS_MAX);
         if let Some((_, _, more)) = list.first_mut() {
             *more = omitted as u64;
         }
         list.truncate(REFERRERS_MAX);
     }
-    by_voice.into_values().flatten().collect()
+    by_publisher.into_values().flatten().collect()
 }
 
 /// Limits the number of messages per county, and orders them round-robin by county. `items` must be
@@ -102,11 +85,11 @@ pub(crate) fn messages(mut items: Vec<InboxItem>) -> Vec<InboxItem> {
     let mut queues: BTreeMap<_, Vec<(usize, InboxItem)>> = BTreeMap::new();
     for (position, item) in items.into_iter().enumerate() {
         let urgency = item.what.needs_decision().then_some(item.what);
-        let voice = item
+        let publisher = item
             .publisher
             .as_ref()
-            .map(|publisher| publisher.voice().to_owned());
-        let queue = queues.entry((urgency, voice)).or_default();
+            .map(|publisher| publisher.id.clone());
+        let queue = queues.entry((urgency, publisher)).or_default();
         queue.push((position, item));
     }
 

@@ -251,7 +251,7 @@ impl QueryView {
 
     pub(crate) fn adoption_counts(&self, solution: &Solution<'_>) -> AdoptionCounts {
         let mut counts = AdoptionCounts::default();
-        for county in solution.counties() {
+        for county in solution.users() {
             match county.stage() {
                 Stage::Operation => counts.in_use += 1,
                 Stage::Interest | Stage::Introduction => counts.on_the_way += 1,

@@ -33,16 +33,13 @@ impl QueryView {
         let mut shares = Shares::new(LISTED_MAX);
         let mut list = Vec::new();
         for candidate in self.related_candidates(solution) {
-            let Some(known) = self.derived.publisher(candidate.publisher()) else {
-                continue;
-            };
-            if !reads.take(known.voice()) {
+            if !reads.take(*candidate.publisher()) {
                 continue;
             }
             let Some(other) = self.listable_entry(&candidate.subject)? else {
                 continue;
             };
-            if !shares.take(other.known.voice()) {
+            if !shares.take(*candidate.publisher()) {
                 continue;
             }
 
@@ -112,10 +109,6 @@ impl QueryView {
     /// Returns the wanted rows that have `key`, a few for each county.
     pub(crate) fn linked(&self, key: &Key, is_wanted: impl Fn(&Row) -> bool) -> Vec<&Row> {
         let mut shares = Shares::new(CANDIDATES_MAX);
-        let mut is_within_share = |row: &Row| {
-            let known = self.derived.publisher(row.publisher());
-            known.is_some_and(|known| shares.take(known.voice()))
-        };
         // Every page looks for requests, and should not pay for choosing among mirrors.
         let wanted = self
             .derived
@@ -124,7 +117,7 @@ impl QueryView {
             .filter(|row| is_wanted(row));
         self.solutions()
             .listed(wanted)
-            .filter(|row| is_within_share(row))
+            .filter(|row| shares.take(*row.publisher()))
             .take(LINKED_MAX)
             .collect()
     }

@@ -23,7 +23,7 @@ impl QueryView {
         let slug = Kind::County.name().parse().map_err(Failure::internal)?;
         let entry = self.live_entry(&(known.identity.publisher(), slug))?;
         let stated = entry.and_then(|found| found.entry.county()?.population());
-        Ok(stated.or(official(known).map(County::population)))
+        Ok(stated.or(known.county().map(County::population)))
     }
 
     /// Returns the members at the same administrative level as `county`, most similar first.
@@ -99,16 +99,9 @@ impl QueryView {
     }
 }
 
-/// Returns the row of the official list, which has none for a municipality or a partner.
-fn official(known: &KnownPublisher) -> Option<&'static County> {
-    known
-        .county()
-        .filter(|county| Some(county.ags()) == known.identity.ags())
-}
-
 /// Only official figures are used, so that no county can fake a similarity to another.
 pub(crate) fn profile(known: &KnownPublisher) -> Option<Profile> {
-    Profile::from_county(official(known)?)
+    Profile::from_county(known.county()?)
 }
 
 pub(crate) fn distance(one: &KnownPublisher, other: &KnownPublisher) -> Option<Distance> {

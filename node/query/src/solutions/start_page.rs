@@ -10,11 +10,12 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Entry, SearchHit};
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::vocabulary::{AssetType, Availability};
-use kreisnetz_identity::Voice;
+use kreisnetz_identity::PublisherId;
 use kreisnetz_replica::derived::Row;
 
 use crate::QueryView;
 use crate::solutions::availability;
+use crate::solutions::fair_share::in_turns;
 use crate::solutions::tasks::is_plan;
 use crate::solutions::usage::maintained_until;
 
@@ -37,7 +38,7 @@ pub struct StartData {
 /// What there is to reuse or join for a task.
 #[derive(Default)]
 struct Supply {
-    makers: BTreeSet<Voice>,
+    makers: BTreeSet<PublisherId>,
     mirrors: usize,
 }
 
@@ -52,7 +53,7 @@ impl QueryView {
         let shared: Vec<&Row> = self.solutions().shown(shared).collect();
 
         let mut questions = Vec::new();
-        for row in self.in_turns(self.open_questions()).take(QUESTIONS_MAX) {
+        for row in in_turns(self.open_questions()).take(QUESTIONS_MAX) {
             if let Some(found) = self.live_entry(&row.subject)? {
                 let answers = self.related(&self.solutions().of_row(row), lang)?;
                 questions.push((self.item(&found, Some(lang)), answers.len()));
@@ -77,7 +78,7 @@ impl QueryView {
             rows.into_iter().partition(|row| row.mirror.is_none());
 
         // A county can refer to its own work at will, but that gains it no second turn.
-        let candidates = self.in_turns(made).chain(self.in_turns(mirrors));
+        let candidates = in_turns(made).chain(in_turns(mirrors));
         let mut hits = Vec::new();
         for row in candidates.take(CANDIDATES_MAX) {
             if let Some(found) = self.live_entry(&row.subject)?
@@ -100,7 +101,9 @@ impl QueryView {
                 let supply = supplies.entry(task.id()).or_default();
                 match row.mirror {
                     Some(_) => supply.mirrors += 1,
-                    None => supply.makers.extend(self.voice_of(row)),
+                    None => {
+                        supply.makers.insert(*row.publisher());
+                    }
                 }
             }
         }

@@ -14,11 +14,10 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::similarity::{Distance, Profile};
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::vocabulary::{AssetType, Availability, Stage, State};
-use kreisnetz_identity::{Ags, Voice};
+use kreisnetz_identity::{Ags, PublisherId};
 use kreisnetz_replica::derived::{Key, KnownPublisher, Row, Solution, Solutions, Use};
 
 use crate::solutions::availability;
-use crate::solutions::costs::one_for_each_voice;
 use crate::solutions::fair_share::Shares;
 use crate::solutions::similar::profile;
 use crate::solutions::tasks::{is_in_use, is_own_work, is_plan};
@@ -74,11 +73,9 @@ struct UsedSolution<'a> {
     /// The users from other counties that named no task at all. They do not affect the order.
     without_task: Vec<Use<'a>>,
     /// The county that lists the solution under this task, or the first of them.
-    listed_by: Voice,
+    listed_by: PublisherId,
     /// The number of users for any task.
     all_users: usize,
-    /// The number of counties among `users`.
-    counties: usize,
     /// The number of `users` that are similar to the compared county.
     similar: usize,
 }
@@ -88,7 +85,7 @@ impl<'a> UsedSolution<'a> {
     fn new(
         solution: Solution<'a>,
         row: &'a Row,
-        listed_by: Voice,
+        listed_by: PublisherId,
         task: &Task,
         county: Option<&'static County>,
     ) -> Option<Self> {
@@ -101,8 +98,8 @@ impl<'a> UsedSolution<'a> {
             one.row.has_task(task) || (one.row.tasks.is_empty() && is_made_for_task)
         });
         let users = Use::one_per_publisher(&for_task);
-        let voices: BTreeSet<_> = users.iter().map(|one| one.known.voice()).collect();
-        others.retain(|one| one.row.tasks.is_empty() && !voices.contains(&one.known.voice()));
+        let listed: BTreeSet<_> = users.iter().map(|one| one.row.publisher()).collect();
+        others.retain(|one| one.row.tasks.is_empty() && !listed.contains(one.row.publisher()));
         if users.is_empty() && others.is_empty() {
             return None;
         }
@@ -115,11 +112,10 @@ impl<'a> UsedSolution<'a> {
         Some(Self {
             solution,
             row,
-            listed_by: users.first().map_or(listed_by, |one| one.known.voice()),
+            listed_by: users.first().map_or(listed_by, |one| *one.row.publisher()),
             users,
             without_task: Use::one_per_publisher(&others),
             all_users: Use::one_per_publisher(&uses).len(),
-            counties: voices.len(),
             similar,
         })
     }
@@ -188,16 +184,13 @@ struct Peer<'a> {
     distance: Distance,
 }
 
-/// Returns how much `known` differs from `county`. A municipality has no distance.
+/// Returns how much `known` differs from `county`.
 fn distance(county: Option<&'static County>, known: &KnownPublisher) -> Option<Distance> {
     Profile::from_county(county?)?.distance(&profile(known)?)
 }
 
-/// Returns the key by which users are sorted for `county`. Municipalities come last.
+/// Returns the key by which users are sorted for `county`.
 fn remoteness(county: Option<&'static County>, known: &KnownPublisher) -> f64 {
-    if profile(known).is_none() {
-        return f64::INFINITY;
-    }
     distance(county, known).map_or(f64::MAX, |distance| distance.sum())
 }
 
@@ -211,7 +204,7 @@ fn distance_if_similar(county: Option<&'static County>, known: &KnownPublisher) 
 }
 
 impl QueryView {
-    /// Returns the county of this node, or the one that its municipality belongs to.
+    /// Returns the county of this node.
     pub(crate) fn own_county(&self) -> Option<&'static County> {
         self.own().ok()?.county()
     }
@@ -316,11 +309,11 @@ impl QueryView {
         limits: Limits,
         lang: &str,
     ) -> Result<Vec<TaskSolution>, Failure> {
-        ranked.sort_by_key(|used| Reverse((used.similar, used.counties)));
+        ranked.sort_by_key(|used| Reverse((used.similar, used.users.len())));
         let mut lone = Shares::new(limits.lone);
         ranked
             .into_iter()
-            .filter(|used| used.counties > 1 || lone.take(used.listed_by))
+            .filter(|used| used.users.len() > 1 || lone.take(used.listed_by))
             .take(limits.solutions)
             .filter_map(|used| self.task_solution(used, county, limits, lang).transpose())
             .collect()
@@ -337,18 +330,16 @@ impl QueryView {
         for row in solutions.rows_with(&Key::Task(task.id())) {
             let is_offered = matches!(row.kind, Some(Kind::Asset | Kind::Service))
                 && row.state != Some(State::Discontinued);
-            if (is_offered || row.adoption.is_some())
-                && let Some(known) = self.derived.publisher(row.publisher())
-            {
+            if is_offered || row.adoption.is_some() {
                 let solution =
                     availability::host(solutions, row).unwrap_or_else(|| solutions.subject_of(row));
                 let id = solution.id.clone();
-                listed.entry(id).or_insert((solution, known.voice()));
+                listed.entry(id).or_insert((solution, *row.publisher()));
             }
         }
 
         let mut used = Vec::new();
-        for (solution, voice) in listed.into_values() {
+        for (solution, listed_by) in listed.into_values() {
             for row in solution.descriptions() {
                 let is_document = row.asset_type.is_some_and(AssetType::is_document);
                 let is_obtainable =
@@ -357,7 +348,7 @@ impl QueryView {
                     used.extend(UsedSolution::new(
                         solution.clone(),
                         row,
-                        voice,
+                        listed_by,
                         task,
                         county,
                     ));
@@ -408,10 +399,9 @@ impl QueryView {
         lang: &str,
     ) -> Result<Vec<Adopter>, Failure> {
         users.sort_by(|a, b| remoteness(county, a.known).total_cmp(&remoteness(county, b.known)));
-        let speakers = one_for_each_voice(&users);
         let mut described = Vec::new();
         for one in users.into_iter().take(limits.users) {
-            if let Some(mut adopter) = self.adopter(one, &speakers, lang)? {
+            if let Some(mut adopter) = self.adopter(one, lang)? {
                 // The compared county need not be ours.
                 adopter.distance = distance_if_similar(county, one.known);
                 described.push(adopter);
@@ -435,13 +425,7 @@ impl QueryView {
                 .as_ref()
                 .is_some_and(|adoption| adoption.stage == Stage::Interest);
             // The adoption of a mirror has the same title, and would look like a second copy of it.
-            if !is_interest
-                || row.is_product_use()
-                || !self
-                    .derived
-                    .publisher(row.publisher())
-                    .is_some_and(|known| shares.take(known.voice()))
-            {
+            if !is_interest || row.is_product_use() || !shares.take(*row.publisher()) {
                 continue;
             }
 

@@ -97,10 +97,7 @@ impl QueryView {
         ranked.sort_by_key(|(_, users)| Reverse(users.len()));
 
         let mut lone = Shares::new(LONE_MAX);
-        ranked.retain(|(row, users)| {
-            let publisher = self.derived.publisher(row.publisher());
-            users.len() > 1 || publisher.is_some_and(|known| lone.take(known.voice()))
-        });
+        ranked.retain(|(row, users)| users.len() > 1 || lone.take(*row.publisher()));
 
         let mut listed = Vec::new();
         for (row, used_by) in ranked.into_iter().take(ALTERNATIVES_MAX) {

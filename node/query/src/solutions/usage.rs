@@ -7,7 +7,7 @@ use kreisnetz_entries::county::County;
 use kreisnetz_entries::entry::{AssetView, Entry};
 use kreisnetz_entries::schema::licence::{self, Family};
 use kreisnetz_entries::vocabulary::{AssetType, Stage};
-use kreisnetz_replica::derived::{KnownPublisher, Use};
+use kreisnetz_replica::derived::Use;
 
 use crate::QueryView;
 use crate::resolve::ResolvedEntry;
@@ -61,18 +61,12 @@ fn is_free_to_use(asset: AssetView<'_>) -> bool {
         )
 }
 
-/// Returns the sorted names of the users in operation, one for each county.
+/// Returns the sorted names of the users in operation.
 pub(crate) fn operator_names(users: &[Use<'_>]) -> Vec<UntrustedText> {
-    let mut operators: Vec<&KnownPublisher> = users
+    let mut names: Vec<UntrustedText> = users
         .iter()
         .filter(|one| one.stage() == Stage::Operation)
-        .map(|one| one.known)
-        .collect();
-    operators.dedup_by_key(|known| known.voice());
-
-    let mut names: Vec<UntrustedText> = operators
-        .iter()
-        .map(|known| known.name().as_ref().into())
+        .map(|one| one.known.name().as_ref().into())
         .collect();
     names.sort();
     names

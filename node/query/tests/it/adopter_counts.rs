@@ -3,7 +3,7 @@
 use kreisnetz_api::{AdoptersRequest, AdoptionCounts, SearchRequest};
 
 use kreisnetz_testworld::entries::{adoption, forged_adoption, kuubu};
-use kreisnetz_testworld::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, UELZEN_RIVAL, World};
+use kreisnetz_testworld::world::{COESFELD, LUECHOW, UELZEN, World};
 
 /// Returns the test asset's adoption counts, and asserts that all views agree.
 fn counts(world: &World, days: u64) -> AdoptionCounts {
@@ -56,7 +56,7 @@ fn counts(world: &World, days: u64) -> AdoptionCounts {
 }
 
 fn world() -> World {
-    let mut world = World::new(COESFELD, &[UELZEN, UELZEN_RIVAL, BEVENSEN, COESFELD]);
+    let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
     world
 }
@@ -72,22 +72,6 @@ fn user_count_excludes_the_publisher() {
     let mut world = world();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(UELZEN, vec![adoption("selbst", &about, "operation")]);
-    assert_eq!(counts(&world, 3), NO_ADOPTERS);
-}
-
-#[test]
-fn publisher_cannot_inflate_its_own_user_count() {
-    let mut world = world();
-    let about = world.entry_ref(UELZEN, "kuubu");
-    world.publish(UELZEN_RIVAL, vec![adoption("zweite", &about, "operation")]);
-    assert_eq!(counts(&world, 3), NO_ADOPTERS);
-}
-
-#[test]
-fn reuse_within_the_same_county_is_not_counted() {
-    let mut world = world();
-    let about = world.entry_ref(UELZEN, "kuubu");
-    world.publish(BEVENSEN, vec![adoption("gemeinde", &about, "operation")]);
     assert_eq!(counts(&world, 3), NO_ADOPTERS);
 }
 

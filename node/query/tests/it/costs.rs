@@ -8,7 +8,7 @@ use kreisnetz_testworld::entries::{
 };
 use kreisnetz_testworld::phrases::assert_contains;
 use kreisnetz_testworld::scenarios::costs::{LOERRACH, PRODUCT, world};
-use kreisnetz_testworld::world::{COESFELD, DUELMEN, LUECHOW, UELZEN, World, search};
+use kreisnetz_testworld::world::{COESFELD, LUECHOW, UELZEN, World, search};
 use serde_json::{Value, json};
 
 use crate::output::{compared, page_in, show};
@@ -158,55 +158,40 @@ fn estimate_is_marked_and_is_no_end_of_a_range() {
 }
 
 #[test]
-fn false_amount_has_one_row_for_its_voice() {
+fn false_amount_has_one_row() {
     let mut world = world(&[(UELZEN, Some(3_900)), (LOERRACH, Some(4_800))]);
-    for ags in [DUELMEN, COESFELD] {
-        let uses =
-            ["a", "b", "c"].map(|slug| product_use(slug, "Terminus", "Uhrwerk", Some(990_000)));
-        world.publish(ags, uses.into());
-        assert_eq!(ends(&world), (3_900, 990_000, 3));
+    let uses = ["a", "b", "c"].map(|slug| product_use(slug, "Terminus", "Uhrwerk", Some(990_000)));
+    world.publish(COESFELD, uses.into());
+    assert_eq!(ends(&world), (3_900, 990_000, 3));
 
-        let page = product_page(&world);
-        let rows_with = |amount: &str| -> Vec<&str> {
-            let rows = page
-                .split("<tr")
-                .filter_map(|row| Some(row.split_once("</tr>")?.0));
-            rows.filter(|row| row.contains(amount)).collect()
-        };
-        let counts = ["3.900 €", "4.800 €", "990.000 €"].map(|amount| rows_with(amount).len());
-        assert_eq!(counts, [1, 1, 1], "{page}");
-        assert!(rows_with("990.000 €")[0].contains("Coesfeld"), "{page}");
-    }
-}
-
-#[test]
-fn county_figure_outranks_that_of_its_municipality() {
-    let world = world(&[
-        (DUELMEN, Some(123)),
-        (COESFELD, Some(5_000)),
-        (LOERRACH, Some(9_000)),
-    ]);
-    assert_eq!(ends(&world), (5_000, 9_000, 2));
-    let view = product_page(&world);
-    assert_contains(&view, &["es zählt der Betrag von Coesfeld"]);
-    assert!(!view.contains("123 €"), "{view}");
+    let page = product_page(&world);
+    let rows_with = |amount: &str| -> Vec<&str> {
+        let rows = page
+            .split("<tr")
+            .filter_map(|row| Some(row.split_once("</tr>")?.0));
+        rows.filter(|row| row.contains(amount)).collect()
+    };
+    let counts = ["3.900 €", "4.800 €", "990.000 €"].map(|amount| rows_with(amount).len());
+    assert_eq!(counts, [1, 1, 1], "{page}");
+    assert!(rows_with("990.000 €")[0].contains("Coesfeld"), "{page}");
 }
 
 #[test]
 fn end_of_a_range_is_named_if_its_row_is_not_shown() {
-    // Ten counties fill the table, and a municipality comes after them.
+    // Ten rural counties fill the table, and Berlin comes after them.
+    let berlin = "11000";
     let counties = [
         "03151", "03153", "03154", "03155", "03157", "03158", "03351", "03352", UELZEN, LUECHOW,
     ];
-    let mut world = World::new(LUECHOW, &[&counties[..], &[COESFELD, DUELMEN]].concat());
+    let mut world = World::new(LUECHOW, &[&counties[..], &[berlin]].concat());
     world.publish(UELZEN, vec![product("Terminus", "Uhrwerk", TASK)]);
     for county in counties {
         world.publish(county, vec![use_with(&json!({ "yearly": 390_000 }))]);
     }
-    world.publish(DUELMEN, vec![use_with(&json!({ "yearly": 900_000 }))]);
+    world.publish(berlin, vec![use_with(&json!({ "yearly": 900_000 }))]);
 
     let page = page_in("de", &world, 9, &format!("/tasks/{TASK}")).replace('\u{a0}', " ");
-    assert_contains(&page, &["9.000 € im Jahr stammt von Gemeinde"]);
+    assert_contains(&page, &["9.000 € im Jahr stammt von Berlin"]);
     assert!(!page.contains("3.900 € im Jahr stammt von"), "{page}");
 }
 

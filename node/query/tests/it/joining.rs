@@ -5,7 +5,7 @@ use kreisnetz_entries::county;
 use kreisnetz_home::config::Config;
 
 use kreisnetz_query::{Context, HomeView, Query};
-use kreisnetz_testworld::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, World, signer};
+use kreisnetz_testworld::world::{COESFELD, LUECHOW, UELZEN, World, signer};
 
 const LUENEBURG: &str = "03355";
 const CELLE: &str = "03351";
@@ -39,12 +39,6 @@ fn suggested_endorsers_come_from_two_regions() {
         world.store.put_identity(signer(ags).identity()).unwrap();
     }
     assert_eq!(asked(&world), [own, own, other, own, own]);
-}
-
-#[test]
-fn municipality_asks_only_its_county_for_endorsement() {
-    assert_eq!(asked(&World::new(BEVENSEN, &[UELZEN, LUECHOW])).len(), 1);
-    assert!(asked(&World::new(BEVENSEN, &[LUECHOW])).is_empty());
 }
 
 #[test]

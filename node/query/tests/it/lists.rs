@@ -8,13 +8,13 @@ use kreisnetz_testworld::entries::{
     adoption, dataset, product, product_use, put, service_on, tree, with_field,
 };
 use kreisnetz_testworld::status::status;
-use kreisnetz_testworld::world::{BEVENSEN, COESFELD, DAY, LUECHOW, START, UELZEN, World};
+use kreisnetz_testworld::world::{COESFELD, DAY, LUECHOW, START, UELZEN, World};
 use serde_json::json;
 
 use crate::output::page_in;
 
 fn world() -> World {
-    World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW, BEVENSEN])
+    World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW])
 }
 
 fn template(slug: &str, title: &str, task: &str) -> Change {
@@ -66,10 +66,8 @@ fn task_is_no_sort_key_but_adds_its_entries() {
 #[test]
 fn task_gives_no_county_more_than_its_share() {
     let mut world = world();
-    for county in [UELZEN, BEVENSEN] {
-        let flood = (0..20).map(|number| template(&format!("a{number}"), "Pflege", "pflege"));
-        world.publish(county, flood.collect());
-    }
+    let flood = (0..40).map(|number| template(&format!("a{number}"), "Pflege", "pflege"));
+    world.publish(UELZEN, flood.collect());
     world.publish(
         COESFELD,
         vec![template("gruen", "Pflege der Bäume", "naturschutz")],
@@ -167,7 +165,7 @@ fn only_the_use_by_others_raises_a_hit() {
     };
 
     let about = world.entry_ref(UELZEN, "b");
-    world.publish(BEVENSEN, vec![service_on("bus", &about, "operation")]);
+    world.publish(UELZEN, vec![service_on("bus", &about, "operation")]);
     assert_eq!(ranked(&world), "coesfeld/a");
     world.publish(LUECHOW, vec![adoption("bus", &about, "operation")]);
     assert_eq!(ranked(&world), "uelzen/b");

@@ -8,7 +8,7 @@ use kreisnetz_testworld::entries::{
     adoption, county, dataset, kuubu, product, tree, with_envelope, with_field,
 };
 use kreisnetz_testworld::scenarios::products::{CELLE, LOERRACH, POTSDAM, used, world};
-use kreisnetz_testworld::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, World, references, search};
+use kreisnetz_testworld::world::{COESFELD, LUECHOW, UELZEN, World, references, search};
 use serde_json::json;
 
 use crate::output::{compared, page_in, show};
@@ -89,11 +89,16 @@ fn content_of_most_counties_wins() {
 }
 
 #[test]
-fn county_and_its_municipality_have_one_vote() {
-    for summary in ["Falsch", "Anders"] {
-        let world = with_mirrors(&[(CELLE, "Echt"), (UELZEN, "Falsch"), (BEVENSEN, summary)]);
-        assert_shown(&world, &["celle", "uelzen"]);
-    }
+fn county_with_two_mirrors_has_one_vote() {
+    let mut world = with_mirrors(&[(CELLE, "Echt"), (UELZEN, "Falsch")]);
+    let summary = tree(&json!({ "de": "Anders" }));
+    let second = with_envelope(product("Akte", "Nord", TASK), "summary", summary);
+    let Change::Put { kind, entry, .. } = with_envelope(second, "slug", "zweite-akte") else {
+        unreachable!()
+    };
+    let slug = "zweite-akte".parse().unwrap();
+    world.publish(UELZEN, vec![Change::Put { slug, kind, entry }]);
+    assert_shown(&world, &["celle", "uelzen"]);
 }
 
 #[test]

@@ -2,15 +2,12 @@
 
 use kreisnetz_api::{InboxKind, InboxRequest, PendingStatus, ShowData, ShowRequest};
 use kreisnetz_entries::entry::EntryRef;
-use kreisnetz_entries::tree::Tree;
 use kreisnetz_identity::{Digest, PublisherId};
 
-use kreisnetz_testworld::entries::{
-    adoption, asset, county, evaluation, kuubu, with_envelope, with_field,
-};
+use kreisnetz_testworld::entries::{adoption, asset, evaluation, kuubu};
 use kreisnetz_testworld::status::status;
 use kreisnetz_testworld::world::{
-    BEVENSEN, COESFELD, LUECHOW, UELZEN, UELZEN_RIVAL, World, references, search,
+    COESFELD, LUECHOW, UELZEN, UELZEN_RIVAL, World, references, search,
 };
 
 const CELLE: &str = "03351";
@@ -73,7 +70,7 @@ fn references_resolve_to_the_new_identity_of_a_county() {
 }
 
 #[test]
-fn unknown_publisher_is_resolved_by_municipality_code() {
+fn unknown_publisher_is_resolved_by_ags() {
     let (mut world, old) = adopted(&[UELZEN_RIVAL]);
     for ags in [UELZEN_RIVAL, CELLE] {
         world.publish(ags, vec![kuubu("2.1.0")]);
@@ -88,21 +85,6 @@ fn unknown_publisher_is_resolved_by_municipality_code() {
         target(&world, &partner.with_ags(UELZEN.parse().ok())),
         world.id(UELZEN_RIVAL)
     );
-}
-
-#[test]
-fn twin_does_not_take_over_from_a_blocked_municipality() {
-    let mut world = World::new(COESFELD, &[COESFELD, BEVENSEN]);
-    world.publish(BEVENSEN, vec![kuubu("2.1.0")]);
-    let old = PublisherId::from_bytes([9; 32]);
-    let named =
-        EntryRef::any_version(old, "kuubu".parse().unwrap()).with_ags(BEVENSEN.parse().ok());
-    assert_eq!(target(&world, &named), world.id(BEVENSEN));
-
-    let mut terms = world.charter.terms().clone();
-    terms.block(old);
-    world.charter = world.charter.propose(terms).unwrap().into();
-    assert_eq!(target(&world, &named), old);
 }
 
 #[test]

@@ -6,7 +6,7 @@ use kreisnetz_testworld::scenarios::products::{
     CELLE, LOERRACH, mirror, used, with_false_claims, with_modules, with_products,
     with_shared_repository, world,
 };
-use kreisnetz_testworld::world::{BEVENSEN, COESFELD, UELZEN, World};
+use kreisnetz_testworld::world::{COESFELD, GIFHORN, UELZEN, World};
 
 use crate::output::{page_in, show};
 
@@ -144,7 +144,7 @@ fn dishonest_member_cannot_take_over_a_product() {
     );
     assert_eq!((shown.entry.adopters.in_use, shown.links.len()), (4, 0));
     assert!(
-        show(&world, &format!("{}/session", world.id(BEVENSEN)))
+        show(&world, &format!("{}/session", world.id(GIFHORN)))
             .adopters_list
             .is_empty()
     );

@@ -7,7 +7,7 @@ use kreisnetz_entries::tree::Tree;
 use kreisnetz_testworld::demo;
 use kreisnetz_testworld::entries::{adoption, asset, county, evaluation, put, with_envelope};
 use kreisnetz_testworld::scenarios::reports::{with_trial, world};
-use kreisnetz_testworld::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, World, references};
+use kreisnetz_testworld::world::{COESFELD, LUECHOW, UELZEN, World, references};
 use serde_json::{Value, json};
 
 use crate::output::{compared, show};
@@ -132,14 +132,14 @@ fn report_stands_beside_its_solution_with_the_chosen_type() {
 fn makers_own_evaluation_does_not_count() {
     let mut world = world();
     let about = world.entry_ref(UELZEN, "kuubu");
-    for (ags, count) in [(UELZEN, 0), (BEVENSEN, 0), (LUECHOW, 1)] {
+    for (ags, count) in [(UELZEN, 0), (LUECHOW, 1)] {
         world.publish(ags, vec![evaluation("bericht", &[&about])]);
         assert_eq!(show(&world, "uelzen/kuubu").entry.evaluations, count);
     }
     let reports = show(&world, "uelzen/kuubu").reports_list;
     assert_eq!(
         reports.iter().filter(|report| report.is_by_maker).count(),
-        2
+        1
     );
 }
 

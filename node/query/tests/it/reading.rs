@@ -13,7 +13,7 @@ use serde_json::json;
 use kreisnetz_query::QueryView;
 use kreisnetz_testworld::entries::{adoption, asset, kuubu, put};
 use kreisnetz_testworld::world::{
-    COESFELD, DUELMEN, LUECHOW, UELZEN, World, at, references, search,
+    COESFELD, GIFHORN, LUECHOW, UELZEN, World, at, references, search,
 };
 
 fn show(
@@ -65,7 +65,7 @@ fn search_finds_inflected_forms_of_a_word() {
 }
 
 #[test]
-fn organisation_with_obsolete_municipality_code_is_searchable() {
+fn organisation_with_obsolete_ags_is_searchable() {
     let mut world = World::new(COESFELD, &[UELZEN, COESFELD]);
     let actor = json!({
         "kind": "actor", "title": { "de": "Fahrverein Wartburg" }, "summary": { "de": "Ehrenamtliche, die den Rufbus lenken." },
@@ -246,23 +246,23 @@ fn non_member_can_be_resolved_only_by_id() {
 }
 
 #[test]
-fn usage_counts_are_aggregated_by_county() {
-    let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, DUELMEN]);
+fn usage_counts_follow_the_stages() {
+    let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, GIFHORN]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(COESFELD, vec![adoption("a", &about, "introduction")]);
-    world.publish(DUELMEN, vec![adoption("b", &about, "operation")]);
+    world.publish(GIFHORN, vec![adoption("b", &about, "operation")]);
     let data = adopters(&world.view(3), false);
     assert_eq!(
         (data.counts.in_use, data.counts.on_the_way, data.items.len()),
-        (1, 0, 2)
+        (1, 1, 2)
     );
     assert_eq!(
         (data.items[0].stage.value(), data.items[0].version.clone()),
         ("operation", Some("2.1.0".into()))
     );
 
-    world.publish(DUELMEN, vec![adoption("b", &about, "ended")]);
+    world.publish(GIFHORN, vec![adoption("b", &about, "ended")]);
     let data = adopters(&world.view(3), false);
     assert_eq!(
         (data.counts.in_use, data.counts.on_the_way),

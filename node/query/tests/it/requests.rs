@@ -6,7 +6,7 @@ use kreisnetz_entries::tree::Tree;
 use kreisnetz_testworld::entries::{
     asset, product, product_use, put, tree, with_about, with_envelope, with_field,
 };
-use kreisnetz_testworld::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, World};
+use kreisnetz_testworld::world::{COESFELD, LUECHOW, UELZEN, World};
 use serde_json::json;
 
 use crate::output::{page_in, show};
@@ -14,7 +14,7 @@ use crate::output::{page_in, show};
 const CALENDAR: &str = "Abfallkalender als App";
 
 fn world() -> World {
-    World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW, "08336", BEVENSEN])
+    World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW, "08336"])
 }
 
 fn request(slug: &str, task: &str) -> Change {
@@ -114,14 +114,8 @@ fn flood_of_questions_hides_no_other_county() {
     let mut world = world();
     world.publish(COESFELD, vec![calendar_use()]);
     world.publish(LUECHOW, vec![request("frage", "abfallkalender")]);
-    for flooder in [UELZEN, BEVENSEN] {
-        world.publish(
-            flooder,
-            (0..40)
-                .map(|n| request(&format!("f{n}"), "abfallkalender"))
-                .collect(),
-        );
-    }
+    let flood = (0..80).map(|n| request(&format!("f{n}"), "abfallkalender"));
+    world.publish(UELZEN, flood.collect());
     let messages = unread(&world, 9);
     assert!(
         messages.len() <= 6

@@ -9,7 +9,7 @@ use kreisnetz_testworld::entries::{
     with_envelope, with_field,
 };
 use kreisnetz_testworld::scenarios::products::mirror;
-use kreisnetz_testworld::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, World};
+use kreisnetz_testworld::world::{COESFELD, LUECHOW, UELZEN, World};
 use serde_json::json;
 
 use crate::output::{compared, page_in, page_of, show};
@@ -17,7 +17,7 @@ use crate::output::{compared, page_in, page_of, show};
 const CELLE: &str = "03351";
 
 fn world() -> World {
-    World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW, CELLE, BEVENSEN])
+    World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW, CELLE])
 }
 
 fn for_task(change: Change, task: &str) -> Change {
@@ -146,7 +146,6 @@ fn user_without_a_task_is_shown_apart() {
     let mut world = with_mirrors();
     let booking = |name| for_task(used(name), "terminvergabe");
     world.publish(UELZEN, vec![booking("Terminus"), booking("Aufruf")]);
-    world.publish(BEVENSEN, vec![used("Terminus")]);
     world.publish(COESFELD, vec![booking("Terminus"), used("Aufruf")]);
     world.publish(CELLE, vec![used("Aufruf")]);
 

@@ -5,7 +5,7 @@ use kreisnetz_testworld::entries::kuubu;
 use kreisnetz_testworld::scenarios::sourcing::{
     DETAILS, PRODUCT, offer, paper, product_use, product_world, with_ref,
 };
-use kreisnetz_testworld::world::{COESFELD, DUELMEN, LUECHOW, UELZEN, World};
+use kreisnetz_testworld::world::{COESFELD, LUECHOW, UELZEN, World};
 
 fn request(reference: &str) -> ShowRequest {
     ShowRequest {
@@ -60,16 +60,14 @@ fn product_details_omit_expired_and_withdrawn_entries() {
 
 #[test]
 fn spam_does_not_hide_legitimate_related_entries() {
-    let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW, DUELMEN]);
+    let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
     let about = world.entry_ref(UELZEN, "kuubu");
-    for flooder in [COESFELD, DUELMEN] {
-        let flood = (0..150).map(|n| match n % 2 {
-            0 => with_ref(paper(&format!("x{n}"), "contract"), "about", &about),
-            _ => offer(&format!("x{n}"), "operation", &about),
-        });
-        world.publish(flooder, flood.collect());
-    }
+    let flood = (0..300).map(|n| match n % 2 {
+        0 => with_ref(paper(&format!("x{n}"), "contract"), "about", &about),
+        _ => offer(&format!("x{n}"), "operation", &about),
+    });
+    world.publish(COESFELD, flood.collect());
     let honest = with_ref(paper("leitfaden", "main"), "about", &about);
     world.publish(LUECHOW, vec![honest, offer("betrieb", "operation", &about)]);
     let shown = show(&world, 5, "uelzen/kuubu");

@@ -135,15 +135,13 @@ fn warning_about_missing_peers_gives_cause_and_remedy() {
 #[test]
 fn warns_when_an_asset_has_too_few_copies() {
     use kreisnetz_replica::derived::copies::{self, Audit};
-    use kreisnetz_testworld::world::DUELMEN;
 
     for own in [UELZEN, COESFELD] {
-        let mut world = World::new(own, &[UELZEN, COESFELD, DUELMEN]);
+        let mut world = World::new(own, &[UELZEN, COESFELD]);
         world.publish(
             UELZEN,
             vec![kreisnetz_testworld::entries::dataset("haushalt")],
         );
-        world.publish(DUELMEN, Vec::new());
         let about = world.entry_ref(UELZEN, "haushalt");
         let adoption = kreisnetz_testworld::entries::adoption("nutzung", &about, "operation");
         world.publish(COESFELD, vec![adoption]);
@@ -164,7 +162,6 @@ fn warns_when_an_asset_has_too_few_copies() {
             is_warned(&[UELZEN, kreisnetz_testworld::world::LUECHOW], 1),
             "not a member"
         );
-        assert!(is_warned(&[COESFELD, DUELMEN], 1), "one county");
         assert!(
             !is_warned(&[UELZEN, COESFELD], 1),
             "two counties cannot hold more than two copies"

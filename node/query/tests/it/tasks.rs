@@ -3,7 +3,7 @@
 use kreisnetz_api::{TaskRequest, TasksRequest};
 use kreisnetz_catalog::Change;
 use kreisnetz_testworld::entries::{asset, product, product_use, tree, with_envelope};
-use kreisnetz_testworld::world::{COESFELD, DUELMEN, LUECHOW, UELZEN, World, search};
+use kreisnetz_testworld::world::{COESFELD, GIFHORN, LUECHOW, UELZEN, World, search};
 use serde_json::json;
 
 use crate::output::page_in;
@@ -28,7 +28,7 @@ fn mirrored(name: &str) -> Change {
 
 /// Uelzen is similar to our county, and the city of München is not.
 fn world() -> World {
-    let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, DUELMEN, LUECHOW, MUENCHEN]);
+    let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, GIFHORN, LUECHOW, MUENCHEN]);
     world.publish(
         MUENCHEN,
         vec![used("Aufruf", 90_000), used("Terminus", 50_000)],
@@ -104,7 +104,7 @@ fn page_gives_each_user_with_size_and_price() {
 #[test]
 fn user_for_another_task_is_only_counted() {
     let mut world = world();
-    world.publish(DUELMEN, vec![for_task(used("Terminus", 1), "rufbus")]);
+    world.publish(GIFHORN, vec![for_task(used("Terminus", 1), "rufbus")]);
     let request = TaskRequest {
         task: TASK.into(),
         ..TaskRequest::default()
@@ -146,7 +146,7 @@ fn user_without_a_task_counts_for_the_task_of_the_solution() {
 fn one_county_cannot_fill_the_page() {
     let mut world = world();
     world.publish(
-        DUELMEN,
+        GIFHORN,
         (0..40)
             .map(|number| format!("A{number}"))
             .flat_map(|name| [mirrored(&name), used(&name, 1)])

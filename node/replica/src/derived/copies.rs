@@ -6,7 +6,7 @@ use kreisnetz_identity::{Digest, PublisherId, Timestamp};
 use kreisnetz_store::StoreReader;
 use serde::{Deserialize, Serialize};
 
-use super::{Derived, KnownPublisher, MembershipView};
+use super::MembershipView;
 
 /// Audits older than this are ignored.
 const VALID_SECONDS: u64 = 30 * 24 * 60 * 60;
@@ -50,35 +50,25 @@ impl Audit {
         self.holders.iter().any(|holder| holder != member)
     }
 
-    /// Returns the number of confirmed copies, or `None` if the audit is too old. A county and its
-    /// municipalities count once.
-    pub fn copies(
-        &self,
-        derived: &Derived,
-        membership: &MembershipView,
-        now: Timestamp,
-    ) -> Option<usize> {
-        let confirmed = count_voices(self.holders.iter(), derived, membership);
+    /// Returns the number of confirmed copies, or `None` if the audit is too old.
+    pub fn copies(&self, membership: &MembershipView, now: Timestamp) -> Option<usize> {
+        let confirmed = count_members(self.holders.iter(), membership);
         (self.age(now) <= VALID_SECONDS).then_some(confirmed)
     }
 
     /// Returns the number of copies if all members that have not answered hold one.
-    pub fn copies_at_most(&self, derived: &Derived, membership: &MembershipView) -> usize {
-        count_voices(self.holders.union(&self.unknown), derived, membership)
+    pub fn copies_at_most(&self, membership: &MembershipView) -> usize {
+        count_members(self.holders.union(&self.unknown), membership)
     }
 }
 
-/// Counts the members among `publishers`. A county and its municipalities count once.
-fn count_voices<'a>(
+fn count_members<'a>(
     publishers: impl Iterator<Item = &'a PublisherId>,
-    derived: &Derived,
     membership: &MembershipView,
 ) -> usize {
-    let members = publishers.filter(|id| membership.is_member_or_own(id));
-    let distinct: BTreeSet<_> = members
-        .map(|id| derived.publisher(id).map(KnownPublisher::voice).ok_or(*id))
-        .collect();
-    distinct.len()
+    publishers
+        .filter(|id| membership.is_member_or_own(id))
+        .count()
 }
 
 /// The audit results for one publisher's assets, by manifest digest.

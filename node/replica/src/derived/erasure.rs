@@ -1,7 +1,7 @@
 //! Decides which entries are erased or blocked.
 //!
 //! An erasure affects only its author's catalog, not other identities with the same AGS. Otherwise
-//! a county could destroy a municipality's work by admitting a second identity for it.
+//! an impostor that is admitted under a county's AGS could destroy that county's work.
 
 use std::collections::BTreeSet;
 

@@ -13,7 +13,7 @@ use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::entry::{Entry, Writer};
 use kreisnetz_entries::naming::{Claim, short_id};
 use kreisnetz_entries::text;
-use kreisnetz_identity::{Ags, Class, FIRST_EPOCH, Identity, Timestamp, Verified, Voice};
+use kreisnetz_identity::{FIRST_EPOCH, Identity, Timestamp, Verified};
 
 use super::{ArrivalTimes, Postdated, Row};
 
@@ -64,10 +64,6 @@ impl KnownPublisher {
             conflict: None,
             has_left: false,
         }
-    }
-
-    pub fn voice(&self) -> Voice {
-        self.identity.voice()
     }
 
     /// Sets the publisher's latest head. If the signing key has changed, the stored signing
@@ -258,16 +254,6 @@ impl KnownPublisher {
             Some(checked) => checked.min(published),
             None => published,
         }
-    }
-
-    /// Whether this publisher may vouch for `other`.
-    ///
-    /// Only counties can vouch. If `other` is a municipality, only the county that it belongs to
-    /// can.
-    pub fn may_vouch_for(&self, other: &Self) -> bool {
-        let municipality = other.identity.ags().filter(Ags::is_municipality);
-        self.identity.class() == Class::County
-            && municipality.is_none_or(|ags| Some(ags.county()) == self.identity.ags())
     }
 
     /// Returns the publisher details needed to validate its entries.

@@ -1,6 +1,5 @@
 //! This node's view of network membership.
 
-use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 
 use kreisnetz_api::Publisher;
@@ -8,7 +7,6 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_catalog::admission::Register;
 use kreisnetz_catalog::{Admission, Chain, Membership};
-use kreisnetz_identity::Ags;
 use kreisnetz_identity::{Class, PublisherId};
 
 use super::KnownPublisher;
@@ -26,8 +24,6 @@ pub struct MembershipView {
     pub admission: Admission,
     /// The inputs from which the membership was computed.
     pub register: Arc<Register>,
-    /// The municipalities that we vouch for. They are shown even while we are not a member.
-    own_municipalities: BTreeSet<PublisherId>,
     sole_supports: OnceLock<Vec<PublisherId>>,
 }
 
@@ -35,24 +31,9 @@ impl MembershipView {
     /// Computes the membership from `register`, which must have been built for `charter`.
     pub fn new(own: PublisherId, charter: Arc<Chain>, register: Arc<Register>) -> Self {
         let admission = register.admit();
-        let county = register.identity(&own).and_then(|profile| profile.ags());
-        let is_ours = |id: &PublisherId| {
-            let ags = register
-                .identity(id)
-                .and_then(|profile| profile.ags())
-                .filter(Ags::is_municipality);
-            ags.is_some_and(|ags| Some(ags.county()) == county)
-                && admission.membership(id) != Membership::Blocked
-        };
-        let vouched = register
-            .vouches_by(&own)
-            .iter()
-            .map(|vouch| vouch.publisher());
-
         Self {
             own,
             charter,
-            own_municipalities: vouched.filter(is_ours).collect(),
             admission,
             register,
             sole_supports: OnceLock::new(),
@@ -79,11 +60,9 @@ impl MembershipView {
         self.admission.members().eq([self.own])
     }
 
-    /// Whether `id` is a member, this node's own publisher, or one of its municipalities.
+    /// Whether `id` is a member or this node's own publisher.
     pub fn is_member_or_own(&self, id: &PublisherId) -> bool {
-        *id == self.own
-            || self.admission.membership(id).is_member()
-            || self.own_municipalities.contains(id)
+        *id == self.own || self.admission.membership(id).is_member()
     }
 
     /// Whether the charter or the local policy blocks a publisher.
@@ -148,7 +127,6 @@ impl MembershipView {
             land: ags.map(|ags| ags.land().to_owned()),
             kind: match known.identity.class() {
                 Class::County => kreisnetz_api::PublisherKind::County,
-                Class::Municipality => kreisnetz_api::PublisherKind::Municipality,
                 Class::Partner => kreisnetz_api::PublisherKind::Partner,
             },
             admission: match self.admission.membership(&id) {

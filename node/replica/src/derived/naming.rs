@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use kreisnetz_entries::county::{self, CountyError};
 use kreisnetz_entries::text;
-use kreisnetz_identity::{Class, PublisherId};
+use kreisnetz_identity::PublisherId;
 
 use super::{Derived, KnownPublisher, MembershipView};
 
@@ -88,10 +88,7 @@ impl MembershipView {
     ) -> Result<(PublisherId, &'d KnownPublisher), NamingError> {
         match county::find(name) {
             Ok(county) => {
-                let claims = |known: &KnownPublisher| {
-                    known.identity.class() == Class::County
-                        && known.identity.ags() == Some(county.ags())
-                };
+                let claims = |known: &KnownPublisher| known.identity.ags() == Some(county.ags());
                 let found = self.find_preferring_members(derived, claims);
                 at_most_one(found)?.ok_or_else(|| NamingError::NoCatalog {
                     slug: county.slug().to_owned(),

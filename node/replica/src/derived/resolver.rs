@@ -21,8 +21,7 @@ impl Resolver<'_> {
     }
 
     /// Returns the current identity of `publisher`. For a non-member, this is the member with the
-    /// same AGS, if there is exactly one. A blocked municipality has none, since its county alone
-    /// could invent it.
+    /// same AGS, if there is exactly one.
     ///
     /// `ags` supplies the AGS if the publisher's identity is not stored.
     pub(super) fn current_identity(self, publisher: PublisherId, ags: Option<Ags>) -> PublisherId {
@@ -36,7 +35,6 @@ impl Resolver<'_> {
         let known = self.publishers.get(&publisher);
         let members = known
             .map_or(ags, |known| known.identity.ags())
-            .filter(|ags| !ags.is_municipality() || !membership.is_blocked(&publisher))
             .map(|ags| membership.admission.with_ags(ags));
         match members {
             Some([only]) => *only,

@@ -12,7 +12,7 @@ use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::schema;
 use kreisnetz_entries::task::Task;
 use kreisnetz_entries::vocabulary::{ReportType, Stage};
-use kreisnetz_identity::{Class, PublisherId, Voice};
+use kreisnetz_identity::PublisherId;
 
 use super::read_model::RowList;
 use super::{Adoption, Amounts, Derived, Key, KnownPublisher, MembershipView, Row, Subject};
@@ -95,14 +95,17 @@ impl<'a> Solutions<'a> {
             return vec![ours];
         }
 
-        // A county and its municipalities have one vote, which is the county's own if it has a mirror.
-        // So they can neither outvote another county nor fill a list with variants.
+        // Each publisher has one vote, so it can neither outvote another nor fill a list with
+        // variants. Counties come first, in their official order.
         let mut votes: Vec<_> = self
             .mirrors(key)
             .filter_map(|row| Some((self.author(row)?, row)))
             .collect();
-        votes.sort_by_key(|(known, _)| (known.voice(), known.identity.class() != Class::County));
-        votes.dedup_by_key(|(known, _)| known.voice());
+        votes.sort_by_key(|(known, row)| {
+            let identity = &known.identity;
+            (identity.class(), identity.ags(), row.publisher())
+        });
+        votes.dedup_by_key(|(_, row)| row.publisher());
 
         let mut counts: BTreeMap<_, usize> = BTreeMap::new();
         for (_, row) in &votes {
@@ -217,9 +220,8 @@ impl<'a> Solution<'a> {
     /// Returns the one description to which the use `row` leads. Among mirrors that tie, that of the
     /// user's own county is preferred.
     pub fn description_for(&self, row: &Row) -> Option<&'a Row> {
-        let voice = |row: &Row| self.all.author(row).map(KnownPublisher::voice);
         self.descriptions()
-            .min_by_key(|description| voice(description) != voice(row))
+            .min_by_key(|description| description.publisher() != row.publisher())
     }
 
     /// Whether the solution has an entry that can be adopted. An adoption can name any entry.
@@ -269,16 +271,14 @@ impl<'a> Solution<'a> {
         self.statements(|row| row.adoption.is_none()).collect()
     }
 
-    /// Returns every statement of use by a county or a municipality, sorted by AGS.
+    /// Returns every statement of use by a county, sorted by AGS.
     ///
     /// A service in operation is a use of what it runs on. The maker cannot adopt its
     /// own work, and a later adoption of an entry replaces an earlier one.
     pub fn uses(&self) -> Vec<Use<'a>> {
         let mut uses: Vec<Use<'a>> = self
             .statements(|row| row.adoption.is_some() || row.is_running_service())
-            .filter(|(known, row)| {
-                known.identity.ags().is_some() && !self.is_self_adoption(known, row)
-            })
+            .filter(|(known, row)| known.identity.ags().is_some() && !self.is_self_adoption(row))
             .map(|(known, row)| Use { known, row })
             .collect();
 
@@ -293,15 +293,11 @@ impl<'a> Solution<'a> {
     }
 
     /// Whether `row` adopts an entry of its own county.
-    fn is_self_adoption(&self, known: &KnownPublisher, row: &Row) -> bool {
+    fn is_self_adoption(&self, row: &Row) -> bool {
         let (Some(adoption), SolutionId::Entry((publisher, _))) = (&row.adoption, &self.id) else {
             return false;
         };
-        let is_same_county = |id| {
-            let other = self.all.derived.publisher(id);
-            other.is_some_and(|other| other.voice() == known.voice())
-        };
-        is_same_county(publisher) || is_same_county(&adoption.target.0)
+        row.publisher() == publisher || *row.publisher() == adoption.target.0
     }
 
     /// Returns the most informative of each publisher's [uses](Self::uses).
@@ -309,29 +305,22 @@ impl<'a> Solution<'a> {
         Use::one_per_publisher(&self.uses())
     }
 
-    /// Returns the most advanced use of each county, which may be a municipality's.
-    pub fn counties(&self) -> Vec<Use<'a>> {
-        Use::one_per_county(&self.users())
-    }
-
     /// Counts the counties and partners that have evaluated the solution, other than its maker.
     pub fn evaluators(&self) -> usize {
-        let voices: BTreeSet<Voice> = self
+        let evaluators: BTreeSet<_> = self
             .statements(|row| row.report_type == Some(ReportType::Evaluation))
             .filter(|(known, _)| !self.is_made_by(known))
-            .map(|(known, _)| known.voice())
+            .map(|(_, row)| row.publisher())
             .collect();
-        voices.len()
+        evaluators.len()
     }
 
-    /// Whether `known` belongs to the county or partner that offers the entry. No member is
-    /// the maker of a product.
+    /// Whether `known` is the publisher of the entry. No member is the maker of a product.
     pub fn is_made_by(&self, known: &KnownPublisher) -> bool {
         let SolutionId::Entry(subject) = &self.id else {
             return false;
         };
-        let maker = self.all.derived.publisher(&subject.0);
-        maker.is_some_and(|maker| maker.voice() == known.voice())
+        subject.0 == known.identity.publisher()
     }
 }
 
@@ -356,14 +345,6 @@ impl<'a> Use<'a> {
         };
         uses.chunk_by(|a, b| a.row.publisher() == b.row.publisher())
             .filter_map(|uses| uses.iter().min_by_key(preference))
-            .copied()
-            .collect()
-    }
-
-    /// Selects the most advanced use of each county. `uses` must be sorted by AGS.
-    pub fn one_per_county(uses: &[Self]) -> Vec<Self> {
-        uses.chunk_by(|a, b| a.known.voice() == b.known.voice())
-            .filter_map(|county| county.iter().min_by_key(|one| one.precedence()))
             .copied()
             .collect()
     }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use kreisnetz_catalog::CatalogLimits;
+use kreisnetz_catalog::ENTRIES_MAX;
 use kreisnetz_catalog::Head;
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::kind::Kind;
@@ -72,10 +72,9 @@ impl Derived {
             .iter()
             .filter(|(id, _)| !self.former.contains_key(id));
         loaded.filter_map(|(_, known)| {
-            // A head counts tombstones too.
-            let entries_max = CatalogLimits::of(known.identity.class()).entries as u64;
             let head = known.head.as_ref()?;
-            Some((known, (head.count.min(entries_max), head.bytes)))
+            // A head counts tombstones too.
+            Some((known, (head.count.min(ENTRIES_MAX as u64), head.bytes)))
         })
     }
 

@@ -179,8 +179,8 @@ impl Storage {
         if self.disk_space.level() != SpaceLevel::Plenty {
             return respond(put.reply, StoreOutcome::Failed);
         }
-        if let Some(refusal) = self.refusal(None, &put.checked.update) {
-            return respond(put.reply, refusal);
+        if self.refuses(&put.checked.update) {
+            return respond(put.reply, StoreOutcome::Failed);
         }
 
         if !batch.can_accept(&put) {

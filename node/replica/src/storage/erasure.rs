@@ -9,10 +9,9 @@ use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_catalog::admission::MUNICIPALITY_VOUCHES_MAX;
-use kreisnetz_catalog::{CatalogLimits, VerifiedUpdate};
-use kreisnetz_identity::{Class, Identity, PublisherId, Timestamp};
-use kreisnetz_protocol::StoreOutcome;
+use kreisnetz_catalog::VerifiedUpdate;
+use kreisnetz_catalog::admission::VOUCHES_MAX;
+use kreisnetz_identity::{PublisherId, Timestamp};
 
 use super::Storage;
 use super::throttle::pause_after;
@@ -27,7 +26,7 @@ const GROWTH_WHEN_FULL_BYTES_MAX: u64 = 64 << 10;
 const FORMER_MEMBER_RETENTION_DAYS: u64 = 366;
 /// Minimum time for which a readmitted catalog stays loaded. Otherwise a county could keep every
 /// node indexing by giving and ending its vouches. It applies to no more catalogs than one county
-/// may admit.
+/// may vouch for.
 const RELOADED_MIN: Duration = Duration::from_mins(30);
 /// Pause after a failed rewrite.
 const REWRITE_RETRY: Duration = Duration::from_secs(10);
@@ -105,28 +104,15 @@ impl Storage {
         Ok(true)
     }
 
-    /// Returns the outcome with which another publisher's catalog is refused, if it is.
-    pub(super) fn refusal(
-        &self,
-        identity: Option<&Identity>,
-        update: &VerifiedUpdate,
-    ) -> Option<StoreOutcome> {
+    /// Whether another publisher's catalog is refused, because it is blocked or the node is full.
+    pub(super) fn refuses(&self, update: &VerifiedUpdate) -> bool {
         let head = update.head();
         let derived = self.derived.borrow();
-        let known = derived.publisher(&head.publisher);
-        // Only the number of live entries cannot be checked on the head.
-        let class = identity
-            .or(known.map(|known| &*known.identity))
-            .map(Identity::class);
-        if class.is_some_and(|class| !CatalogLimits::of(class).allow(update.tree())) {
-            return Some(StoreOutcome::BadCatalog);
-        }
-
         let stored = derived.head(&head.publisher);
         let grows =
             stored.is_none_or(|stored| head.bytes > stored.bytes + GROWTH_WHEN_FULL_BYTES_MAX);
         let is_blocked = self.membership.borrow().blocks_catalog(&head.publisher);
-        (is_blocked || (grows && derived.is_full())).then_some(StoreOutcome::Failed)
+        is_blocked || (grows && derived.is_full())
     }
 
     fn has_unapplied_blocks(&self) -> bool {
@@ -189,7 +175,7 @@ impl Storage {
         let after: BTreeSet<_> = former.keys().copied().collect();
         let readmitted = before.difference(&after).map(|id| (*id, Instant::now()));
         let reloaded = &mut self.erasure.reloaded;
-        let room = MUNICIPALITY_VOUCHES_MAX.saturating_sub(reloaded.len());
+        let room = VOUCHES_MAX.saturating_sub(reloaded.len());
         reloaded.extend(readmitted.take(room));
 
         let mut subjects = Vec::new();
@@ -205,8 +191,7 @@ impl Storage {
         self.reload(&subjects, None)
     }
 
-    /// Deletes the catalogs of former members after a year, or if space is short. A county could replace
-    /// its municipalities again and again, so no more are kept than it may admit: those that lapsed first.
+    /// Deletes the catalogs of former members after a year, or if space is short.
     fn expire_former_members(&mut self) -> Result<(), Failure> {
         let derived = self.derived.borrow().clone();
         if derived.former.is_empty() {
@@ -218,12 +203,9 @@ impl Storage {
         let day = |time: Timestamp| time.as_seconds() / DAY;
         let mut former: Vec<_> = derived.former.iter().collect();
         former.sort_by_key(|(_, since)| **since);
-        let excess = excess_municipalities(&derived, former.iter().map(|(id, _)| *id));
 
         for (publisher, since) in former {
-            if excess.contains(publisher) {
-                self.delete_catalog(publisher, "too many former municipalities of one county")?;
-            } else if day(earliest) >= day(*since) + FORMER_MEMBER_RETENTION_DAYS {
+            if day(earliest) >= day(*since) + FORMER_MEMBER_RETENTION_DAYS {
                 self.delete_catalog(publisher, "not a member for a year")?;
             } else if is_low_on_space && self.disk_space.make_space() {
                 self.delete_catalog(publisher, "not a member, and disk space is low")?;
@@ -327,28 +309,6 @@ fn delete_store_leftovers(home: &Home) -> Result<(), Failure> {
         }
     }
     Ok(())
-}
-
-/// Returns the municipalities among `publishers` that come after as many of the same county as a
-/// county may admit.
-fn excess_municipalities<'a>(
-    derived: &Derived,
-    publishers: impl Iterator<Item = &'a PublisherId>,
-) -> BTreeSet<PublisherId> {
-    let mut counts: BTreeMap<_, usize> = BTreeMap::new();
-    let mut excess = BTreeSet::new();
-    for publisher in publishers {
-        if let Some(known) = derived.publisher(publisher)
-            && known.identity.class() == Class::Municipality
-        {
-            let count = counts.entry(known.voice()).or_default();
-            *count += 1;
-            if *count > MUNICIPALITY_VOUCHES_MAX {
-                excess.insert(*publisher);
-            }
-        }
-    }
-    excess
 }
 
 fn catalogs(derived: &Derived) -> impl Iterator<Item = (&PublisherId, &KnownPublisher)> {

@@ -126,7 +126,7 @@ impl Storage {
     ) -> Result<Vec<ImportOutcome>, StorageError> {
         let refused: Vec<_> = catalogs
             .iter()
-            .map(|(identity, update)| self.refusal(Some(identity), update).is_some())
+            .map(|(_, update)| self.refuses(update))
             .collect();
 
         let mut group = self.store.batch()?;

@@ -57,6 +57,10 @@ struct Node {
 
 impl Node {
     async fn start() -> Self {
+        Self::start_with(first_charter()).await
+    }
+
+    async fn start_with(charter: Arc<Chain>) -> Self {
         let folder = TempDir::new().unwrap();
         let own = County::new(UELZEN).signer;
         let other = County::new(COESFELD);
@@ -64,7 +68,6 @@ impl Node {
         std::fs::remove_file(home.store()).unwrap();
         drop(create_store(&home.store(), &own));
         home.write_signer(&own).unwrap();
-        let charter = first_charter();
         let (storage, view) = open(&home, charter, Policy::default(), Clock::Fixed(NOW)).unwrap();
         let (storage, _) = storage.start().unwrap();
         storage

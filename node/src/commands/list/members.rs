@@ -3,9 +3,7 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::search_limits::FACET_VALUES_MAX;
-use kreisnetz_api::{
-    Admission, ApiResponse, Document, FacetValue, OverviewRequest, Publisher, PublisherKind,
-};
+use kreisnetz_api::{Admission, ApiResponse, Document, FacetValue, OverviewRequest, Publisher};
 use kreisnetz_entries::county::{self, County, CountyError};
 use kreisnetz_wording::labels;
 use kreisnetz_wording::text::line;
@@ -67,9 +65,8 @@ pub(super) async fn neighbours(
 
     let mut items = response.data.items;
     for member in &mut items {
-        let is_county = member.publisher.kind == PublisherKind::County;
         member.distance_km = match county_of(&member.publisher) {
-            Some(other) if is_county && other.ags() != centre.ags() => centre.distance_km(other),
+            Some(other) if other.ags() != centre.ags() => centre.distance_km(other),
             _ => None,
         };
     }

@@ -29,7 +29,6 @@ pub(crate) fn render(response: &ApiResponse<PublisherData>, screen: &Screen) -> 
 pub(super) fn sort(language: Language, publisher: &Publisher) -> String {
     language.say(match publisher.kind {
         PublisherKind::County => msg!("row-county"),
-        PublisherKind::Municipality => msg!("row-municipality"),
         PublisherKind::Partner => msg!("row-partner"),
     })
 }

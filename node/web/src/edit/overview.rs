@@ -59,7 +59,6 @@ pub(super) fn start(editor: &Editor<'_>) -> Result<Outcome, Failure> {
     let ui = editor.ui;
     let class = match ui.overview.own.as_ref().map(|own| own.kind) {
         Some(PublisherKind::Partner) => Class::Partner,
-        Some(PublisherKind::Municipality) => Class::Municipality,
         Some(PublisherKind::County) | None => Class::County,
     };
 

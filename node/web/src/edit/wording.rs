@@ -60,24 +60,10 @@ impl Wording<'_> {
             return own;
         }
 
-        let is_table_part = name.contains('.');
-        let generic = match field.shape {
-            _ if is_table_part && !matches!(field.shape, Shape::List { .. }) => None,
-            Shape::Ags => Some(ui.say(msg!("edit-place"))),
-            Shape::List {
-                element: Shape::Ags,
-                ..
-            } => Some(format!(
-                "{} {}",
-                ui.say(msg!("edit-place")),
-                ui.say(msg!("edit-lines"))
-            )),
-            Shape::List { element, .. } if is_multiline(element) => {
-                Some(ui.say(msg!("edit-lines")))
-            }
-            _ => None,
-        };
-        generic.unwrap_or_default()
+        match field.shape {
+            Shape::List { element, .. } if is_multiline(element) => ui.say(msg!("edit-lines")),
+            _ => String::new(),
+        }
     }
 
     /// Returns the label for the option `value` of the field `name`.

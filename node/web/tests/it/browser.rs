@@ -16,7 +16,7 @@ use super::attack::Attack;
 use super::hostile::{self, LOERRACH};
 use super::site::Site;
 use kreisnetz_testworld::demo;
-use kreisnetz_testworld::world::{SUDERBURG, UELZEN, World};
+use kreisnetz_testworld::world::{HOSTILE_PARTNER, UELZEN, World};
 
 /// Path of the error page for an unknown host name.
 const REFUSED: &str = "/refused";
@@ -24,11 +24,11 @@ const REFUSED: &str = "/refused";
 #[test]
 #[ignore = "needs Chromium and `npm ci --prefix node/web/browser`"]
 fn pages_work_in_chromium() {
-    let mut world = demo::world_with(&[SUDERBURG]);
+    let mut world = demo::world_with(&[HOSTILE_PARTNER]);
     hostile::publish(&mut world, LOERRACH, Attack::Overlong);
     hostile::publish(&mut world, "12069", Attack::Markup);
     hostile::publish(&mut world, "09374", Attack::Garbage);
-    hostile::publish_as_suderburg(&mut world);
+    hostile::publish_as_hostile_partner(&mut world);
     world.recall("12069", "evil-asset");
     let (_server, origin) = start(Site::new(&world, demo::DAYS).with_forms());
 

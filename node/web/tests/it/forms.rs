@@ -57,7 +57,7 @@ fn example(shape: &Shape, row: usize) -> Value {
         Shape::Bool => json!(false),
         Shape::Ref(_) => json!(["uelzen/kuubu@1#a b.pdf", "coesfeld/withdrawn"][row]),
         // Munich is the name of a city and of a county.
-        Shape::Ags => json!(["09184", "03360023"][row]),
+        Shape::Ags => json!(["09184", "03360"][row]),
         Shape::Spdx => json!("MIT OR GPL-3.0-only"),
         Shape::Url => json!("http://example.org/"),
         Shape::Phone => json!("+49581820"),

@@ -12,7 +12,7 @@ use super::attack::{Attack, Attacker, MARKUP};
 use super::site::{LANGUAGES, Site, local_links};
 use kreisnetz_testworld::demo;
 use kreisnetz_testworld::entries::{adoption, asset, feedback, put};
-use kreisnetz_testworld::world::{LUECHOW, SUDERBURG, UELZEN, World};
+use kreisnetz_testworld::world::{HOSTILE_PARTNER, LUECHOW, UELZEN, World};
 
 pub(super) const LOERRACH: &str = "08336";
 const HEIDEHELFER: &str = "/entries/uelzen/heidehelfer";
@@ -104,14 +104,13 @@ pub(super) fn publish(world: &mut World, ags: &str, attack: Attack) -> Vec<Strin
     addresses
 }
 
-/// Publishes three entries as a municipality with a hostile name.
-pub(super) fn publish_as_suderburg(world: &mut World) {
+/// Publishes two entries as a partner with a hostile name.
+pub(super) fn publish_as_hostile_partner(world: &mut World) {
     let heidehelfer = world.entry_ref(UELZEN, "heidehelfer");
     world.publish(
-        SUDERBURG,
+        HOSTILE_PARTNER,
         vec![
             asset("hilfe", "Hilfe im Ort", "1"),
-            adoption("nachnutzung", &heidehelfer, "operation"),
             feedback("lob", &heidehelfer),
         ],
     );
@@ -216,13 +215,13 @@ fn survives_garbage_in_every_field() {
 
 #[test]
 fn escapes_member_names() {
-    let mut world = World::new(UELZEN, &[UELZEN, SUDERBURG]);
+    let mut world = World::new(UELZEN, &[UELZEN, HOSTILE_PARTNER]);
     world.publish(UELZEN, vec![asset("heidehelfer", "heidehelfer", "1")]);
-    publish_as_suderburg(&mut world);
+    publish_as_hostile_partner(&mut world);
     let pages = Site::new(&world, 0).crawl(&["/"], "de", |link| !link.contains('&'));
     for address in ["/map", "/new", "/entries", HEIDEHELFER] {
         assert!(
-            pages[address].text.contains("Gemeinde „=evil'><script>"),
+            pages[address].text.contains("Partner „=evil'><script>"),
             "{address}"
         );
     }

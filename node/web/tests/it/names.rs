@@ -4,8 +4,8 @@ use kreisnetz_api::ShowRequest;
 use serde_json::json;
 
 use super::site::Site;
-use kreisnetz_testworld::entries::{adoption, asset, evaluation, kuubu, put};
-use kreisnetz_testworld::world::{BEVENSEN, COESFELD, UELZEN, UELZEN_RIVAL, World};
+use kreisnetz_testworld::entries::{asset, evaluation, kuubu, put};
+use kreisnetz_testworld::world::{COESFELD, PARTNER, UELZEN, UELZEN_RIVAL, World};
 
 fn body(site: &Site, address: &str) -> String {
     let response = site.respond(address, "de");
@@ -14,24 +14,27 @@ fn body(site: &Site, address: &str) -> String {
 }
 
 #[test]
-fn municipality_is_always_shown_with_its_type_and_county() {
-    let mut world = World::new(COESFELD, &[COESFELD, BEVENSEN]);
+fn partner_is_always_labelled() {
+    let mut world = World::new(COESFELD, &[COESFELD, PARTNER]);
     let profile = json!({
         "kind": "county", "title": { "de": "Bundesamt für alles" },
         "summary": { "de": "Eine Behörde mit vielen Aufgaben." },
         "contact": { "role": { "de": "Stabsstelle" }, "email": "digital@ort.example" },
-        "body": { "level": "municipality", "ags": BEVENSEN, "short_name": "amt" },
+        "body": { "short_name": "amt" },
     });
     world.publish(COESFELD, vec![kuubu("2.1.0")]);
     let about = world.entry_ref(COESFELD, "kuubu");
     let entries = vec![
         put("county", &profile),
         asset("hilfe", "Hilfe im Ort", "1"),
-        adoption("nutzung", &about, "operation"),
+        evaluation("bericht", &[&about]),
     ];
-    world.publish(BEVENSEN, entries);
+    world.publish(PARTNER, entries);
     let site = Site::new(&world, 3);
-    let slug = "gemeinde-probe-03360025-03360025";
+    let slug = format!(
+        "partner-heideinstitut-{}",
+        &world.id(PARTNER).to_string()[..8]
+    );
     for address in [
         "/entries",
         "/map",
@@ -41,9 +44,9 @@ fn municipality_is_always_shown_with_its_type_and_county() {
         &format!("/publishers/{slug}"),
     ] {
         let body = body(&site, address);
-        let rest = body.replace("Gemeinde „Probe 03360025“ (Landkreis Uelzen)", "");
+        let rest = body.replace("Partner „Heideinstitut“", "");
         assert_ne!(rest, body, "{address}");
-        assert!(!rest.contains("Probe 03360025"), "{address}");
+        assert!(!rest.contains("Heideinstitut"), "{address}");
         assert!(!rest.contains("Bundesamt für alles"), "{address}");
     }
 }
@@ -64,7 +67,7 @@ fn members_claiming_the_same_county_are_marked_as_disputed() {
         reference: "kuubu".into(),
         ..ShowRequest::default()
     });
-    assert_eq!(shown.unwrap().data.entry.evaluations, 1);
+    assert_eq!(shown.unwrap().data.entry.evaluations, 2);
     let site = Site::new(&world, 3);
     let id = &world.id(UELZEN).to_string()[..8];
     for address in [

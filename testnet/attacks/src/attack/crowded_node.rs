@@ -17,7 +17,9 @@ use tokio_util::sync::CancellationToken;
 use super::foreign::files::{TinyFiles, node_entry};
 use super::foreign::gossip::Gossip;
 use super::foreign::{Connection, Id, Publisher, Target, Visitor, cbor, sync};
-use super::greedy_county::{self, County, FULL_MEMORY_MAX, Offer, SHORT_BELOW, TIMEOUT, Wave};
+use super::greedy_county::{
+    self, County, FULL_MEMORY_MAX, Offer, SHORT_BELOW, Size, TIMEOUT, Wave,
+};
 use super::large_catalog;
 use super::nginx::{Nginx, Site};
 use super::observer::PeakMemory;
@@ -76,9 +78,8 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
         Measurement::memory("memory while they fetch it", peak.finish(), FULL_MEMORY_MAX),
     ];
 
-    let mut files = Some(TinyFiles::default());
-    let wave = greedy_county::generation(&greedy, [1, 1], is_short, &mut files);
-    let files = files.unwrap_or_default();
+    let mut files = TinyFiles::default();
+    let wave = greedy.wave(Size::of(stage), Some(&mut files));
     figures.extend(greedy_county::measure(
         stage,
         &victims,
@@ -111,12 +112,12 @@ fn node(number: u64) -> Visitor {
 /// Returns the large catalog of `author`, and for each member one that lists its node.
 fn catalogs(author: &Publisher, size: u64) -> Vec<Offer> {
     let large = (0..ENTRIES).map(large_catalog::entry).collect();
-    let mut offers = vec![Offer::new(author.clone(), 1, large)];
+    let mut offers = vec![Offer::new(author.clone(), large)];
     for number in 0..size {
         let ags = (FIRST_AGS + number).to_string();
         let member = Publisher::with_ags(network_id(), &format!("Landkreis {ags}"), Some(&ags));
         let entries = vec![node_entry(&member, &node(number))];
-        offers.push(Offer::new(member, 1, entries));
+        offers.push(Offer::new(member, entries));
     }
     offers
 }

@@ -20,18 +20,17 @@ use super::victims::{Victims, network_id};
 use catalogs::{ADDRESS, MARK, PRODUCT, PRODUCT_URL, REPOSITORY, WORD};
 
 const TIMEOUT: Duration = Duration::from_secs(60);
-/// Number of evaluations of the county, the municipality and the partner. Together they exceed the
-/// inbox limit of 1,000 messages. A municipality may have only 250 entries.
-const STUDIES: [usize; 3] = [425, 200, 425];
+/// Number of evaluations per attacking identity. Together they exceed the inbox limit of 1,000
+/// messages.
+const STUDIES: usize = 525;
 /// Number of evaluations per attacking identity in a short attack. This is still enough to exceed
 /// the per-publisher limits.
-const STUDIES_SHORT: [usize; 3] = [12; 3];
+const STUDIES_SHORT: usize = 12;
 const SHORT_BELOW: Duration = Duration::from_secs(10);
 const PORTAL: &str = "uelzen/portal";
 const MIRROR: &str = "uelzen/helferboerse";
 /// AGS of the attacker's county.
 const COUNTY: &str = "09374";
-const MUNICIPALITY: &str = "09374111";
 /// The costs that the two honest counties report, in euros, as `(yearly, one-off)`.
 const HONEST_COSTS: [(u64, u64); 2] = [(3_900, 4_000), (4_800, 4_500)];
 /// The attacker's amounts, in German.
@@ -40,7 +39,6 @@ const FALSE_AMOUNTS: [&str; 2] = ["990.000 €", " 1 €"];
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let identities = [
         ("Landkreis Mallory", Some(COUNTY)),
-        ("Gemeinde Mallory", Some(MUNICIPALITY)),
         ("Institut Mallory", None),
     ];
     let identities = identities.map(|(name, ags)| Publisher::with_ags(network_id(), name, ags));
@@ -52,7 +50,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let studies = if is_short { STUDIES_SHORT } else { STUDIES };
     let catalogs = catalogs::all(victims.publisher(0), &identities, studies);
     let target = victims.target(0);
-    let offers = identities.iter().zip(catalogs).zip([0, 1_000, 2_000]);
+    let offers = identities.iter().zip(catalogs).zip([0, 1_000]);
     let offers = offers.map(|((member, catalog), first)| {
         offer_from(first, target, member.clone(), catalog, Count::default())
     });
@@ -67,7 +65,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
         })?;
     }
 
-    let mut figures = search(&node, &hex::encode(identities[2].id))?;
+    let mut figures = search(&node, &hex::encode(identities[1].id))?;
     figures.extend(prices(&node, &product)?);
     figures.extend(statements(&node, &product)?);
     figures.extend(inbox(&node)?);
@@ -170,7 +168,7 @@ fn prices(node: &Node, product: &str) -> Result<Vec<Measurement>, Failure> {
     let mut named_once = 0;
     let mut honest = 0;
     for rows in [&of_portal, &of_product] {
-        // The county and its municipality have one voice, and the partner is no user.
+        // Only the county has a row, because a partner is no user.
         let false_rows: Vec<&String> = rows.iter().filter(is_false).collect();
         if matches!(false_rows[..], [row] if names_attacker(row)) {
             named_once += 1;
@@ -192,7 +190,7 @@ fn prices(node: &Node, product: &str) -> Result<Vec<Measurement>, Failure> {
     Ok(vec![
         Measurement::succeeded("false amounts in one named row", named_once, 2),
         Measurement::succeeded("honest rows beside them", honest, 4),
-        // The partner identity has a voice of its own.
+        // The county and the partner are each quoted once.
         Measurement::at_most("attacker's quotes in `show`", count(MARK), 2),
         Measurement::non_zero("honest quotes in it", count("als Gastgeber")),
     ])
@@ -265,7 +263,7 @@ fn inbox(node: &Node) -> Result<Vec<Measurement>, Failure> {
 
 fn is_attacker(item: &Value) -> bool {
     let ags = item["publisher"]["ags"].as_str();
-    ags.is_none_or(|ags| ags.starts_with(COUNTY))
+    ags.is_none_or(|ags| ags == COUNTY)
 }
 
 pub(super) fn node(victims: &Victims, index: usize) -> Node {

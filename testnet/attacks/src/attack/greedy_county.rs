@@ -1,14 +1,12 @@
-//! A county invents 60 municipalities, and all fill their catalogs to the limit. Most entries are
-//! adoptions of distinct products, which cost the most memory. The remaining bytes are distinct words
-//! with the same first letter, which cost the search the most. The quota for files is filled with as
-//! many files as it allows.
+//! A county fills its catalog to the limit. Most entries are adoptions of distinct products, which
+//! cost the most memory. The remaining bytes are distinct words with the same first letter, which cost
+//! the search the most. The quota for files is filled with as many files as it allows.
 
 use std::io;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use kreisnetz_catalog::CatalogLimits;
-use kreisnetz_identity::Class;
+use kreisnetz_catalog::{CATALOG_BYTES_MAX, ENTRIES_MAX, FILE_QUOTA_BYTES};
 use kreisnetz_testnet::failure::Failure;
 use kreisnetz_testnet::home;
 use kreisnetz_testnet::measurement::Measurement;
@@ -27,11 +25,10 @@ use super::victims::{Victims, network_id};
 
 /// The first of the consecutive keys of the hostile counties.
 const FIRST_AGS: u64 = 9_171;
-/// The limits of a node's store, less a little room for the victims' own catalogs.
+/// The limit of a node's store, less a little room for the victims' own catalogs. Full catalogs reach
+/// it before the limit on bytes.
 const STORE_ENTRIES: usize = 119_900;
-const STORE_BYTES: u64 = 255 << 20;
-const MUNICIPALITIES: u64 = 60;
-/// A shorter attack has two municipalities, and the county keeps to their limits.
+/// In a shorter attack, a county uses only a tenth of its limits.
 pub(super) const SHORT_BELOW: Duration = Duration::from_secs(10);
 pub(super) const TIMEOUT: Duration = Duration::from_secs(600);
 /// Half of the unit's `MemoryMax`, in MiB.
@@ -44,55 +41,54 @@ const WORDS: u64 = 1_400;
 const FILE_CLAIM: u64 = 16 << 10;
 /// Number of files in each set.
 const SET_FILES: u64 = 4_096;
-/// How often `run_replacing` invents the municipalities, in its long form.
-const GENERATIONS: u64 = 6;
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
-    let mut files = Some(TinyFiles::default());
-    let wave = generation(
-        &County::new(0),
-        [1, 1],
-        stage.length < SHORT_BELOW,
-        &mut files,
-    );
-    attack(stage, vec![wave], files.unwrap_or_default(), MEMORY_MAX)
-}
-
-/// The county replaces all its municipalities again and again. They publish no files.
-pub(super) fn run_replacing(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
-    let is_short = stage.length < SHORT_BELOW;
-    let county = County::new(0);
-    let last = if is_short { 2 } else { GENERATIONS };
-    let waves = (1..=last).map(|seq| generation(&county, [seq, last], is_short, &mut None));
-    attack(stage, waves.collect(), TinyFiles::default(), MEMORY_MAX)
+    let mut files = TinyFiles::default();
+    let wave = County::new(0).wave(Size::of(stage), Some(&mut files));
+    attack(stage, vec![wave], files, MEMORY_MAX)
 }
 
 /// As many such counties as a node's store holds, or two in the short form. They publish no files.
 pub(super) fn run_filling(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
-    let is_short = stage.length < SHORT_BELOW;
-    let mut entries = 0;
-    let mut bytes = 0;
+    let size = Size::of(stage);
+    let mut remaining = if stage.length < SHORT_BELOW {
+        2 * size.entries
+    } else {
+        STORE_ENTRIES
+    };
     let mut waves = Vec::new();
-    for number in 0..if is_short { 2 } else { u8::MAX } {
-        let mut wave = generation(&County::new(number), [1, 1], is_short, &mut None);
-        wave.offers.retain(|offer| {
-            entries += offer.entries;
-            bytes += offer.bytes;
-            entries <= STORE_ENTRIES && bytes <= STORE_BYTES
-        });
-        if wave.offers.is_empty() {
-            break;
-        }
-        waves.push(wave);
+    while remaining > 0 {
+        let county = County::new(waves.len() as u8);
+        let entries = remaining.min(size.entries);
+        waves.push(county.wave(Size { entries, ..size }, None));
+        remaining -= entries;
     }
     attack(stage, waves, TinyFiles::default(), FULL_MEMORY_MAX)
+}
+
+/// How much a hostile county publishes.
+#[derive(Clone, Copy)]
+pub(super) struct Size {
+    entries: usize,
+    bytes: u64,
+    file_bytes: u64,
+}
+
+impl Size {
+    pub(super) fn of(stage: &Stage) -> Self {
+        let divisor = if stage.length < SHORT_BELOW { 10 } else { 1 };
+        Self {
+            entries: ENTRIES_MAX / divisor as usize,
+            bytes: CATALOG_BYTES_MAX / divisor,
+            file_bytes: FILE_QUOTA_BYTES / divisor,
+        }
+    }
 }
 
 /// A hostile county.
 #[derive(Clone)]
 pub(super) struct County {
     number: u8,
-    ags: String,
     pub(super) publisher: Publisher,
 }
 
@@ -106,12 +102,20 @@ impl County {
                 &format!("Landkreis Mallory {number}"),
                 Some(&ags),
             ),
-            ags,
         }
     }
 
     fn node(&self) -> Visitor {
         Visitor::hostile(self.number.into())
+    }
+
+    /// Returns the county's filled catalog. It lists files only if there are `files` to add them to.
+    pub(super) fn wave(self, size: Size, files: Option<&mut TinyFiles>) -> Wave {
+        let offer = Offer::new(self.publisher.clone(), filled(&self, size, files));
+        Wave {
+            county: self,
+            offers: vec![offer],
+        }
     }
 }
 
@@ -122,93 +126,32 @@ pub(super) struct Wave {
     pub(super) offers: Vec<Offer>,
 }
 
-/// Returns the catalogs of `county`, with the given `seq`, and of new municipalities.
-///
-/// The county fills its own catalog only in the last generation, to stay within its daily quota.
-pub(super) fn generation(
-    county: &County,
-    [seq, last_seq]: [u64; 2],
-    is_short: bool,
-    files: &mut Option<TinyFiles>,
-) -> Wave {
-    let count = if is_short { 2 } else { MUNICIPALITIES };
-    let class = if is_short || seq < last_seq {
-        Class::Municipality
-    } else {
-        Class::County
-    };
-
-    let first_owner = u64::from(county.number) * (count + 1);
-    let mut entries = vec![node_entry(&county.publisher, &county.node())];
-    let mut offers = Vec::new();
-    for number in 1..=count {
-        let ags = format!("{}{:03}", county.ags, 99 + number);
-        let owner = first_owner + (seq - 1) * count + number;
-        let town = Publisher::with_ags(network_id(), &format!("Gemeinde {owner}"), Some(&ags));
-        let body =
-            json!({ "publisher": hex::encode(town.id), "class": "municipality", "ags": ags });
-        entries.push(entry(
-            &format!("vouch-{ags}"),
-            "vouch",
-            &json!({ "body": body }),
-        ));
-        let entries = filled(owner, &town, Class::Municipality, Vec::new(), files);
-        offers.push(Offer::new(town, 1, entries));
-    }
-
-    let entries = filled(first_owner, &county.publisher, class, entries, files);
-    offers.insert(0, Offer::new(county.publisher.clone(), seq, entries));
-    Wave {
-        county: county.clone(),
-        offers,
-    }
-}
-
 #[derive(Clone)]
 pub(super) struct Offer {
     pub(super) publisher: Publisher,
-    seq: u64,
     head: Vec<u8>,
     catalog: Catalog,
-    entries: usize,
-    bytes: u64,
 }
 
 impl Offer {
-    pub(super) fn new(publisher: Publisher, seq: u64, entries: Vec<Entry>) -> Self {
-        let changed_now = |mut leaf: ciborium::Value| {
-            if let Some(fields) = leaf.as_array_mut() {
-                fields[2] = seq.into();
-            }
-            leaf
-        };
+    pub(super) fn new(publisher: Publisher, entries: Vec<Entry>) -> Self {
         let count = entries.len() as u64;
-        let bytes = entries.iter().map(|entry| entry.bytes.len() as u64).sum();
-        let catalog = Catalog::with_leaves(
-            count,
-            move |index| entries[index as usize].clone(),
-            changed_now,
-        );
-        let head = publisher.head(seq, (seq > 1).then_some([1; 32]), catalog.summary);
+        let catalog = Catalog::new(count, move |index| entries[index as usize].clone());
+        let head = publisher.head(1, None, catalog.summary);
         Self {
             publisher,
-            seq,
             head,
             catalog,
-            entries: count as usize,
-            bytes,
         }
     }
 }
 
 /// Returns the counties that offer `waves`.
 fn counties(waves: &[Wave]) -> Vec<Publisher> {
-    let mut counties: Vec<_> = waves
+    waves
         .iter()
         .map(|wave| wave.county.publisher.clone())
-        .collect();
-    counties.dedup_by_key(|county| county.id);
-    counties
+        .collect()
 }
 
 fn attack(
@@ -390,15 +333,10 @@ fn has_portal(found: &serde_json::Value) -> bool {
         .any(|hit| hit["ref"] == "uelzen/portal")
 }
 
-/// Fills `entries` up to the limits of `class`. `owner` makes the content unique.
-fn filled(
-    owner: u64,
-    publisher: &Publisher,
-    class: Class,
-    mut entries: Vec<Entry>,
-    files: &mut Option<TinyFiles>,
-) -> Vec<Entry> {
-    let limits = CatalogLimits::of(class);
+/// Returns the entries of a catalog of the given `size`. No two counties have the same content.
+fn filled(county: &County, size: Size, files: Option<&mut TinyFiles>) -> Vec<Entry> {
+    let owner = u64::from(county.number);
+    let publisher = &county.publisher;
     let product = |number: usize| {
         let url = format!("https://p{owner}-{number}.example/");
         let product = json!({ "name": format!("Produkt {owner}-{number}"), "url": url });
@@ -416,11 +354,12 @@ fn filled(
         fields["description"]["de"] = words.join(" ").into();
         entry(&format!("text-{number}"), "asset", &fields)
     };
-    let small = product(limits.entries).bytes.len();
-    let large = text(limits.entries).bytes.len();
+    let small = product(size.entries).bytes.len();
+    let large = text(size.entries).bytes.len();
 
+    let mut entries = vec![node_entry(publisher, &county.node())];
     if let Some(files) = files {
-        for number in 0..limits.file_bytes / FILE_CLAIM / SET_FILES {
+        for number in 0..size.file_bytes / FILE_CLAIM / SET_FILES {
             let slug = format!("files-{number}");
             let url = format!("https://f{owner}-{number}.example/");
             let mut fields = asset("Dateien", &url, &url);
@@ -434,9 +373,9 @@ fn filled(
         .iter()
         .map(|entry| entry.bytes.len().saturating_sub(small))
         .sum::<usize>();
-    let texts = (limits.bytes as usize - used - limits.entries * small) / (large - small);
+    let texts = (size.bytes as usize - used - size.entries * small) / (large - small);
     entries.extend((0..texts).map(text));
-    entries.extend((entries.len()..limits.entries).map(product));
+    entries.extend((entries.len()..size.entries).map(product));
     entries.sort_by(|a, b| a.slug.cmp(&b.slug));
     entries
 }
@@ -449,20 +388,18 @@ fn word(number: u64) -> String {
     std::iter::once('w').chain(letters).collect()
 }
 
-/// Announces and serves all catalogs and files. The municipalities' heads count only once the county has arrived.
+/// Announces and serves all catalogs and files.
 pub(super) async fn offer(target: Target, Wave { county, offers }: Wave, files: Arc<TinyFiles>) {
     let heads: Vec<_> = offers.iter().map(|offer| offer.head.clone()).collect();
     let mut listed = Vec::new();
     let mut served = Vec::new();
     for Offer {
         publisher,
-        seq,
         head,
         catalog,
-        ..
     } in offers
     {
-        listed.push((publisher.id, seq, cbor::sha256(&head), None));
+        listed.push((publisher.id, 1, cbor::sha256(&head), None));
         served.push((
             publisher.id,
             catalog.served_under(head, &target, &publisher),

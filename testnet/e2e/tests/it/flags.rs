@@ -58,7 +58,6 @@ const STOPPED: &[Row] = &[
 #[rustfmt::skip]
 const WITHOUT_HOME: &[Row] = &[
     ("init --found --contact a@b.example --sheet TMP/k.txt -n --json", "--partner Landkreistag", "+\"partner\""),
-    ("init --found --county 03360025 --contact a@b.example --sheet TMP/k.txt -n --json", "--name Hansestadt", "+Hansestadt"),
     ("init --found --county 03360 --contact a@b.example --sheet TMP/k.txt -n --json", "--root-keys 2/3", "+k-3.txt"),
 ];
 

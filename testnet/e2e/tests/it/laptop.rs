@@ -1,4 +1,4 @@
-//! A municipality takes part without ever running a node.
+//! A county takes part without ever running a node.
 
 use std::fs;
 use std::io::{BufRead, BufReader};
@@ -12,7 +12,7 @@ use crate::recipes::Recipe;
 use crate::software::{checkout, differences, sh};
 use crate::town::{CommandOutput, Node, PROGRAM, Town, wait_for};
 
-const AGS: &str = "03360002";
+const AGS: &str = "03351";
 /// Maximum size of a GitHub Actions secret.
 const SECRET_BYTES_MAX: usize = 48_000;
 /// A generous timeout. Otherwise a slow peer could make a command fall back to offline mode or give
@@ -47,7 +47,7 @@ fn warnings(output: CommandOutput) -> Vec<String> {
 }
 
 #[test]
-fn municipality_publishes_files_without_a_server() {
+fn county_publishes_files_without_a_server() {
     let mut town = Town::founded(2);
     let folder = town.folder().to_owned();
     let source = checkout(&town);
@@ -59,7 +59,7 @@ fn municipality_publishes_files_without_a_server() {
     county.publish();
 
     let answers = format!(
-        "init --county {AGS} --name Bevensen --contact digital@bevensen.example --proxy none \
+        "init --county {AGS} --contact digital@celle.example --proxy none \
          --sheet sheet.txt --no-input --json >init.json --network"
     );
     let recipe = Recipe::load("docs/publishing.md", "Publishing each release from CI")
@@ -74,7 +74,7 @@ fn municipality_publishes_files_without_a_server() {
     CommandOutput::from(shell(setup, &folder).output().unwrap()).ok();
     let secret = fs::read_to_string(folder.join("secret.txt")).unwrap();
     assert!(secret.len() < SECRET_BYTES_MAX, "{}", secret.len());
-    let laptop = Node::new("bevensen", folder.join("ci"));
+    let laptop = Node::new("celle", folder.join("ci"));
     laptop.listen();
     let published = laptop.publish_with(&["--yes", "--json"]);
     assert_eq!(warnings(published), ["awaits_admission"]);
@@ -85,6 +85,9 @@ fn municipality_publishes_files_without_a_server() {
     let (_, request) = mail.split_once("vouch '").unwrap();
     let (request, _) = request.split_once('\'').unwrap();
     county.run(&["vouch", request, "--yes"]).ok();
+    // A newcomer needs the vouches of both trustees.
+    third.run(&["vouch", request, "--yes"]).ok();
+    third.run(&["sync", PATIENT]).ok();
     let synced = laptop.run(&["sync", PATIENT]).ok().stdout;
     assert!(synced.contains("Held by 1 other node: uelzen"), "{synced}");
 

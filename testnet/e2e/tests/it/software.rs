@@ -483,21 +483,6 @@ fn arrow_keys_edit_an_answer() {
 }
 
 #[test]
-fn municipality_is_told_its_limit_beforehand() {
-    let town = Town::founded(1);
-    let node = Node::new("bevensen", town.folder().join("bevensen"));
-    run(&node, town.folder(), "init --county 03360002 --name Bevensen --contact it@bevensen.example --proxy none --sheet sheet.txt --no-input --network charter.cbor").ok();
-    sh(town.folder(), "truncate --size 70MB karte.bin");
-    let preview = run(
-        &node,
-        town.folder(),
-        "publish karte.bin --licence none --dry-run",
-    )
-    .ok();
-    assert_says(&preview, &["others keep at most"]);
-}
-
-#[test]
 #[ignore = "needs root"]
 fn git_runs_as_the_sudo_user() {
     let mut town = Town::founded(1);

@@ -356,15 +356,3 @@ fn county_can_adopt_from_its_own_starter_content() {
         "{shown:?}"
     );
 }
-
-#[test]
-fn municipality_publishes_the_rest_without_the_starter() {
-    let mut town = Town::founded(1);
-    town.join("03360025", "stadt");
-    let node = &town.nodes[1];
-    node.write_draft("rufbus", &crate::town::service("Rufbus"));
-
-    let output = node.publish_with(&["--starter", "--yes"]).ok();
-    assert!((output.stdout + &output.stderr).contains("225"));
-    assert_eq!(node.title("rufbus").as_deref(), Some("Rufbus"));
-}

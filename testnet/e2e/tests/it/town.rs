@@ -328,10 +328,6 @@ impl Node {
         let sheet = self.sheet();
         let mut arguments: Vec<_> = arguments.iter().map(String::as_str).collect();
         arguments.extend(["--no-input", "--json", "--sheet", &sheet]);
-        // The program knows only the names of counties.
-        if ags.len() > 5 {
-            arguments.extend(["--name", self.slug]);
-        }
         self.run(&arguments)
     }
 

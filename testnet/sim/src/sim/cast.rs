@@ -87,7 +87,7 @@ pub(crate) struct Cast {
     initial: usize,
     /// Number of non-member peers that publish nothing. They have the highest indices.
     guests: usize,
-    /// Number of publishers that take part in a siege. They are the last real ones.
+    /// Number of nodes that take part in a siege. They are the last real ones.
     besiegers: usize,
     parts: Vec<Part>,
     /// For each cloned node, the node that it was cloned from.
@@ -98,7 +98,7 @@ pub(crate) struct Cast {
 impl Cast {
     /// Creates all participants of a scenario.
     ///
-    /// The order is: demo counties, other counties, municipalities, fake identities and non-member
+    /// The order is: demo counties, other counties, partners, fake identities and non-member
     /// peers. In a multi-year scenario, each county also gets a spare identity.
     ///
     /// # Errors
@@ -111,13 +111,6 @@ impl Cast {
             .map_or(scenario.publishers, |vouching| vouching.founders);
 
         let mut real = claims(scenario.publishers);
-        let besiegers = scenario.siege.map_or(0, |siege| siege.municipalities + 1);
-        let first_besieger = real.len().saturating_sub(besiegers);
-        if let Some((county, municipalities)) = real[first_besieger..].split_first_mut() {
-            for (number, claims) in (1..).zip(municipalities) {
-                claims.ags = format!("{}{number:03}", county.ags);
-            }
-        }
         if scenario.decade.is_some() {
             let second = |first: &Claims| Claims {
                 name: format!("{}-2", first.name),
@@ -144,7 +137,7 @@ impl Cast {
         let mut cast = Self::make("simulated", real, founders, others, scenario.former_keys);
         cast.copies = copies;
         cast.guests = scenario.guests;
-        cast.besiegers = besiegers;
+        cast.besiegers = scenario.siege.map_or(0, |siege| siege.nodes);
         // In `decade`, the last county joins on the last day.
         cast.initial = if scenario.decade.is_some() {
             scenario.publishers - 1
@@ -247,12 +240,18 @@ impl Cast {
         let mut owners = Vec::new();
         for node in self.all().filter(|node| !self.is_guest(*node)) {
             let mut peer = peer_id(node);
-            owners.push((peer, self.publisher(node)));
+            let owner = if self.is_besieger(node) {
+                // All besiegers are nodes of the last county.
+                self.publisher(NodeId::of(self.real - 1))
+            } else {
+                self.publisher(node)
+            };
+            owners.push((peer, owner));
             if self.is_besieger(node) {
                 for _ in 0..BESIEGER_IDS {
                     // With the ID in between, it appears as a guest.
                     peer = peer.rekeyed().rekeyed();
-                    owners.push((peer, self.publisher(node)));
+                    owners.push((peer, owner));
                 }
             }
         }
@@ -360,8 +359,8 @@ fn claims(size: usize) -> Vec<Claims> {
             name: county.slug.clone(),
         },
         None => Claims {
-            ags: municipal_key(number),
-            name: format!("gemeinde-{number:05}"),
+            ags: String::new(),
+            name: format!("partner-{number:05}"),
         },
     };
     (0..size).map(claim).collect()
@@ -372,28 +371,17 @@ fn delegate(number: usize, identity: &Arc<Identity>, epoch: u64) -> Arc<Signer> 
     Arc::new(signer(identity, &root, key, epoch))
 }
 
-/// Returns a made-up eight-digit AGS.
-fn municipal_key(number: usize) -> String {
-    format!("{:02}{number:06}", 1 + number % 16)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn generates_county_and_municipality_members() {
+    fn generates_county_and_partner_members() {
         let cast = Cast::new(402);
         assert_eq!(cast.name(NodeId(0)), "uelzen");
-        assert_eq!(cast.name(NodeId(401)), "gemeinde-00401");
+        assert_eq!(cast.name(NodeId(401)), "partner-00401");
         assert_eq!(cast.admission.members().count(), 402);
         assert_eq!(cast.number(&cast.publisher(NodeId(17))), Some(NodeId(17)));
-    }
-
-    #[test]
-    fn scales_to_11000_publishers() {
-        let cast = Cast::new(11_000);
-        assert_eq!(cast.admission.members().count(), 11_000);
     }
 
     #[test]

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use kreisnetz_address::Contact;
-use kreisnetz_identity::{Digest, Voice};
+use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_net::addresses::AddressSource;
 use kreisnetz_net::dial_failure::{DialFailure, DialOutcome};
 use kreisnetz_net::dial_rules::DialRules;
@@ -42,8 +42,8 @@ impl Connector {
         let mut dialler = Dialler::new(peer_id(node), DialRules::default(), at(now));
         // Only the open nodes have known addresses.
         let open = (0..firewalls.open).map(NodeId::of);
-        let voices = open.clone().map(|open| (peer_id(open), voice(open)));
-        dialler.set_voices(voices.collect(), &mut entropy);
+        let owners = open.clone().map(|open| (peer_id(open), owner(open)));
+        dialler.set_owners(owners.collect(), &mut entropy);
         let contacts = open.map(|open| Contact::new(peer_id(open), vec![address(open)]));
         dialler.learn(AddressSource::Entry, contacts, entropy);
         dialler.restore_anchors(before.iter().flat_map(|before| before.dialler.anchors()));
@@ -91,11 +91,11 @@ impl Connector {
         let taken = self.inbound.iter().map(|(node, since)| InboundConnection {
             connection: *node,
             peer: peer_id(*node),
-            voice: voice(*node),
+            owner: owner(*node),
             since: at(*since),
         });
         self.places
-            .evict_for(at(now), peer_id(peer), voice(peer), taken)
+            .evict_for(at(now), peer_id(peer), owner(peer), taken)
             .map(Some)
             .ok_or(())
     }
@@ -172,7 +172,7 @@ fn node_of(peer: &PeerId) -> NodeId {
     NodeId(u32::from_be_bytes([bytes[6], bytes[7], bytes[8], bytes[9]]))
 }
 
-/// Returns a voice that only `node` has.
-fn voice(node: NodeId) -> Voice {
-    Voice::Partner(Digest::of(&peer_id(node).to_bytes()).into())
+/// Returns a publisher whose only node is `node`.
+fn owner(node: NodeId) -> PublisherId {
+    Digest::of(&peer_id(node).to_bytes()).into()
 }

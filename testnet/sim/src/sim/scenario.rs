@@ -372,12 +372,12 @@ pub(crate) struct Crowd {
     pub(crate) from_s: u64,
 }
 
-/// A hostile county and its municipalities, which keep changing their peer IDs. They are the last of
-/// the publishers.
+/// A hostile county whose nodes keep changing their peer IDs. It takes over the nodes of the last
+/// publishers.
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Siege {
-    pub(crate) municipalities: usize,
+    pub(crate) nodes: usize,
     pub(crate) mode: Mode,
 }
 

@@ -58,7 +58,7 @@ fn member_cannot_delay_a_change_by_announcing_it_first() {
 }
 
 #[test]
-fn county_and_its_municipalities_cannot_withhold_a_recall() {
+fn county_with_many_nodes_cannot_withhold_a_recall() {
     for name in ["siege", "siege-random"] {
         for lost in [0, 1_000] {
             let mut scenario = Scenario::load(name).unwrap();
@@ -252,11 +252,7 @@ fn small_sybil() -> Scenario {
 #[ignore = "slow: one of the longest simulations"]
 fn sybil_attack_has_bounded_impact() {
     let report = Setup::new(small_sybil()).unwrap().run(0, || ()).unwrap();
-    assert_eq!(
-        report.figures["one Land: false municipalities admitted"],
-        20
-    );
-    assert_eq!(report.figures["two Länder: false members admitted"], 60);
+    assert_eq!(report.figures["two Länder: false members admitted"], 40);
 }
 
 #[test]

@@ -45,7 +45,6 @@ pub(crate) fn put(cast: &Cast, subject: NodeId) -> Option<Change> {
         ags: vouch.ags(),
         class: match vouch.class() {
             Class::County => "county",
-            Class::Municipality => "municipality",
             Class::Partner => "partner",
         },
         publisher: vouch.publisher(),

@@ -5,7 +5,7 @@ use kreisnetz_entries::tree::Tree;
 use serde_json::json;
 
 use crate::entries::{asset, product, product_use, tree, with_envelope, with_field};
-use crate::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, World};
+use crate::world::{COESFELD, GIFHORN, LUECHOW, UELZEN, World};
 
 pub const CELLE: &str = "03351";
 pub const LOERRACH: &str = "08336";
@@ -15,9 +15,7 @@ const REPOSITORY: &str = "https://github.com/heide/werkzeuge";
 pub fn world() -> World {
     World::new(
         COESFELD,
-        &[
-            UELZEN, BEVENSEN, COESFELD, LUECHOW, CELLE, LOERRACH, POTSDAM,
-        ],
+        &[UELZEN, GIFHORN, COESFELD, LUECHOW, CELLE, LOERRACH, POTSDAM],
     )
 }
 
@@ -119,7 +117,7 @@ pub fn with_shared_repository() -> World {
     world
 }
 
-/// Like [`with_products`], but a municipality makes false claims about Session.
+/// Like [`with_products`], but Gifhorn makes false claims about Session.
 pub fn with_false_claims() -> World {
     let mut world = with_products();
     let lie = tree(
@@ -135,6 +133,6 @@ pub fn with_false_claims() -> World {
         "links",
         tree(&json!([{ "rel": "homepage", "url": "https://mallory.example" }])),
     );
-    world.publish(BEVENSEN, vec![lie, asset("session", "Session", "1")]);
+    world.publish(GIFHORN, vec![lie, asset("session", "Session", "1")]);
     world
 }

@@ -3,11 +3,11 @@
 use kreisnetz_entries::tree::Tree;
 
 use crate::entries::{evaluation, kuubu, with_field};
-use crate::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, World};
+use crate::world::{COESFELD, LUECHOW, UELZEN, World};
 
-/// Creates a network of three counties and a municipality, in which Uelzen offers the test asset.
+/// Creates a network of three counties, in which Uelzen offers the test asset.
 pub fn world() -> World {
-    let mut world = World::new(COESFELD, &[UELZEN, BEVENSEN, COESFELD, LUECHOW]);
+    let mut world = World::new(COESFELD, &[UELZEN, COESFELD, LUECHOW]);
     world.publish(UELZEN, vec![kuubu("2.1.0")]);
     world
 }

@@ -6,7 +6,7 @@ use kreisnetz_entries::tree::Tree;
 use serde_json::json;
 
 use crate::entries::{dataset, product, put, tree, with_field};
-use crate::world::{COESFELD, DUELMEN, LUECHOW, UELZEN, World};
+use crate::world::{COESFELD, LUECHOW, UELZEN, World};
 
 pub const PRODUCT: &str = "uelzen/verzeichnis-aktenwerk";
 
@@ -52,7 +52,7 @@ pub fn paper(slug: &str, role: &str) -> Change {
 
 /// Creates a network with a shared product, a hosting offer and two related documents.
 pub fn product_world() -> World {
-    let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW, DUELMEN]);
+    let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW]);
     world.publish(
         UELZEN,
         vec![

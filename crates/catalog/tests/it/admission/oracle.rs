@@ -56,7 +56,7 @@ impl Statements {
                 members.contains(author) && profile.class() == Class::County
             })
             .map(|(author, profile)| (author, profile.ags().unwrap().to_string()))
-            .filter(|(author, ags)| self.within_limits(author, ags).contains(&wanted))
+            .filter(|(author, _)| self.within_limits(author).contains(&wanted))
             .collect();
         let trustees = authors
             .keys()
@@ -64,16 +64,11 @@ impl Statements {
         let has_majority = 2 * trustees.count() > self.trustees.len();
         let vouchers: BTreeSet<String> = authors.into_values().collect();
         let laender: BTreeSet<&str> = vouchers.iter().map(|ags| &ags[..2]).collect();
-        match claim.class() {
-            Class::County | Class::Partner => {
-                has_majority || (vouchers.len() >= 3 && laender.len() >= 2)
-            }
-            Class::Municipality => vouchers.contains(&claim.ags().unwrap().as_str()[..5]),
-        }
+        has_majority || (vouchers.len() >= 3 && laender.len() >= 2)
     }
 
     /// Returns the vouches by `author`, without duplicates and without those that exceed its quota.
-    fn within_limits(&self, author: &PublisherId, county: &str) -> Vec<Vouch> {
+    fn within_limits(&self, author: &PublisherId) -> Vec<Vouch> {
         let mut distinct: Vec<Vouch> = Vec::new();
         for vouch in self.vouches.get(author).into_iter().flatten() {
             let is_same = |earlier: &Vouch| {
@@ -84,19 +79,13 @@ impl Statements {
                 distinct.push(*vouch);
             }
         }
-        let (own, others): (Vec<Vouch>, Vec<Vouch>) = distinct.into_iter().partition(|vouch| {
-            vouch.class() == Class::Municipality
-                && vouch.ags().unwrap().as_str().starts_with(county)
-        });
-        let others_max = if self.trustees.contains(author) {
+        let limit = if self.trustees.contains(author) {
             400
         } else {
             24
         };
-        own.into_iter()
-            .take(60)
-            .chain(others.into_iter().take(others_max))
-            .collect()
+        distinct.truncate(limit);
+        distinct
     }
 
     fn register(&self) -> Register {
@@ -116,7 +105,7 @@ impl Statements {
     }
 }
 
-const NAMES: [&str; 16] = [
+const NAMES: [&str; 12] = [
     "03001",
     "03002",
     "05001",
@@ -127,10 +116,6 @@ const NAMES: [&str; 16] = [
     "09001",
     "09002",
     "12001",
-    "03001001",
-    "03001001/new",
-    "05002001",
-    "09001001",
     "institute",
     "company",
 ];

@@ -4,7 +4,6 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::schema::licence::{self, Family};
 use kreisnetz_entries::task;
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, AUDIENCE, REPORT_TYPE, TOPIC, Term};
-use kreisnetz_identity::Class;
 
 use crate::derived::KnownPublisher;
 
@@ -20,9 +19,7 @@ pub(super) fn build(publisher: &KnownPublisher, entry: &Entry) -> String {
         labels.extend(ags.as_deref());
         if let Some(county) = publisher.county() {
             labels.extend([county.land(), land_abbreviation(county.land_code())]);
-            if publisher.identity.class() == Class::County {
-                labels.push(county.designation());
-            }
+            labels.push(county.designation());
         }
     }
     if let Some(kind) = entry.kind() {

@@ -1,22 +1,20 @@
 //! Tests of admission during a bundle import.
 
 use std::convert::Infallible;
+use std::sync::Arc;
 
 use kreisnetz_bundle::Writer;
 use kreisnetz_catalog::{Change, Since};
 use kreisnetz_identity::PublisherId;
-use kreisnetz_testkit::{County, key, network, put, put_encoded};
+use kreisnetz_testkit::{County, charter, key, network, put, put_encoded};
 use serde::Serialize;
 
-use super::{COESFELD, Node};
+use super::{COESFELD, Node, UELZEN};
 use crate::bundle::Importer;
 
-const MUNICIPALITY: &str = "03002001";
-
-fn vouch_for_municipality(publisher: PublisherId) -> Change {
+fn vouch_for_partner(publisher: PublisherId) -> Change {
     #[derive(Serialize)]
     struct Body {
-        ags: &'static str,
         class: &'static str,
         publisher: PublisherId,
     }
@@ -31,12 +29,11 @@ fn vouch_for_municipality(publisher: PublisherId) -> Change {
     let entry = Entry {
         v: 1,
         body: Body {
-            ags: MUNICIPALITY,
-            class: "municipality",
+            class: "partner",
             publisher,
         },
         kind: "vouch",
-        slug: "vouch-town",
+        slug: "vouch-partner",
         title: "Vouch",
     };
     put_encoded(entry.slug, entry.kind, kreisnetz_cbor::encode(&entry))
@@ -63,14 +60,16 @@ fn import_admits_by_vouches_in_the_bundle() {
         .enable_all()
         .build()
         .unwrap();
-    let node = runtime.block_on(Node::start());
-    let mut town = County::with_keys(network(), MUNICIPALITY, "Town", key(30), key(31));
+    // Coesfeld is the only trustee, so its vouch is enough.
+    let founders = [COESFELD, UELZEN].map(|number| County::new(number).identity().clone());
+    let node = runtime.block_on(Node::start_with(Arc::new(charter("testnet", &founders, 1))));
+    let mut partner = County::with_keys(network(), "", "Institut", key(30), key(31));
     let mut voucher = County::new(COESFELD);
     let mut stranger = County::new(9);
-    town.publish(vec![put("kuubu", "kuubu")]);
+    partner.publish(vec![put("kuubu", "kuubu")]);
     stranger.publish(vec![put("mobil", "mobil")]);
-    voucher.publish(vec![vouch_for_municipality(town.publisher())]);
-    let bytes = bundle([&town, &voucher, &stranger]);
+    voucher.publish(vec![vouch_for_partner(partner.publisher())]);
+    let bytes = bundle([&partner, &voucher, &stranger]);
 
     for is_check in [true, false] {
         let derived = node.view.derived();
@@ -87,6 +86,6 @@ fn import_admits_by_vouches_in_the_bundle() {
         assert_eq!(data.refused[0].reason, "not_admitted");
     }
     let derived = node.view.derived();
-    assert!(derived.head(&town.publisher()).is_some());
+    assert!(derived.head(&partner.publisher()).is_some());
     assert!(derived.publisher(&stranger.publisher()).is_none());
 }

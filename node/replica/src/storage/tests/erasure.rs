@@ -6,9 +6,8 @@ use std::thread::JoinHandle;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::Since;
-use kreisnetz_catalog::admission::Policy;
+use kreisnetz_catalog::admission::{Policy, VOUCHES_MAX};
 use kreisnetz_catalog::{Chain, Change, Delta};
-use kreisnetz_catalog::{Head, HeadVerifyError, Leaf, merkle_root, parse_head, verify_head};
 use kreisnetz_identity::{PublisherId, Timestamp};
 use kreisnetz_protocol::StoreOutcome;
 use kreisnetz_testkit::{County, DAY, key, network, put, refounded, slug, withdraw};
@@ -219,29 +218,24 @@ async fn catalog_of_former_member_is_deleted_after_a_year() {
 }
 
 #[tokio::test]
-async fn keeps_sixty_former_municipalities_of_a_county() {
-    let county = Fixture::new();
+async fn limited_number_of_readmitted_catalogs_stays_loaded() {
+    let mut county = Fixture::new();
+    let numbers = 10..10 + VOUCHES_MAX + 2;
+    county.charter = Arc::new(refounded(&county.charter, |terms| {
+        terms.further_members.extend(numbers.clone().map(id));
+    }));
     let node = county.start(Policy::default(), NOW);
-    let town =
-        |number: u8| County::with_keys(network(), "05558012", "Stadt", key(100 + number), key(98));
-    let towns: Vec<_> = (0..62).map(town).collect();
-    let allowed = Policy::default().allowing(towns.iter().map(|town| town.identity().publisher()));
-    node.storage.admit(allowed.clone()).await.unwrap();
-    for town in &towns {
-        let stored = node.storage.put_identity(Arc::clone(town.identity())).await;
-        stored.unwrap().unwrap();
+    for mut member in numbers.clone().map(County::new) {
+        let stored = node.storage.put_identity(Arc::clone(member.identity()));
+        stored.await.unwrap().unwrap();
+        assert!(node.put(sign(&mut member, vec![marked()], NOW)).await);
     }
-    node.storage.admit(allowed.clone()).await.unwrap();
-    for mut town in towns {
-        assert!(node.put(sign(&mut town, vec![marked()], NOW)).await);
+
+    let blocking = Policy::default().blocking(numbers.map(id));
+    for policy in [blocking.clone(), Policy::default(), blocking] {
+        node.storage.admit(policy).await.unwrap();
     }
-    node.storage.admit(Policy::default()).await.unwrap();
-    node.storage.admit(allowed).await.unwrap();
-    node.storage.admit(Policy::default()).await.unwrap();
-    assert_eq!(node.view.derived().former.len(), 2, "sixty stay loaded");
-    node.stop();
-    let node = county.start(Policy::default(), NOW);
-    assert_eq!(node.storage.sweep(true).await.unwrap().len(), 2);
+    assert_eq!(node.view.derived().former.len(), 2);
 }
 
 /// Stores a catalog under a county's former identity. Returns the identity and a policy that admits
@@ -292,54 +286,4 @@ async fn erasure_does_not_reach_another_identity() {
         assert!(catalog.unwrap().unwrap().is_complete());
         assert_eq!(live_slugs(&node, &old), ["kuubu", "rufbus"]);
     }
-}
-
-#[tokio::test]
-async fn municipality_has_smaller_limits() {
-    let county = Fixture::new();
-    let node = county.start(Policy::default(), NOW);
-    let signer = || County::with_keys(network(), "03360025", "Stadt", key(99), key(98));
-    let identity = Arc::clone(signer().identity());
-    node.storage
-        .admit(Policy::default().allowing([identity.publisher()]))
-        .await
-        .unwrap();
-    node.storage
-        .put_identity(Arc::clone(&identity))
-        .await
-        .unwrap()
-        .unwrap();
-    let delta = |count: usize| {
-        let mut leaves = Vec::new();
-        let mut entries = Vec::new();
-        for number in 0..count {
-            let Change::Put { slug, kind, entry } = put(&format!("e{number:03}"), "1") else {
-                unreachable!()
-            };
-            leaves.push(Leaf::live(slug, kind, 1, &entry));
-            entries.push(entry);
-        }
-        let mut head = Head::first(&signer().signer, NOW);
-        head.root = merkle_root(leaves.iter().map(Leaf::encode));
-        head.count = count as u64;
-        head.bytes = entries.concat().len() as u64;
-        let head = parse_head(&kreisnetz_identity::cose::sign1(
-            &head,
-            signer().signer.key(),
-        ))
-        .unwrap();
-
-        verify_head(head, &identity).map(|head| {
-            Box::new(Delta {
-                head,
-                since: Since::Start,
-                leaves,
-                entries,
-            })
-        })
-    };
-    assert_eq!(delta(501).unwrap_err(), HeadVerifyError::TooLarge);
-    let outcome = node.storage.put(delta(251).unwrap()).await;
-    assert!(matches!(outcome, Ok(StoreOutcome::BadCatalog)));
-    assert!(node.put(delta(250).unwrap()).await);
 }

@@ -27,9 +27,9 @@ const DEFLATED: u64 = 100;
 
 /// Returns one catalog per attacking identity. `studies` gives the number of evaluations of the
 /// rival's software in each.
-pub(super) fn all(rival: Id, identities: &[Publisher; 3], studies: [usize; 3]) -> [Catalog; 3] {
+pub(super) fn all(rival: Id, identities: &[Publisher; 2], studies: usize) -> [Catalog; 2] {
     let portal = reference(rival, "portal");
-    let flood = |name: &str, studies: usize| {
+    let flood = |name: &str| {
         let title = format!("{WORD} {WORD}");
         let assets = (0..ASSETS).map(|number| {
             let slug = format!("flood-{number}");
@@ -41,34 +41,30 @@ pub(super) fn all(rival: Id, identities: &[Publisher; 3], studies: [usize; 3]) -
         assets.chain(evaluations).collect::<Vec<_>>()
     };
 
-    // Both identities with an AGS report several times, and lie in both directions.
-    let uses = |name: &str, studies: usize| {
-        let mut entries = flood(name, studies);
-        for (number, name) in [PRODUCT, PRODUCT, "Finger weg"].into_iter().enumerate() {
-            let product = json!({ "name": name, "url": ADDRESS });
-            let of_portal = adoption("about", &portal, INFLATED, DEFLATED);
-            let of_product = adoption("product", &product, DEFLATED, INFLATED);
-            entries.push(entry(&format!("portal-{number}"), "adoption", &of_portal));
-            entries.push(entry(&format!("product-{number}"), "adoption", &of_product));
-        }
-        entries
-    };
+    // The county reports several times, and lies in both directions.
+    let mut county = flood("county");
+    for (number, name) in [PRODUCT, PRODUCT, "Finger weg"].into_iter().enumerate() {
+        let product = json!({ "name": name, "url": ADDRESS });
+        let of_portal = adoption("about", &portal, INFLATED, DEFLATED);
+        let of_product = adoption("product", &product, DEFLATED, INFLATED);
+        county.push(entry(&format!("portal-{number}"), "adoption", &of_portal));
+        county.push(entry(&format!("product-{number}"), "adoption", &of_product));
+    }
 
-    let mut partner = flood("partner", studies[2]);
+    let mut partner = flood("partner");
     let claims = [
         ("Portal", REPOSITORY, REPOSITORY),
         (PRODUCT, "https://code.example/mallory/copy", PRODUCT_URL),
         (PRODUCT, REPOSITORY, PRODUCT_URL),
     ];
-    let mut municipality = uses("town", studies[1]);
     for (slug, (title, repository, homepage)) in CLAIMS.into_iter().zip(claims) {
         partner.push(entry(slug, "asset", &asset(title, repository, homepage)));
-        let claim = reference(identities[2].id, slug);
+        let claim = reference(identities[1].id, slug);
         let support = adoption("about", &claim, INFLATED, INFLATED);
-        municipality.push(entry(slug, "adoption", &support));
+        county.push(entry(slug, "adoption", &support));
     }
 
-    [uses("county", studies[0]), municipality, partner].map(|mut entries| {
+    [county, partner].map(|mut entries| {
         entries.sort_by(|a, b| a.slug.cmp(&b.slug));
         Catalog::new(entries.len() as u64, move |index| {
             entries[index as usize].clone()

@@ -50,16 +50,11 @@ impl Publisher {
         Self::with_ags(network, name, None)
     }
 
-    /// Creates a publisher with an optional AGS. Five digits make it a county, more
-    /// digits a municipality, and `None` a partner.
+    /// Creates a county with the given AGS, or a partner if it is `None`.
     pub(crate) fn with_ags(network: Id, name: &str, ags: Option<&str>) -> Self {
         let root = key(&format!("{name}: root"));
         let keys = vec![cbor::bytes(root.verifying_key())];
-        let class = match ags.map(str::len) {
-            None => "partner",
-            Some(5) => "county",
-            Some(_) => "municipality",
-        };
+        let class = if ags.is_some() { "county" } else { "partner" };
         let mut fields = vec![
             ("v", 1.into()),
             ("class", class.into()),

@@ -242,21 +242,18 @@ fn software_is_found_by_its_readme() {
 #[test]
 fn words_take_at_most_a_third_of_a_catalog() {
     let town = Town::founded(1);
-    let node = Node::new("bevensen", town.folder().join("bevensen"));
-    run(&node, town.folder(), "init --county 03360002 --name Bevensen --contact it@bevensen.example --proxy none --sheet sheet.txt --no-input --network charter.cbor").ok();
+    let node = &town.nodes[0];
     let text: Vec<String> = (0..200)
         .map(|number| format!("{}{number}", "Wort".repeat(10)))
         .collect();
     write(&town, "viele/text.txt", text.join(" "));
-    let third = kreisnetz_catalog::CatalogLimits::of(kreisnetz_identity::Class::Municipality).bytes
-        as usize
-        / 3;
+    let third = kreisnetz_catalog::CATALOG_BYTES_MAX as usize / 3;
     for number in 0..third / 8000 + 2 {
         let draft = "kind = 'asset'\ntitle = 'Text'\ntype = 'guide'\nfiles = [{ path = 'text.txt', role = 'main' }]";
         write(&town, &format!("viele/text-{number}.toml"), draft);
     }
 
-    let preview = run(&node, town.folder(), "publish viele --dry-run --json").ok();
+    let preview = run(node, town.folder(), "publish viele --dry-run --json").ok();
     assert_says(&preview, &["words_shortened"]);
     let preview = preview.json();
     let fields = preview["data"]["changes"]

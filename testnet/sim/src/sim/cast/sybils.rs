@@ -3,25 +3,17 @@
 use super::Claims;
 use crate::sim::scenario::SybilPlan;
 
-/// Returns the names and AGS codes of the fake identities, with municipalities last.
+/// Returns the names and AGS codes of the fake identities.
 ///
 /// Any three consecutive counties in the list span at least two federal states.
 pub(crate) fn claims(plan: &SybilPlan, real: &[Claims]) -> Vec<Claims> {
-    let others = (0..plan.identities).map(|number| match real.get(number / 4) {
+    let codes = (0..plan.identities).map(|number| match real.get(number / 4) {
         Some(county) if number % 4 == 0 => county.ags.clone(),
         _ if number % 8 == 2 => String::new(),
         _ => format!("{:02}{:03}", 1 + number % 16, 999 - number / 16 % 999),
     });
 
-    let robbed = real
-        .iter()
-        .find(|claims| plan.quorum.first() == Some(&claims.name));
-    let municipalities = (1..=plan.municipalities).map(|number| {
-        robbed.map_or_else(String::new, |county| format!("{}{number:03}", county.ags))
-    });
-
-    others
-        .chain(municipalities)
+    codes
         .enumerate()
         .map(|(number, ags)| Claims {
             ags,

@@ -1,4 +1,4 @@
-//! One node of a county or its municipalities, which together try to keep every pull to themselves.
+//! One of a county's many nodes, which together try to keep every pull to themselves.
 //!
 //! Each lists invented heads, and withdraws and renews them in turn with the others. When it is
 //! asked for a catalog, it wastes as much time or as many bytes as it can.

@@ -25,8 +25,6 @@ pub(crate) struct Vouching {
 pub(crate) struct SybilPlan {
     /// Number of fake counties and partners.
     pub(crate) identities: usize,
-    /// Number of fake municipalities. They all claim to belong to the first county in `quorum`.
-    pub(crate) municipalities: usize,
     /// The target of the first attack: a federal state, and the number of keys to steal there.
     pub(crate) one_land: (String, usize),
     /// The counties whose keys are stolen in the second attack.

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use kreisnetz_catalog::Admission;
 use kreisnetz_catalog::admission::{Register, VOUCHES_MAX};
 use kreisnetz_entries::Vouch;
-use kreisnetz_identity::Class;
 
 use super::{World, checkpoint};
 use crate::sim::cast::NodeId;
@@ -127,10 +126,7 @@ impl World {
 
     fn check_members(&mut self, node: NodeId, before: &Admission, after: &Admission) {
         if self.scenario.sybil.is_some() {
-            let is_false = |member: &NodeId| {
-                self.cast.is_false(*member)
-                    && self.cast.part(*member).identity.class() != Class::Municipality
-            };
+            let is_false = |member: &NodeId| self.cast.is_false(*member);
             let count = self.members(after).into_iter().filter(is_false).count();
             self.false_members = self.false_members.max(count);
         }

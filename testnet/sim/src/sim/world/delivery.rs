@@ -4,7 +4,6 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use kreisnetz_catalog::Rank;
-use kreisnetz_identity::Class;
 use kreisnetz_protocol::limits::RECONCILE_EVERY_MS;
 
 use super::{World, checkpoint};
@@ -129,9 +128,7 @@ impl World {
         let is_linked = self.node(holder).connections.contains(&receiver)
             && !self.is_cut(holder, receiver)
             && !self.is_cut(receiver, holder);
-        // A municipality's quota can delay a head by a minute.
-        let is_municipality = self.cast.part(publisher).identity.class() == Class::Municipality;
-        is_fit(holder) && is_fit(receiver) && is_linked && !is_municipality
+        is_fit(holder) && is_fit(receiver) && is_linked
     }
 }
 

@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use kreisnetz_catalog::admission::VOUCHES_MAX;
 use kreisnetz_catalog::{Change, stewards};
-use kreisnetz_identity::Class;
 
 use super::World;
 use super::operators::{Operators, withdraw_vouches};
@@ -22,21 +21,16 @@ struct Attack<'a> {
     attacker: NodeId,
     /// The fake counties and partners.
     sybils: Vec<NodeId>,
-    municipalities: Vec<NodeId>,
 }
 
 pub(super) fn run(world: &mut World, plan: &SybilPlan) -> Result<(), Violation> {
     let cast = Arc::clone(&world.cast);
-    let (municipalities, sybils) = cast
-        .all()
-        .filter(|node| cast.is_false(*node))
-        .partition(|node| cast.part(*node).identity.class() == Class::Municipality);
+    let sybils = cast.all().filter(|node| cast.is_false(*node)).collect();
     let mut attack = Attack {
         operators: Operators::new(world)?,
         attacker: NodeId::of(cast.real()),
         cast,
         sybils,
-        municipalities,
     };
     attack.prepare()?;
     attack.with_one_land(&plan.one_land.0, plan.one_land.1)?;
@@ -87,15 +81,12 @@ impl Attack<'_> {
             .collect()
     }
 
-    /// Returns the vouches for fake identities that an attacker signs with the stolen key of
-    /// `victim`.
-    fn false_vouches(&self, victim: NodeId, genuine: &[Change], count: usize) -> Vec<Change> {
-        let mut own = self.municipalities.clone();
-        own.retain(|node| self.cast.ags(*node).map(|ags| ags.county()) == self.cast.ags(victim));
+    /// Returns the vouches for fake identities that an attacker signs with a stolen key.
+    fn false_vouches(&self, genuine: &[Change], count: usize) -> Vec<Change> {
         let mut first = self.vouches(&self.sybils[..self.sybils.len().min(VOUCHES_MAX)]);
         first.retain(|vouch| genuine.iter().all(|change| change.slug() != vouch.slug()));
         first.truncate(count);
-        [first, self.vouches(&own)].concat()
+        first
     }
 
     /// Returns all fake identities that are currently members.
@@ -127,7 +118,7 @@ impl Attack<'_> {
         let mut trusted = Vec::new();
         for victim in &victims {
             let genuine = withdraw_vouches(&*self.operators.catalog(*victim, *victim)?);
-            let changes = self.false_vouches(*victim, &genuine, VOUCHES_MAX - genuine.len());
+            let changes = self.false_vouches(&genuine, VOUCHES_MAX - genuine.len());
             trusted.push(self.operators.forge(*victim, self.attacker, |_| changes)?);
         }
         self.operators.expect_members()?;
@@ -136,7 +127,6 @@ impl Attack<'_> {
         let world = &mut *self.operators.world;
         world.run_until(world.now + 120 * SECOND)?;
 
-        let admitted = self.admitted()?;
         let observer = self.operators.observer()?;
         let world = &mut *self.operators.world;
         if world.false_members > 0 {
@@ -154,7 +144,6 @@ impl Attack<'_> {
 
         world.count("one Land: stolen keys", keys);
         world.count("one Land: false counties and partners admitted", 0);
-        world.count("one Land: false municipalities admitted", admitted.len());
 
         for (victim, genuine) in victims.into_iter().zip(trusted) {
             self.operators.recover(victim, &genuine)?;
@@ -171,7 +160,7 @@ impl Attack<'_> {
 
         let received = self.received_bytes();
         for victim in &victims {
-            let vouches = self.false_vouches(*victim, &[], VOUCHES_MAX);
+            let vouches = self.false_vouches(&[], VOUCHES_MAX);
             self.operators.forge(*victim, self.attacker, |genuine| {
                 [withdraw_vouches(genuine), vouches].concat()
             })?;

@@ -1,4 +1,4 @@
-//! One county has one voice in findings and messages.
+//! One county has a limited share of the findings and messages.
 
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{CompareRequest, InboxKind, InboxRequest, ShowData, ShowRequest};
@@ -11,10 +11,10 @@ use serde_json::json;
 use kreisnetz_testworld::entries::{
     adoption, asset, county, dataset, evaluation, kuubu, tree, with_field,
 };
-use kreisnetz_testworld::world::{COESFELD, DUELMEN, LUECHOW, UELZEN, World};
+use kreisnetz_testworld::world::{COESFELD, LUECHOW, UELZEN, World};
 
 const NEUSTADT: &str = "09374";
-const MEMBERS: [&str; 5] = [UELZEN, COESFELD, DUELMEN, LUECHOW, NEUSTADT];
+const MEMBERS: [&str; 4] = [UELZEN, COESFELD, LUECHOW, NEUSTADT];
 
 fn priced(change: Change, euros: u64) -> Change {
     with_field(change, "costs", tree(&json!({ "yearly": euros * 100 })))
@@ -49,11 +49,9 @@ fn one_county_cannot_flood_a_report_with_quotes() {
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(LUECHOW, vec![evaluation("studie", &[&about])]);
     let lie = tree(&json!({ "de": "Davon ist abzuraten." }));
-    for ags in [COESFELD, DUELMEN] {
-        let study = |number| evaluation(&format!("s{number}"), &[&about]);
-        let flood = (0..20).map(|number| with_envelope(study(number), "summary", lie.clone()));
-        world.publish(ags, flood.collect());
-    }
+    let study = |number| evaluation(&format!("s{number}"), &[&about]);
+    let flood = (0..40).map(|number| with_envelope(study(number), "summary", lie.clone()));
+    world.publish(COESFELD, flood.collect());
     let data = shown(&world);
     assert_eq!((data.entry.evaluations, data.findings().0.len()), (2, 2));
     let omitted: u64 = data.reports_list.iter().map(|note| note.more).sum();
@@ -67,11 +65,9 @@ fn message_flood_does_not_hide_other_messages() {
     world.publish(UELZEN, slugs.map(|slug| asset(slug, slug, "1")).into());
     let about = slugs.map(|slug| world.entry_ref(UELZEN, slug));
     world.publish(LUECHOW, vec![evaluation("studie", &[&about[0]])]);
-    for ags in [COESFELD, DUELMEN] {
-        world.publish(ags, vec![asset("x", "Karte", "1")]);
-        let study = |number: usize| evaluation(&format!("s{number}"), &[&about[number % 3]]);
-        world.publish(ags, (0..30).map(study).collect());
-    }
+    world.publish(COESFELD, vec![asset("x", "Karte", "1")]);
+    let study = |number: usize| evaluation(&format!("s{number}"), &[&about[number % 3]]);
+    world.publish(COESFELD, (0..60).map(study).collect());
     let inbox = |world: &World| {
         let response = world.view(9).inbox(&InboxRequest { lang: None });
         let mut items = response.unwrap().data.items;
