@@ -468,7 +468,7 @@ fn config_get_returns_the_value_that_was_set() {
     );
     let undo = "backup.keep is now 9. Undo: kreisnetz config unset backup.keep\n";
     assert!(
-        set.exit == 0 && set.out.starts_with(undo) && set.out.contains("reload"),
+        set.exit == 0 && set.out.starts_with(undo) && set.out.contains("restart"),
         "{set:?}"
     );
     assert_eq!(

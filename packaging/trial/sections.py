@@ -111,7 +111,7 @@ def reachable(text):
 def mail(text):
     """There is no relay here. The process tests in testnet/e2e deliver mail."""
     with settings_put_back():
-        text.run(until="reload")
+        text.run(until="restart")
         assert "the mail server is unreachable" in sh(text.commands.pop(), exits=(1, 3))
 
 @section("Monitoring")

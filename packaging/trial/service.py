@@ -36,18 +36,16 @@ def manual_pages_and_completions_work():
     sh(". /usr/share/bash-completion/completions/kreisnetz; complete -p kreisnetz")
 
 
-def a_reload_keeps_the_process_and_changes_the_log_level():
+def a_restart_changes_the_log_level():
     restart()
-    before = pid()
-    debug = f"journalctl -q -o json -p debug..debug _PID={before}"
-    assert sh(debug) == ""
-    sh("umask 077; kreisnetz config set --system log.level trace; systemctl reload kreisnetz")
-    expect("MESSAGE", f"systemctl restart goslar; kreisnetz search heidehelfer; {debug}")
-    sh("echo nonsense >/etc/kreisnetz/conf.d/faulty.toml")
-    sh("systemctl reload kreisnetz", exits=(1,))
-    sh("rm /etc/kreisnetz/conf.d/faulty.toml; kreisnetz config set --system log.level info; systemctl reload kreisnetz")
-    assert pid() == before
-    assert sh(f"journalctl -q -p err _PID={before}") == ""
+    debug = "journalctl -q -o json -p debug..debug"
+    assert sh(f"{debug} _PID={pid()}") == ""
+    sh("umask 077; kreisnetz config set --system log.level trace")
+    restart()
+    expect("MESSAGE", f"systemctl restart goslar; kreisnetz search heidehelfer; {debug} _PID={pid()}")
+    assert sh(f"journalctl -q -p err _PID={pid()}") == ""
+    sh("kreisnetz config set --system log.level info")
+    restart()
 
 
 def the_watchdog_restarts_a_node_with_a_stuck_part():
@@ -89,7 +87,7 @@ CHECKS = [
     the_unit_is_valid_and_hardened,
     only_root_and_the_group_see_the_status,
     manual_pages_and_completions_work,
-    a_reload_keeps_the_process_and_changes_the_log_level,
+    a_restart_changes_the_log_level,
     the_watchdog_restarts_a_node_with_a_stuck_part,
     the_timer_is_set_and_its_service_writes_a_backup,
     a_new_package_restarts_a_running_node_and_leaves_a_disabled_one_alone,

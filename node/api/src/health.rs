@@ -86,12 +86,8 @@ checks! {
     Pictures "pictures" Warning;
     /// The search index is being rebuilt.
     IndexRebuilding "index_rebuilding" Warning;
-    /// Changed settings have not been reloaded yet.
-    ReloadNeeded "reload_needed" Warning;
-    /// The settings were changed, but the new values are invalid.
-    SettingsRefused "settings_refused" Warning;
-    /// Changed settings require a restart.
-    RestartNeeded "restart_needed" Warning;
+    /// The settings have changed since the node started. They need a restart, or are invalid.
+    SettingsChanged "settings_changed" Warning;
     /// The local publisher is not a member of the network.
     NotAdmitted "not_admitted" Warning;
     /// The AGS of this county, or of a publisher it vouches for, is claimed by two
@@ -260,7 +256,6 @@ pub enum Component {
     PeerMemory,
     /// Keeps a reserve of disk space.
     Disk,
-    Settings,
     /// Periodically logs how many repeated log lines were suppressed.
     Log,
     /// Queues and delivers mail.
@@ -281,7 +276,6 @@ impl Component {
             Self::Renewal => "renewal",
             Self::PeerMemory => "peer_memory",
             Self::Disk => "disk",
-            Self::Settings => "settings",
             Self::Log => "log",
             Self::Mail => "mail",
         }

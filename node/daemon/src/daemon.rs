@@ -19,7 +19,6 @@ mod network;
 mod notify;
 mod readers;
 mod renewal;
-mod settings;
 mod signals;
 mod silence;
 mod startup;
@@ -35,7 +34,6 @@ pub use listeners::metrics_token;
 pub use log::{Verbosity, as_journal_error};
 pub(crate) use log::{last_lines, without_addresses};
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use kreisnetz_api::failure::Failure;
@@ -44,13 +42,11 @@ use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{DiskSpace, Home};
 use rustix::process::{Resource, getrlimit, setrlimit};
-use tokio::sync::Notify;
 use tracing_subscriber::util::SubscriberInitExt;
 
 use crate::service::Node;
 use crate::{assets, mail, network_memory, supervisor};
 use advertise::OwnAddresses;
-use log::LogControl;
 use log::rate_limit::LogLimiter;
 use notify::{Notifier, StartupGuard};
 use readers::{lock_after_commands, open_after_readers};
@@ -76,11 +72,11 @@ const RUNTIME_SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(5);
 pub fn run(loaded: LoadedConfig, verbosity: Verbosity) -> Result<(), Failure> {
     let home = Home::new(loaded.home()).with_credential(loaded.variables());
     home.require_owner()?;
-    let (logger, log) = log::new(&loaded.config.log, verbosity, &home, None)?;
+    let (logger, limiter) = log::new(&loaded.config.log, verbosity, &home, None)?;
     logger.try_init().map_err(Failure::internal)?;
     supervisor::log_panics();
     raise_open_files_limit();
-    run_service(Startup::new(loaded, home)?, log, Host::Process)
+    run_service(Startup::new(loaded, home)?, limiter, Host::Process)
 }
 
 /// Raises the soft limit on open files to the hard one. Outside of our unit it is often 1,024,
@@ -98,25 +94,22 @@ enum Host {
     /// A process of its own, which is controlled by signals.
     Process,
     /// A thread of a test.
-    Thread {
-        reload: Arc<Notify>,
-        on_ready: Box<dyn FnOnce()>,
-    },
+    Thread { on_ready: Box<dyn FnOnce()> },
 }
 
-fn run_service(startup: Startup, log: LogControl, host: Host) -> Result<(), Failure> {
+fn run_service(startup: Startup, limiter: LogLimiter, host: Host) -> Result<(), Failure> {
     let notifier = Notifier::new(startup.loaded.variables());
     let starting = notifier.starting();
     let _lock = lock_after_commands(&startup.home)?;
     // Opening the store writes to disk. If the disk is full, release the reserve so that the node
     // can start.
     DiskSpace::new(&startup.home).make_space();
-    block_on(serve(startup, log, host, notifier, starting))
+    block_on(serve(startup, limiter, host, notifier, starting))
 }
 
 async fn serve(
     startup: Startup,
-    log: LogControl,
+    limiter: LogLimiter,
     host: Host,
     notifier: Notifier,
     starting: StartupGuard,
@@ -124,10 +117,9 @@ async fn serve(
     let home = &startup.home;
     let stop = startup.stop.clone();
     mark_service(home);
-    let reload = match &host {
-        Host::Process => signals::spawn(&stop)?,
-        Host::Thread { reload, .. } => Arc::clone(reload),
-    };
+    if matches!(host, Host::Process) {
+        signals::spawn(&stop)?;
+    }
 
     let Some(opened) = open_after_readers(home, &stop, || startup.open_storage())? else {
         return Ok(());
@@ -139,21 +131,10 @@ async fn serve(
     node.supervisor
         .spawn_until_stop("activity", activity::run(node.clone()));
     spawn_common_tasks(&node, started.tasks);
-    spawn_service_tasks(&node, started.addresses, &log, &notifier);
+    spawn_service_tasks(&node, started.addresses, &limiter, &notifier);
     drop(starting);
     notifier.ready();
-
-    // A reload notifies systemd too, so it must not come before `ready`.
-    let reloader = settings::Reloader {
-        node: node.clone(),
-        requests: reload,
-        log,
-        notifier: notifier.clone(),
-    };
-    let tasks = &node.supervisor;
-    tasks.spawn_restartable(Component::Settings, &reloader, settings::reload_on_request);
-    drop(reloader);
-    if let Host::Thread { on_ready, .. } = host {
+    if let Host::Thread { on_ready } = host {
         on_ready();
     }
 
@@ -197,7 +178,7 @@ fn spawn_common_tasks(node: &Node, parts: Tasks) {
 fn spawn_service_tasks(
     node: &Node,
     addresses: Option<OwnAddresses>,
-    log: &LogControl,
+    limiter: &LogLimiter,
     notifier: &Notifier,
 ) {
     let tasks = &node.supervisor;
@@ -209,8 +190,10 @@ fn spawn_service_tasks(
     tasks.spawn_restartable(Component::PeerMemory, node, |node, stop| {
         network_memory::save_periodically(node.net.clone(), node.storage.clone(), stop)
     });
-    tasks.spawn_restartable(Component::Mail, node, mail::run);
-    tasks.spawn_restartable(Component::Log, &log.limiter, LogLimiter::run);
+    if node.settings.config.mail.is_enabled() {
+        tasks.spawn_restartable(Component::Mail, node, mail::run);
+    }
+    tasks.spawn_restartable(Component::Log, limiter, LogLimiter::run);
     tasks.spawn_restartable(Component::Storage, node, disk::watch_storage);
     tasks.spawn_restartable(Component::Disk, node, disk::watch_space);
 

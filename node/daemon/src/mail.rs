@@ -17,7 +17,6 @@ mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
 use std::time::Duration;
 
 use futures::FutureExt;
@@ -29,7 +28,7 @@ use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::config::{Config, LoadedConfig};
 use kreisnetz_home::{Home, SECRET_MODE, is_absent, read_file, replace};
 use kreisnetz_identity::Timestamp;
-use kreisnetz_query::{MailCause, MailError, MailProblem, QueryView};
+use kreisnetz_query::{MailCause, MailError, MailProblem};
 use tokio::time::{Instant, sleep, sleep_until};
 use tokio_util::sync::CancellationToken;
 
@@ -56,28 +55,15 @@ const SHUTDOWN_GRACE: Duration = Duration::from_secs(3);
 /// Maximum size of the mail state file. Even with a full outbox, the file is much smaller.
 const STATE_BYTES_MAX: u64 = 64 * 1024 * 1024;
 
-/// Queues and delivers mail until `stop` is cancelled. Idles while mail is off.
+/// Queues and delivers mail until `stop` is cancelled.
 pub(crate) async fn run(node: Node, stop: CancellationToken) {
     let net = &node.net;
     let mut changes = node.store_view.changes();
-    let mut reloads = node.settings.subscribe();
+    let config = &node.settings.config;
     let started = Instant::now();
-    let mut mailer = None;
+    let mut mailer = Mailer::open(&node.home, config, node.now());
 
     while !stop.is_cancelled() {
-        let current = Arc::clone(&reloads.borrow_and_update());
-        let home = Home::new(current.loaded.home());
-        let config = &current.loaded.config;
-        if !config.mail.is_enabled() {
-            mailer = None;
-            let error = relay::refuse_program(config).err();
-            let problem = error.map(|error| MailProblem { waiting: 0, error });
-            node.mail_problem.send_replace(problem);
-            stop.run_until_cancelled(reloads.changed()).await;
-            continue;
-        }
-
-        let mailer = mailer.get_or_insert_with(|| Mailer::open(&home, config, node.now()));
         let is_starting = started.elapsed() < SYNC_TIMEOUT;
         let is_synced = !is_starting || net.caught_up().now_or_never().is_some();
         let began = Instant::now();
@@ -88,7 +74,7 @@ pub(crate) async fn run(node: Node, stop: CancellationToken) {
         let pause = (began.elapsed() * PAUSE_FACTOR).clamp(PAUSE_MIN, PAUSE_MAX);
         mailer.save().await;
 
-        let settings_error = match Relay::new(&home, config) {
+        let settings_error = match Relay::new(&node.home, config) {
             Ok(relay) => {
                 mailer.deliver(&relay, config, &stop).await;
                 None
@@ -110,11 +96,7 @@ pub(crate) async fn run(node: Node, stop: CancellationToken) {
                 () = sleep_until(next_pass) => {}
             }
         };
-        tokio::select! {
-            () = waiting => {}
-            () = stop.cancelled() => {}
-            _ = reloads.changed() => mailer.reset_backoff(),
-        }
+        stop.run_until_cancelled(waiting).await;
     }
 }
 
@@ -368,11 +350,6 @@ impl Mailer {
             .map(|backoff| backoff.until)
             .filter(|until| *until > last);
         retries.fold(last + POLL_INTERVAL, Instant::min)
-    }
-
-    fn reset_backoff(&mut self) {
-        self.outage = None;
-        self.refusals.clear();
     }
 }
 

@@ -81,14 +81,6 @@ pub(crate) trait Handler: Endpoint {
     fn handle(self, node: &Node) -> impl Future<Output = Result<Self::Response, Failure>> + Send;
 }
 
-#[derive(Clone, Debug)]
-pub(crate) struct Settings {
-    pub(crate) loaded: LoadedConfig,
-}
-
-/// The current settings. Only a reload changes them.
-pub(crate) type SharedSettings = Arc<watch::Sender<Arc<Settings>>>;
-
 /// A shared handle to the running node. In an editing session, the second field holds the session's
 /// secret URL prefix.
 #[derive(Clone)]
@@ -103,7 +95,8 @@ impl Deref for Node {
 }
 
 pub(crate) struct NodeState {
-    pub(crate) settings: SharedSettings,
+    /// The settings as they were when the node started.
+    pub(crate) settings: LoadedConfig,
     pub(crate) home: Home,
     pub(crate) disk_space: DiskSpace,
     pub(crate) store_view: StoreView,
@@ -162,7 +155,7 @@ impl Node {
         read: impl FnOnce(&Context<'_>) -> Result<T, Failure> + Send + 'static,
     ) -> Result<T, Failure> {
         let node = self.clone();
-        let config = &self.settings().loaded.config;
+        let config = &self.settings.config;
         let home = HomeView::new(&self.home, config);
         self.read(move |catalogs| {
             read(&Context {
@@ -175,7 +168,7 @@ impl Node {
     }
 
     pub(crate) fn new(
-        settings: SharedSettings,
+        settings: LoadedConfig,
         home: Home,
         assets: Assets,
         announcer: Announcer,
@@ -193,7 +186,7 @@ impl Node {
         } = assets.clone();
         let disk_space = DiskSpace::new(&home);
 
-        let contact = settings.borrow().loaded.config.node.contact.clone();
+        let contact = settings.config.node.contact.clone();
         let files = OwnFiles::new(Arc::clone(assets.store()));
         let authoring = Authoring::new(
             home.clone(),
@@ -246,7 +239,7 @@ impl Node {
 
     /// Whether the node keeps copies of files for other publishers.
     pub(crate) fn is_steward(&self) -> bool {
-        self.settings().loaded.config.assets.steward && !self.store_view.membership().is_reader()
+        self.settings.config.assets.steward && !self.store_view.membership().is_reader()
     }
 
     /// Verifies and stores a publisher's hex-encoded inception.
@@ -329,12 +322,6 @@ impl Node {
         })
         .await
         .map_err(Failure::internal)?
-    }
-}
-
-impl NodeState {
-    pub(crate) fn settings(&self) -> Arc<Settings> {
-        self.settings.borrow().clone()
     }
 }
 

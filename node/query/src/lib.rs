@@ -31,8 +31,8 @@ pub use solutions::tasks::suggest_task;
 pub use sources::context::{Context, Query};
 pub use sources::home_view::HomeView;
 pub use sources::running_node::{
-    ChangedSettings, Connectivity, FilesStatus, MailCause, MailError, MailProblem, RunningNode,
-    RuntimeStatus, describe_file,
+    Connectivity, FilesStatus, MailCause, MailError, MailProblem, RunningNode, RuntimeStatus,
+    describe_file,
 };
 pub use sources::stopped::open_stopped;
 pub use sources::stopped_node::StoppedNode;

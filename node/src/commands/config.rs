@@ -3,7 +3,7 @@
 use std::io::ErrorKind;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Message, msg, shell_quote};
+use kreisnetz_api::i18n::{msg, shell_quote};
 use kreisnetz_api::{AnswerSource, ApiResponse, ConfigData, ConfigKey, ConfigLayer, Problem};
 use kreisnetz_daemon::daemon;
 use kreisnetz_home::config::{Key, LoadedConfig, find, load_lenient};
@@ -112,7 +112,7 @@ fn set(session: &mut Session<'_>, name: &str, value: &str, system: bool) -> Resu
         session.say(msg!("config-would-set", key = name, value, before))
     } else {
         let done = session.say(msg!("config-set", key = name, value, undo));
-        format!("{done}\n{}", session.say(effect_message(key)))
+        format!("{done}\n{}", session.say(msg!("config-set-restart")))
     };
     print_data(session, changed.describe(Some(key)), text)?;
     note_unpublishable(session, &changed);
@@ -161,9 +161,9 @@ fn unset(session: &mut Session<'_>, name: &str, system: bool) -> Result<(), Fail
         lines.push(session.say(msg!("config-would-unset", key = name, file)));
     } else {
         lines.push(session.say(msg!("config-unset", key = name, file)));
-        if let Ok(key) = find(name) {
+        if find(name).is_ok() {
             lines.push(effective_value(&data, session.screen));
-            lines.push(session.say(effect_message(key)));
+            lines.push(session.say(msg!("config-set-restart")));
         }
     }
     print_data(session, data, lines.join("\n"))?;
@@ -178,14 +178,6 @@ fn undo_arguments(loaded: &LoadedConfig, key: &Key, system: bool) -> Result<Stri
         Some(value) => format!("set {} {}{flag}", key.name, shell_quote(&value)),
         None => format!("unset {}{flag}", key.name),
     })
-}
-
-fn effect_message(key: &Key) -> Message {
-    if key.reload {
-        msg!("config-set-reload")
-    } else {
-        msg!("config-set-restart")
-    }
 }
 
 /// Words the value and the origin of the one setting in `data`.

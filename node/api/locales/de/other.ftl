@@ -113,7 +113,6 @@ config-no-backups = Hinweis: Der Ordner { $folder } fehlt oder ist nicht zugäng
 config-ok = Die Einstellungen sind in Ordnung.
 config-set = { $key } ist jetzt { $value }. Rückgängig: { $kreisnetz } config { $undo }
 config-set-but = Hinweis: Mit diesen Einstellungen startet der Knoten nicht: { $why }
-config-set-reload = Damit der laufende Knoten die Änderung übernimmt: sudo systemctl reload { $service_unit }
 config-set-restart = Ein laufender Knoten übernimmt das erst nach einem Neustart: sudo systemctl restart { $service_unit }
 config-unpublishable = Hinweis: { $address } wird nicht veröffentlicht. network.external erfordert einen öffentlichen Hostnamen, eine öffentliche oder in network.private_ranges genannte IP-Adresse sowie Port 443 oder einen Port ab 1024. Nach https:// muss ein Hostname stehen.
 config-unset = { $key } wurde aus { $file } entfernt.

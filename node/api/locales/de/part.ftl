@@ -11,5 +11,4 @@ part-mail = der Versand von E-Mails
 part-own_addresses = die veröffentlichten Adressen dieses Knotens
 part-peer_memory = das Verzeichnis bekannter Knoten
 part-renewal = die Erneuerung des eigenen Katalogs
-part-settings = die Einstellungen
 part-storage = die Datenbank

@@ -91,7 +91,6 @@ config-no-backups = note: the folder { $folder } is missing or cannot be reached
 config-ok = The settings are valid.
 config-set = { $key } is now { $value }. Undo: { $kreisnetz } config { $undo }
 config-set-but = note: the node will not start with these settings: { $why }
-config-set-reload = To apply it, reload the node: sudo systemctl reload { $service_unit }
 config-set-restart = To apply it, restart the node: sudo systemctl restart { $service_unit }
 config-unpublishable = note: { $address } will not be published. network.external needs a public host name, a public IP address or one in network.private_ranges, and port 443 or a port from 1024. https:// needs a host name.
 config-unset = Removed { $key } from { $file }.

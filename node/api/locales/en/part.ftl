@@ -11,5 +11,4 @@ part-mail = mail delivery
 part-own_addresses = this node's published addresses
 part-peer_memory = memory of other nodes
 part-renewal = renewal of your own catalog
-part-settings = settings
 part-storage = the store

@@ -22,8 +22,6 @@ pub struct ConfigKey {
     /// The effective value.
     pub value: Value,
     pub default: Value,
-    /// Whether a change takes effect on SIGHUP.
-    pub reload: bool,
     pub origin: ConfigOrigin,
 }
 

@@ -65,14 +65,12 @@ impl LocalPolicy {
 /// Recomputes the membership after each change, until `stop` is cancelled.
 pub(super) async fn run(node: Node, stop: CancellationToken) {
     let mut due = node.store_view.admission_changes();
-    let mut settings = node.settings.subscribe();
     let mut local = LocalPolicy::new(node.store_view.membership().register.policy().clone());
 
     loop {
         let trigger = tokio::select! {
             () = stop.cancelled() => return,
             changed = due.changed() => changed.map(|()| Trigger::Store),
-            changed = settings.changed() => changed.map(|()| Trigger::Policy),
             () = tokio::time::sleep(POLICY_POLL_INTERVAL) => Ok(Trigger::Policy),
         };
         let Ok(trigger) = trigger else {

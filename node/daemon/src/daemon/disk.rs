@@ -19,7 +19,7 @@ pub(super) async fn watch_space(node: Node, stop: CancellationToken) {
     let mut before = None;
     loop {
         let disk = node.disk_space.clone();
-        let reserve = node.settings().loaded.config.node.reserve.bytes();
+        let reserve = node.settings.config.node.reserve.bytes();
         let check = spawn_blocking(move || (disk.resize_reserve(reserve), disk.level()));
         let Ok((restored, space)) = check.await else {
             return;

@@ -7,14 +7,13 @@
 use std::fs::File;
 use std::net::SocketAddr;
 use std::path::PathBuf;
-use std::sync::{Arc, mpsc};
+use std::sync::mpsc;
 use std::thread::JoinHandle;
 
 use kreisnetz_address::Contact;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_home::config::{Config, LoadedConfig};
 use kreisnetz_home::{DiskSpace, Home, HomeLock};
-use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 
 use super::readers::retry_while_in_use;
@@ -30,14 +29,12 @@ use crate::assets;
 #[derive(Debug)]
 pub struct Embedded {
     stop: CancellationToken,
-    reload: Arc<Notify>,
     thread: Option<JoinHandle<Result<(), Failure>>>,
 }
 
 /// The channels for the thread of an [`Embedded`] node.
 struct Link {
     stop: CancellationToken,
-    reload: Arc<Notify>,
     /// Signals that the node has started. Carries the address of its web server, if any.
     ready: mpsc::Sender<Option<SocketAddr>>,
 }
@@ -60,11 +57,6 @@ impl Embedded {
         Self::spawn(move |link| run_as_service(loaded, timing, log, link)).map(|(node, _)| node)
     }
 
-    /// Asks a service to reload its settings, like SIGHUP.
-    pub fn reload(&self) {
-        self.reload.notify_one();
-    }
-
     /// Stops the node and waits until it has shut down.
     ///
     /// # Errors
@@ -84,10 +76,8 @@ impl Embedded {
     ) -> Result<(Self, Option<SocketAddr>), Failure> {
         let stop = CancellationToken::new();
         let (ready, started) = mpsc::channel();
-        let reload = Arc::new(Notify::new());
         let link = Link {
             stop: stop.clone(),
-            reload: Arc::clone(&reload),
             ready,
         };
 
@@ -97,7 +87,6 @@ impl Embedded {
             .spawn(move || run(link));
         let node = Self {
             stop,
-            reload,
             thread: Some(thread.map_err(Failure::internal)?),
         };
 
@@ -137,7 +126,7 @@ fn run_as_service(
     link: Link,
 ) -> Result<(), Failure> {
     let home = Home::new(loaded.home()).with_credential(loaded.variables());
-    let (logger, log) = log::new(&loaded.config.log, Verbosity::Normal, &home, Some(log))?;
+    let (logger, limiter) = log::new(&loaded.config.log, Verbosity::Normal, &home, Some(log))?;
     let _logger = tracing::dispatcher::set_default(&logger);
 
     let mut startup = Startup::new(loaded, home)?;
@@ -147,10 +136,9 @@ fn run_as_service(
     startup.memory_bytes_max = usize::MAX;
 
     let host = Host::Thread {
-        reload: link.reload,
         on_ready: Box::new(move || link.ready.send(None).unwrap_or_default()),
     };
-    run_service(startup, log, host)
+    run_service(startup, limiter, host)
 }
 
 fn run(

@@ -14,7 +14,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use tracing::Dispatch;
 use tracing_subscriber::layer::SubscriberExt;
-use tracing_subscriber::{EnvFilter, Layer, Registry, fmt, reload};
+use tracing_subscriber::{EnvFilter, Layer, fmt};
 
 use kreisnetz_home::Home;
 use kreisnetz_home::config::{Log, LogFormat};
@@ -36,37 +36,13 @@ pub enum Verbosity {
     VeryVerbose,
 }
 
-/// Reconfigures logging at runtime.
-#[derive(Clone, Debug)]
-pub(super) struct LogControl {
-    filter: reload::Handle<EnvFilter, Registry>,
-    pub(super) limiter: LogLimiter,
-    stderr: Stderr,
-    verbosity: Verbosity,
-}
-
-impl LogControl {
-    /// Applies the log level and the masking of IP addresses from `settings`.
-    ///
-    /// # Errors
-    ///
-    /// Returns `config_invalid` and changes nothing if the level is invalid.
-    pub(super) fn set(&self, settings: &Log) -> Result<(), Failure> {
-        self.filter
-            .reload(filter(settings, self.verbosity)?)
-            .map_err(Failure::internal)?;
-        self.stderr.set_addresses(settings.addresses);
-        Ok(())
-    }
-}
-
 /// Creates a logger that writes to `file`, or else to stderr.
 pub(super) fn new(
     settings: &Log,
     verbosity: Verbosity,
     home: &Home,
     file: Option<File>,
-) -> Result<(Dispatch, LogControl), Failure> {
+) -> Result<(Dispatch, LogLimiter), Failure> {
     let is_journal = file.is_none() && is_journal();
     let is_terminal = file.is_none() && std::io::stderr().is_terminal();
     let stderr = Stderr::new(
@@ -76,8 +52,7 @@ pub(super) fn new(
         file,
     );
 
-    let (filter, handle) = reload::Layer::new(filter(settings, verbosity)?);
-    let lines = fmt::layer().with_writer(stderr.clone()).with_target(false);
+    let lines = fmt::layer().with_writer(stderr).with_target(false);
     let has_colour = is_terminal && std::env::var_os("NO_COLOR").is_none();
     let lines = match settings.format {
         LogFormat::Json => lines.json().boxed(),
@@ -89,16 +64,10 @@ pub(super) fn new(
 
     let limiter = LogLimiter::default();
     let logger = tracing_subscriber::registry()
-        .with(filter)
+        .with(filter(settings, verbosity)?)
         .with(lines)
         .with(limiter.clone());
-    let control = LogControl {
-        filter: handle,
-        limiter,
-        stderr,
-        verbosity,
-    };
-    Ok((logger.into(), control))
+    Ok((logger.into(), limiter))
 }
 
 fn filter(settings: &Log, verbosity: Verbosity) -> Result<EnvFilter, Failure> {

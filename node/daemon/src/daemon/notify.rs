@@ -12,7 +12,6 @@ use std::time::Duration;
 use std::{io, process, thread};
 
 use kreisnetz_api::terminal;
-use rustix::time::{ClockId, clock_gettime};
 
 use kreisnetz_home::threads::main_cpu_time;
 
@@ -88,14 +87,9 @@ impl Notifier {
         }
     }
 
-    /// Signals that startup or a reload has finished.
+    /// Signals that startup has finished.
     pub(super) fn ready(&self) {
         self.send("READY=1");
-    }
-
-    pub(super) fn reloading(&self) {
-        let now = Duration::try_from(clock_gettime(ClockId::Monotonic)).unwrap_or_default();
-        self.send(&format!("RELOADING=1\nMONOTONIC_USEC={}", now.as_micros()));
     }
 
     /// Signals shutdown and clears the status line.

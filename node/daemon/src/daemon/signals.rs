@@ -1,17 +1,15 @@
 //! Signal handling. SIGTERM or SIGINT starts a graceful shutdown, and a second one exits
-//! immediately. SIGHUP reloads the settings.
+//! immediately. SIGHUP stops the node only if its terminal was closed.
 //!
 //! Other signals that would silently terminate the process are logged and ignored.
 
 use std::io::IsTerminal;
 use std::process::exit;
-use std::sync::Arc;
 use std::thread;
 use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use tokio::signal::unix::{Signal, SignalKind, signal};
-use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 
 /// Time within which repeated signals count as one. Under `sudo`, a single Ctrl-C can arrive twice.
@@ -19,14 +17,13 @@ const DEBOUNCE: Duration = Duration::from_secs(1);
 /// Time limit for a graceful shutdown.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Starts handling signals. Returns the requests for a reload.
+/// Starts handling signals.
 ///
 /// The tasks are not supervised, because signals must also be handled during startup and shutdown.
-pub(super) fn spawn(stop: &CancellationToken) -> Result<Arc<Notify>, Failure> {
-    let reload = Arc::new(Notify::new());
-    tokio::spawn(Signals::install()?.run(stop.clone(), Arc::clone(&reload)));
+pub(super) fn spawn(stop: &CancellationToken) -> Result<(), Failure> {
+    tokio::spawn(Signals::install()?.run(stop.clone()));
     tokio::spawn(enforce_shutdown_timeout(stop.clone()));
-    Ok(reload)
+    Ok(())
 }
 
 /// The installed signal handlers.
@@ -60,10 +57,10 @@ impl Signals {
     }
 
     /// Handles signals until the process exits.
-    async fn run(mut self, stop: CancellationToken, reload: Arc<Notify>) {
+    async fn run(mut self, stop: CancellationToken) {
         let mut first: Option<Instant> = None;
         loop {
-            let (name, code) = self.next_stop_signal(&reload).await;
+            let (name, code) = self.next_stop_signal().await;
             match first {
                 None => {
                     tracing::info!(event = "stopping", signal = name, "shutting down");
@@ -84,7 +81,7 @@ impl Signals {
     }
 
     /// Handles the other signals until one asks the node to stop. Returns its name and error code.
-    async fn next_stop_signal(&mut self, reload: &Notify) -> (&'static str, ErrorCode) {
+    async fn next_stop_signal(&mut self) -> (&'static str, ErrorCode) {
         let [user_1, user_2, alarm] = &mut self.ignored;
         loop {
             let ignored = async {
@@ -105,7 +102,7 @@ impl Signals {
                     if self.had_terminal && !has_terminal() {
                         return ("SIGHUP", ErrorCode::Terminated);
                     }
-                    reload.notify_one();
+                    tracing::warn!(event = "signal_ignored", "ignoring SIGHUP; restart the node to apply changed settings");
                 }
             }
         }

@@ -26,7 +26,7 @@ use tokio_util::sync::CancellationToken;
 use super::advertise::OwnAddresses;
 use super::isolation::IsolationMonitor;
 use super::listeners::Listeners;
-use super::{STORE_JOBS_MAX, network, settings};
+use super::{STORE_JOBS_MAX, network};
 use crate::assets::{Assets, FileServer};
 use crate::service::{Announcer, Node};
 use crate::supervisor::Supervisor;
@@ -149,7 +149,7 @@ impl Startup {
         let mut assets = Assets::new(files, net, book, storage, is_serving, clock, self.timing);
         assets.offers_files = config.web.offer_files;
         let node = Node::new(
-            settings::channel(self.configured),
+            self.configured,
             home,
             assets,
             announcer,

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use kreisnetz_api::i18n::{Argument, Language, Message, msg};
 use kreisnetz_api::{Level, NodeState, StatusData, StatusRequest};
-use tokio::time::timeout;
+use tokio::time::sleep;
 
 use super::notify::Notifier;
 use crate::service::Node;
@@ -15,10 +15,8 @@ const UPDATE_MAX: Duration = Duration::from_secs(60);
 
 /// Periodically updates the status line that `systemctl status` shows. Never returns.
 pub(super) async fn run(notifier: Notifier, node: Node) {
-    let settings = &node.settings;
-    let mut reloads = settings.subscribe();
     let mut wait = UPDATE_MIN;
-    let language = settings.borrow().loaded.config.ui.lang.parse();
+    let language = node.settings.config.ui.lang.parse();
     let language = language.unwrap_or(Language::English);
     let installation = node.home.installation_for_others();
 
@@ -29,10 +27,8 @@ pub(super) async fn run(notifier: Notifier, node: Node) {
         };
         notifier.status(&language.say_for(&installation, &message));
 
-        wait = match timeout(wait, reloads.changed()).await {
-            Ok(_) => UPDATE_MIN,
-            Err(_) => (wait * 2).min(UPDATE_MAX),
-        };
+        sleep(wait).await;
+        wait = (wait * 2).min(UPDATE_MAX);
     }
 }
 

@@ -45,7 +45,7 @@ fn probes(node: &Node) -> Vec<Probe> {
     let net = node.net.clone();
     let storage = node.storage.clone();
     let index = node.store_view.index();
-    let control_socket = node.settings().loaded.control_socket();
+    let control_socket = node.settings.control_socket();
 
     vec![
         Probe::new("network", &[], net, |net| async move {

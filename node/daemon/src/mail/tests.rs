@@ -194,7 +194,7 @@ fn flapping_health_check_sends_one_email_per_day() {
 fn persistent_failure_is_reported_only_once() {
     let mut schedule = started();
     for (time, mails) in [(0, 0), (HOUR, 1), (3 * DAY, 0), (4 * DAY, 0)] {
-        schedule.report_health(&at(time), &check(CheckId::ReloadNeeded, true), None);
+        schedule.report_health(&at(time), &check(CheckId::SettingsChanged, true), None);
         assert_eq!(drain(&mut schedule).len(), mails, "{time}");
     }
 }

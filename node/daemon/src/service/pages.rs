@@ -121,11 +121,11 @@ impl Node {
     }
 
     pub(crate) fn web_config(&self) -> Web {
-        self.settings().loaded.config.web.clone()
+        self.settings.config.web.clone()
     }
 
     pub(super) fn web_settings(&self) -> kreisnetz_web::Settings {
-        let config = &self.settings().loaded.config;
+        let config = &self.settings.config;
         let feedback = [&config.web.feedback, &config.node.contact]
             .into_iter()
             .find(|address| !address.is_empty());

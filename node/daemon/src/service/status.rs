@@ -12,7 +12,7 @@ use kreisnetz_identity::PublisherId;
 use kreisnetz_lifecycle::outbound::unpublishable_addresses;
 use kreisnetz_net::handle::{Link, NetworkStatus, PeerReport};
 use kreisnetz_protocol::NodeOwners;
-use kreisnetz_query::{ChangedSettings, Connectivity, RunningNode, RuntimeStatus};
+use kreisnetz_query::{Connectivity, RunningNode, RuntimeStatus};
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::files::NamedAsset;
 use kreisnetz_replica::storage::StoreView;
@@ -28,14 +28,13 @@ impl RunningNode for NodeState {
             .block_on(self.net.peers())
             .map_err(stopping)?;
         let owners = self.book.owners(&self.store_view.membership());
-        let settings = self.settings();
         let mut failed = self.supervisor.failed();
-        if !settings.loaded.control_socket().exists() {
+        if !self.settings.control_socket().exists() {
             // The socket file was deleted and cannot be recreated.
             failed.push(Component::Control);
         }
 
-        let mut stale_addresses = unpublishable_addresses(&settings.loaded);
+        let mut stale_addresses = unpublishable_addresses(&self.settings);
         stale_addresses.extend_from_slice(&self.stale_addresses.borrow());
 
         Ok(RuntimeStatus {
@@ -51,10 +50,7 @@ impl RunningNode for NodeState {
             files: self.assets.status(),
             stale_addresses,
             space: self.disk_space.level(),
-            changed_settings: settings.loaded.reload().ok().map(|read| ChangedSettings {
-                to_reload: read.changed,
-                to_restart: read.needs_restart,
-            }),
+            changed_settings: self.settings.changed_keys().ok(),
         })
     }
 

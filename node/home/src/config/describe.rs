@@ -16,7 +16,6 @@ impl LoadedConfig {
                 key: entry.key.name.to_owned(),
                 value: json!(entry.value),
                 default: json!(entry.key.default_value()),
-                reload: entry.key.reload,
                 origin: entry.origin.clone(),
             });
         ConfigData {

@@ -13,13 +13,11 @@ use super::units::{Rate, Size};
 
 /// Defines `Config`, a struct for each of its sections, and the table `SECTIONS`.
 macro_rules! settings {
-    (@reload Reload) => { true };
-    (@reload Restart) => { false };
     ($(
         $(#[doc = $section_doc:literal])+
         $section:ident: $struct:ident {$(
             $(#[doc = $doc:literal])+
-            $name:ident: $type:ty = $default:tt, $kind:expr, $reload:ident;
+            $name:ident: $type:ty = $default:tt, $kind:expr;
         )+}
     )+) => {
         /// The typed values of all settings.
@@ -42,7 +40,6 @@ macro_rules! settings {
             doc: concat!($($section_doc),+),
             keys: &[$(Key {
                 name: concat!(stringify!($section), ".", stringify!($name)),
-                reload: settings!(@reload $reload),
                 #[cfg(test)]
                 doc: concat!($($doc),+),
                 kind: $kind,
@@ -67,8 +64,6 @@ pub(super) struct Section {
 pub struct Key {
     /// The full name of the setting, in the form `section.key`.
     pub name: &'static str,
-    /// Whether a change takes effect on SIGHUP.
-    pub reload: bool,
     /// For `config/node.toml`, which a test generates.
     #[cfg(test)]
     pub(super) doc: &'static str,

@@ -63,16 +63,6 @@ pub struct LoadedConfig {
     pub(super) ignored: Vec<Problem>,
 }
 
-#[derive(Clone, Debug)]
-pub struct ReloadOutcome {
-    /// The new effective settings.
-    pub loaded: LoadedConfig,
-    /// Keys whose new value has taken effect.
-    pub changed: Vec<&'static str>,
-    /// Keys whose new value needs a restart.
-    pub needs_restart: Vec<&'static str>,
-}
-
 /// Loads the settings from the defaults, the config files and the environment.
 ///
 /// When running as root, skips the home's config file if the home belongs to another user.
@@ -180,35 +170,18 @@ impl LoadedConfig {
             .filter_map(|entry| Some((entry.key.name, entry.hides.as_ref()?)))
     }
 
-    /// Loads the settings again. Settings that need a restart keep their old value.
+    /// Reads the settings again, and returns the keys whose value differs from the one in `self`.
     ///
     /// # Errors
     ///
-    /// Same as [`load`] and [`Self::proxy`]. On error, no change is applied.
-    pub fn reload(&self) -> Result<ReloadOutcome, Failure> {
-        let mut loaded = load(self.sources.clone())?;
-        loaded.proxy()?;
+    /// Same as [`load`] and [`Self::proxy`].
+    pub fn changed_keys(&self) -> Result<Vec<&'static str>, Failure> {
+        let current = load(self.sources.clone())?;
+        current.proxy()?;
 
-        let mut changed = Vec::new();
-        let mut needs_restart = Vec::new();
-        for (new, old) in loaded.entries.iter_mut().zip(&self.entries) {
-            if new.value == old.value {
-                continue;
-            }
-            if new.key.reload {
-                changed.push(new.key.name);
-            } else {
-                needs_restart.push(new.key.name);
-                new.clone_from(old);
-            }
-        }
-
-        loaded.config = deserialize_config(&loaded.entries)?;
-        Ok(ReloadOutcome {
-            loaded,
-            changed,
-            needs_restart,
-        })
+        let pairs = current.entries.iter().zip(&self.entries);
+        let changed = pairs.filter(|(new, old)| new.value != old.value);
+        Ok(changed.map(|(new, _)| new.key.name).collect())
     }
 
     /// Returns the path of the system-wide charter, if it applies to this home.

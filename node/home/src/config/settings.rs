@@ -1,6 +1,6 @@
 //! The declaration of every setting.
 //!
-//! A line reads `name: type = default, accepted values, Reload | Restart;`, with the default in
+//! A line reads `name: type = default, accepted values;`, with the default in
 //! TOML syntax. Its doc comment is written for operators. The environment variable, `config show`,
 //! `config set` and `config/node.toml` are derived from it. After a change, run
 //! `UPDATE_TEXTS=1 cargo test -p kreisnetz-home sample`.
@@ -26,116 +26,116 @@ settings! {
     node: Node {
         /// Official code (AGS) of the county. A partner organisation
         /// enters its slug instead.
-        county: String = "", Text(ANY), Restart;
+        county: String = "", Text(ANY);
         /// Email address of a team or office, never of a person.
-        contact: String = "", Text(ANY), Restart;
+        contact: String = "", Text(ANY);
         /// Disk space to reserve in the home. The reserve is released when the disk is full, so
         /// that the county can still publish and withdraw entries.
-        reserve: Size = "64MiB", Text(SIZE), Reload;
+        reserve: Size = "64MiB", Text(SIZE);
     }
 
     /// Addresses and connections.
     network: NetworkSettings {
         /// Addresses to listen on, as multiaddresses or like "0.0.0.0:4480".
-        listen: Vec<String> = ["/ip4/0.0.0.0/tcp/4480", "/ip6/::/tcp/4480"], List(LISTEN_ADDRESS), Restart;
+        listen: Vec<String> = ["/ip4/0.0.0.0/tcp/4480", "/ip6/::/tcp/4480"], List(LISTEN_ADDRESS);
         /// Public addresses of this node, if they differ from `listen`, for example because a
         /// firewall forwards tcp/443. These addresses are published. A host name, as in
         /// "kreisnetz.landkreis-x.de:4480", stays valid when the node moves. Write `https://HOST` for
         /// the web server in front of `https_listen`.
-        external: Vec<String> = [], List(ADDRESS), Restart;
+        external: Vec<String> = [], List(ADDRESS);
         /// IP address and port to which the county's web server forwards `/kreisnetz/`, such as
         /// "127.0.0.1:4481". Empty to disable.
-        https_listen: String = "", Text(OPTIONAL_IP_PORT), Restart;
+        https_listen: String = "", Text(OPTIONAL_IP_PORT);
         /// CIDR ranges of reverse proxies on other machines whose `X-Forwarded-For` is trusted.
-        https_proxies: Vec<String> = [], List(RANGE), Restart;
+        https_proxies: Vec<String> = [], List(RANGE);
         /// Multiaddresses to dial in addition to those in the charter.
-        bootstrap: Vec<String> = [], List(PEER), Restart;
+        bootstrap: Vec<String> = [], List(PEER);
         /// URL of an exported site whose catalogs `sync` reads if no node answers. `connect URL` sets
         /// it. Empty to disable.
-        site: String = "", Text(SITE), Reload;
+        site: String = "", Text(SITE);
         /// Whether to accept inbound connections. A node is a full member even without them.
-        inbound: bool = true, Bool, Restart;
+        inbound: bool = true, Bool;
         /// Non-public CIDR ranges that may be dialled, such as "10.0.0.0/8".
-        private_ranges: Vec<String> = [], List(RANGE), Restart;
+        private_ranges: Vec<String> = [], List(RANGE);
     }
 
     /// The outbound proxy. The node tries to connect directly, through the proxy, and over HTTPS.
     proxy: Proxy {
         /// An address such as `http://proxy.intern:3128`, "env" to use `HTTPS_PROXY` and
         /// `NO_PROXY`, or "none".
-        url: String = "env", Text(PROXY), Restart;
+        url: String = "env", Text(PROXY);
         /// Hosts, domains and ranges that bypass the proxy.
-        except: Vec<String> = [], List(ANY_ITEM), Restart;
+        except: Vec<String> = [], List(ANY_ITEM);
         /// File that contains `name:password`, relative to the home.
-        password_file: PathBuf = "", Text(ANY), Restart;
+        password_file: PathBuf = "", Text(ANY);
     }
 
     /// Storage of asset files.
     assets: Assets {
         /// Space for the copies that are kept for other publishers. Own and adopted files do not count.
-        total: Size = "64GiB", Text(SIZE), Restart;
+        total: Size = "64GiB", Text(SIZE);
         /// Keep copies of other publishers' files.
-        steward: bool = true, Bool, Restart;
+        steward: bool = true, Bool;
         /// Upload limit per second, such as "2MiB".
-        upload_rate: Rate = "none", Text(RATE), Restart;
+        upload_rate: Rate = "none", Text(RATE);
         /// Disk space that the files of others leave free.
-        free_min: Size = "1GiB", Text(SIZE), Restart;
+        free_min: Size = "1GiB", Text(SIZE);
     }
 
     /// The web server. It serves the staff pages and the public page. The staff pages have no
     /// login and are only served on the intranet.
     web: Web {
         /// Whether to serve the pages at the address in `listen`.
-        enabled: bool = false, Bool, Restart;
+        enabled: bool = false, Bool;
         /// Address and port to listen on.
-        listen: String = "127.0.0.1:8480", Text(HOST_PORT), Restart;
+        listen: String = "127.0.0.1:8480", Text(HOST_PORT);
         /// Unix socket for the county's web server, such as "/run/kreisnetz-web/page.sock".
         /// Independent of `enabled`. Empty to disable.
-        socket: PathBuf = "", Text(ANY), Restart;
+        socket: PathBuf = "", Text(ANY);
         /// Unix socket for the editing pages, such as "/run/kreisnetz-web/proposals.sock". The
         /// county's web server must require a login for these pages. Empty to disable.
-        proposals: PathBuf = "", Text(ANY), Restart;
+        proposals: PathBuf = "", Text(ANY);
         /// Users who may propose changes: a login name, "@group", or "*" for all who are signed in.
-        editors: Vec<String> = [], List(ANY_ITEM), Reload;
+        editors: Vec<String> = [], List(ANY_ITEM);
         /// Users who may propose changes and approve proposals. An approved proposal is published.
         /// Same syntax as `editors`.
-        approvers: Vec<String> = [], List(ANY_ITEM), Reload;
+        approvers: Vec<String> = [], List(ANY_ITEM);
         /// What separates the groups in the header `Remote-Groups`: "|" for authentik, "," for
         /// Keycloak, ";" for `mod_auth_mellon`. If empty, the header names one group.
-        group_separator: String = "", Text(ANY), Reload;
+        group_separator: String = "", Text(ANY);
         /// If true, approvers cannot approve a proposal that they have written themselves.
-        four_eyes: bool = false, Bool, Reload;
+        four_eyes: bool = false, Bool;
         /// Host names under which the staff pages are served. Loopback names are always allowed,
         /// but they work only on this machine and without a proxy.
-        allowed_hosts: Vec<String> = [], List(ANY_ITEM), Restart;
+        allowed_hosts: Vec<String> = [], List(ANY_ITEM);
         /// CIDR ranges that may read the staff pages, in addition to private addresses.
-        allowed_clients: Vec<String> = [], List(RANGE), Restart;
+        allowed_clients: Vec<String> = [], List(RANGE);
         /// Path prefix under which your web server serves the staff pages, such as "/katalog".
-        base_path: String = "", Text(BASE_PATH), Restart;
+        base_path: String = "", Text(BASE_PATH);
         /// Portals that may show the pages in a frame, such as `https://intranet.kreis.example`.
-        frame_ancestors: Vec<String> = [], List(ORIGIN), Restart;
+        frame_ancestors: Vec<String> = [], List(ORIGIN);
         /// URL of the public page, such as `https://www.kreis.example/katalog/`. The page shows the
         /// members' catalogs, but no data that is local to this node. Independent of `enabled`.
         /// Other members link to it for your files. It may also be where you serve an exported site.
         /// Empty to disable.
-        public: String = "", Text(SITE), Restart;
+        public: String = "", Text(SITE);
         /// IP address and port of the public page, or the absolute path of a Unix socket.
-        public_listen: String = "127.0.0.1:8482", Text(IP_PORT_OR_SOCKET), Restart;
+        public_listen: String = "127.0.0.1:8482", Text(IP_PORT_OR_SOCKET);
         /// Offer the freely licensed files of all members on the public page and in an exported site.
         /// The node fetches them in advance, within `assets.total`.
-        offer_files: bool = false, Bool, Restart;
+        offer_files: bool = false, Bool;
         /// URL at which visitors of the public page get the program. If empty, they are asked to
         /// write to you.
-        download_url: String = "", Text(URL), Restart;
+        download_url: String = "", Text(URL);
         /// URL of your legal notice (Impressum). Required for the public page.
-        legal_notice: String = "", Text(URL), Restart;
+        legal_notice: String = "", Text(URL);
         /// URL of your privacy statement. Required for the public page.
-        privacy_statement: String = "", Text(URL), Restart;
+        privacy_statement: String = "", Text(URL);
         /// Default language of the pages; "auto" follows the browser.
-        lang: String = "auto", Choice(&["auto", "de", "en"]), Reload;
+        lang: String = "auto", Choice(&["auto", "de", "en"]);
         /// Email address for feedback on the pages and their accessibility. If empty,
         /// `node.contact` is used.
-        feedback: String = "", Text(MAILBOX), Reload;
+        feedback: String = "", Text(MAILBOX);
     }
 
     /// Email notifications. Recalls and failing health checks are sent immediately, and other news
@@ -143,73 +143,73 @@ settings! {
     mail: Mail {
         /// Host and port of the SMTP relay, such as "mail.kreis.example:587" or "localhost:25".
         /// Empty to disable.
-        relay: String = "", Text(RELAY), Reload;
+        relay: String = "", Text(RELAY);
         /// Require STARTTLS, or TLS on port 465, with a certificate that this machine trusts.
-        tls: bool = true, Bool, Reload;
+        tls: bool = true, Bool;
         /// PEM file with the relay's own certificate, relative to the home. If set, only this
         /// certificate is accepted, whoever has signed it.
-        certificate: PathBuf = "", Text(ANY), Reload;
+        certificate: PathBuf = "", Text(ANY);
         /// File that contains `name:password` for the relay, relative to the home. Requires `tls`.
-        password_file: PathBuf = "", Text(ANY), Reload;
+        password_file: PathBuf = "", Text(ANY);
         /// Sender address. If empty, `node.contact` is used.
-        from: String = "", Text(MAILBOX), Reload;
+        from: String = "", Text(MAILBOX);
         /// Team mailboxes that receive recalls and the digest. If empty, `node.contact` is used.
-        to: Vec<String> = [], List(RECIPIENT), Reload;
+        to: Vec<String> = [], List(RECIPIENT);
         /// Team mailboxes that are told about failing health checks, and about catalog versions
         /// that another machine signed in this county's name. If empty, `to` is used.
-        admins: Vec<String> = [], List(RECIPIENT), Reload;
+        admins: Vec<String> = [], List(RECIPIENT);
         /// How often the summary mail is sent. It goes out at 05:00 UTC, either daily or on
         /// Mondays.
-        digest: String = "daily", Choice(&["daily", "weekly"]), Reload;
+        digest: String = "daily", Choice(&["daily", "weekly"]);
         /// Language of the messages.
-        lang: String = "de", Choice(&["de", "en"]), Reload;
+        lang: String = "de", Choice(&["de", "en"]);
         /// URL of the staff pages, such as `https://intranet.kreis.example/katalog/`. Messages link
         /// to it.
-        page: String = "", Text(SITE), Reload;
+        page: String = "", Text(SITE);
     }
 
     /// The listener for monitoring systems.
     metrics: Metrics {
         /// Serve `/metrics` (OpenMetrics), `/health/live` and `/health/ready`.
-        enabled: bool = false, Bool, Restart;
+        enabled: bool = false, Bool;
         /// Address and port to listen on. Requests may use the same host names as for the staff
         /// pages (`web.allowed_hosts`).
-        listen: String = "127.0.0.1:8481", Text(HOST_PORT), Restart;
+        listen: String = "127.0.0.1:8481", Text(HOST_PORT);
         /// File that contains the bearer token. If empty, no token is required.
-        token_file: PathBuf = "", Text(ANY), Restart;
+        token_file: PathBuf = "", Text(ANY);
     }
 
     /// Thresholds of the health checks.
     health: Health {
         /// Warn if the free disk space falls below this size.
-        disk_free_min: Size = "2GiB", Text(SIZE), Reload;
+        disk_free_min: Size = "2GiB", Text(SIZE);
     }
 
     /// The log, on stderr.
     log: Log {
         /// Minimum level.
-        level: String = "info", Choice(&["error", "warn", "info", "debug", "trace"]), Reload;
+        level: String = "info", Choice(&["error", "warn", "info", "debug", "trace"]);
         /// Format of the log lines. "journal" prefixes each line with its priority. "auto" selects
         /// "journal" under systemd.
-        format: LogFormat = "auto", Choice(&["auto", "text", "json", "journal"]), Restart;
+        format: LogFormat = "auto", Choice(&["auto", "text", "json", "journal"]);
         /// How IP addresses are logged; "short" omits their last part.
-        addresses: LogAddresses = "short", Choice(&["short", "full", "none"]), Reload;
+        addresses: LogAddresses = "short", Choice(&["short", "full", "none"]);
     }
 
     /// Backups.
     backup: Backup {
         /// Backup directory. Empty if there is none.
-        dir: PathBuf = "", Text(ANY), Reload;
+        dir: PathBuf = "", Text(ANY);
         /// Number of backups to keep.
-        keep: u32 = 7, Count(1, 1000), Reload;
+        keep: u32 = 7, Count(1, 1000);
     }
 
     /// Settings for the command-line interface.
     ui: Ui {
         /// Language; "auto" follows the locale.
-        lang: String = "auto", Choice(&["auto", "de", "en"]), Restart;
+        lang: String = "auto", Choice(&["auto", "de", "en"]);
         /// Whether to format the output for screen readers, as `ACCESSIBLE=1` does.
-        accessible: bool = false, Bool, Restart;
+        accessible: bool = false, Bool;
     }
 }
 

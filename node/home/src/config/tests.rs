@@ -1,4 +1,4 @@
-//! Tests of loading, editing and reloading, and the generator of `config/node.toml`.
+//! Tests of loading and editing, and the generator of `config/node.toml`.
 
 use std::fs;
 use std::path::Path;
@@ -17,7 +17,7 @@ const SAMPLE_HEADER: &str = "\
 #
 # Copy what you change to config.toml in the home folder, or to /etc/kreisnetz/config.toml for the machine.
 # Sizes need a unit (64MiB, 2GiB).
-# \"(reload)\": a change takes effect on SIGHUP. All others need a restart.
+# A running node applies changed settings when it is restarted.
 ";
 
 /// Renders the sample config file, with `prefix` before each setting.
@@ -36,8 +36,7 @@ fn sample(prefix: &str) -> String {
                 Kind::Choice(allowed) => format!(" One of: {}.", allowed.join(", ")),
                 _ => String::new(),
             };
-            let reload = if key.reload { " (reload)" } else { "" };
-            let comment = comment(&format!("{}{values}{reload}", key.doc));
+            let comment = comment(&format!("{}{values}", key.doc));
             let name = key.parts().1;
             let default = key.default_value();
             text += &format!("{comment}\n{prefix}{name} = {default}\n");
@@ -416,7 +415,7 @@ fn unsetting_keeps_the_comments() {
 }
 
 #[test]
-fn applies_only_reloadable_settings() {
+fn lists_the_settings_that_have_changed() {
     let home = home("[backup]\nkeep = 5\n");
     let file = home.path().join("config.toml");
     let running = load(sources(home.path(), &[])).unwrap();
@@ -425,23 +424,15 @@ fn applies_only_reloadable_settings() {
         "[log]\nlevel = \"debug\"\n[network]\ninbound = false\n",
     )
     .unwrap();
-    let ReloadOutcome {
-        loaded,
-        changed,
-        needs_restart: waiting,
-    } = running.reload().unwrap();
     assert_eq!(
-        (changed, waiting),
-        (vec!["log.level", "backup.keep"], vec!["network.inbound"])
+        running.changed_keys().unwrap(),
+        ["network.inbound", "log.level", "backup.keep"]
     );
-    assert_eq!(loaded.config.backup.keep, 7);
-    assert!(loaded.config.network.inbound);
 
     fs::write(&file, "[backup]\nkeep = many\n").unwrap();
-    loaded.reload().unwrap_err();
-    fs::write(&file, "[log]\nlevel = \"debug\"\n").unwrap();
-    let again = loaded.reload().unwrap();
-    assert_eq!((again.changed, again.needs_restart), (vec![], vec![]));
+    running.changed_keys().unwrap_err();
+    fs::write(&file, "[backup]\nkeep = 5\n").unwrap();
+    assert!(running.changed_keys().unwrap().is_empty());
 }
 
 /// Returns the error ID if the setting `name` rejects the value `literal`.

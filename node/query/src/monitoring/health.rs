@@ -20,7 +20,7 @@ use kreisnetz_replica::index::IndexState;
 
 use crate::monitoring::status::Disk;
 use crate::sources::stopped::modified_time;
-use crate::{ChangedSettings, Connectivity, QueryView, RuntimeStatus, StatusContext};
+use crate::{Connectivity, QueryView, RuntimeStatus, StatusContext};
 
 /// Maximum number of dial failures listed in the message.
 const DIAL_FAILURES_MAX: usize = 3;
@@ -50,7 +50,7 @@ impl QueryView {
         match context.node {
             Some(node) => {
                 self.check_components(&mut checks, node);
-                check_settings(&mut checks, node.changed_settings.as_ref());
+                check_settings(&mut checks, node.changed_settings.as_deref());
                 self.check_network(&mut checks, node);
             }
             // A reader needs no running node, and neither does a publisher without a server.
@@ -376,35 +376,20 @@ impl QueryView {
     }
 }
 
-/// Checks that the configured settings are in effect. `changed` is `None` if they were refused.
-fn check_settings(checks: &mut Checks, changed: Option<&ChangedSettings>) {
-    let Some(changed) = changed else {
-        checks.report(
-            CheckId::SettingsRefused,
-            msg!("check-settings_refused"),
-            msg!("check-settings_refused-hint"),
-        );
-        return;
-    };
-    if !changed.to_restart.is_empty() {
-        checks.report(
-            CheckId::RestartNeeded,
-            msg!(
-                "check-restart_needed",
-                keys = Value::list(&changed.to_restart)
-            ),
-            msg!("check-restart_needed-hint"),
-        );
-    }
-    if !changed.to_reload.is_empty() {
-        checks.report(
-            CheckId::ReloadNeeded,
-            msg!(
-                "check-reload_needed",
-                keys = Value::list(&changed.to_reload)
-            ),
-            msg!("check-reload_needed-hint"),
-        );
+/// Checks that the configured settings are in effect. `changed` is `None` if they are invalid.
+fn check_settings(checks: &mut Checks, changed: Option<&[&str]>) {
+    match changed {
+        Some([]) => {}
+        Some(keys) => checks.report(
+            CheckId::SettingsChanged,
+            msg!("check-settings_changed", keys = Value::list(keys)),
+            msg!("check-settings_changed-hint"),
+        ),
+        None => checks.report(
+            CheckId::SettingsChanged,
+            msg!("check-settings_changed-invalid"),
+            msg!("check-settings_changed-invalid-hint"),
+        ),
     }
 }
 

@@ -72,7 +72,7 @@ pub struct RuntimeStatus {
     /// Free disk space level.
     pub space: SpaceLevel,
     /// Changed settings that are not yet in effect. `None` if the configuration files are invalid.
-    pub changed_settings: Option<ChangedSettings>,
+    pub changed_settings: Option<Vec<&'static str>>,
 }
 
 /// What the queries need to know of the node's connections.
@@ -115,14 +115,6 @@ pub struct FilesStatus {
     pub damaged: BTreeSet<Digest>,
     /// Number of sets that were repaired since the start.
     pub repairs: u64,
-}
-
-/// Settings whose value on disk differs from the one in use.
-#[derive(Clone, Debug, Default, Eq, PartialEq)]
-pub struct ChangedSettings {
-    /// Settings that take effect on reload.
-    pub to_reload: Vec<&'static str>,
-    pub to_restart: Vec<&'static str>,
 }
 
 /// Why mail cannot be queued or delivered.

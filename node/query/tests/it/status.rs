@@ -16,7 +16,7 @@ use kreisnetz_home::config::Config;
 use kreisnetz_home::reader::record_sync;
 use kreisnetz_home::{Home, HomeLock, SpaceLevel};
 use kreisnetz_identity::{PublisherId, Timestamp};
-use kreisnetz_query::{ChangedSettings, Connectivity, RuntimeStatus, open_stopped};
+use kreisnetz_query::{Connectivity, RuntimeStatus, open_stopped};
 use kreisnetz_query::{QueryView, StoppedNode};
 use kreisnetz_replica::index::IndexView;
 use kreisnetz_search::Index;
@@ -43,7 +43,7 @@ pub(super) fn running() -> RuntimeStatus {
         picture_error: None,
         files: Default::default(),
         space: SpaceLevel::Plenty,
-        changed_settings: Some(ChangedSettings::default()),
+        changed_settings: Some(Vec::new()),
     }
 }
 

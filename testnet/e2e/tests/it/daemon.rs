@@ -1,4 +1,4 @@
-//! The node as a system service: signals, reloading settings, deleted sockets and permissions.
+//! The node as a system service: signals, changed settings, deleted sockets and permissions.
 
 use std::fs;
 use std::os::unix::fs::MetadataExt;
@@ -12,38 +12,37 @@ use crate::prerequisites::require_root;
 use crate::town::{CommandOutput, NOBODY, PROGRAM, Tmpfs, Town, service, wait_for, wrap_command};
 
 #[test]
-fn sighup_reloads_the_settings_only_if_they_are_valid() {
+fn changed_settings_apply_only_after_a_restart() {
     let mut town = Town::founded(1);
     let port = enable_metrics(&town.nodes[0]);
     let node = &mut town.nodes[0];
     let file = node.home.join("config.toml");
-    let before = fs::read_to_string(&file).unwrap();
     node.spawn();
     node.wait_ready();
     wait_check_level(node, port, "disk_low", 0);
-    node.run(&["config", "set", "health.disk_free_min", "1000TiB"])
-        .ok();
-    node.run(&["config", "set", "network.inbound", "false"])
+    node.run(&["config", "set", "assets.free_min", "1000TiB"])
         .ok();
     node.signal(Signal::HUP);
-    wait_check_level(node, port, "disk_low", 1);
-    wait_check_level(node, port, "restart_needed", 1);
-    assert!(node.run(&["status"]).stdout.contains("network.inbound"));
-
-    fs::write(&file, "[health]\ndisk_free_min = \"a lot\"\n").unwrap();
-    node.signal(Signal::HUP);
-    wait_check_level(node, port, "settings_refused", 1);
-    // The check reads the file itself, so it can fail before the node has handled the signal.
-    wait_for("the file and line in the log", || {
-        node.log().contains("config.toml:2")
+    wait_for("the signal in the log", || {
+        node.log().contains("signal_ignored")
     });
+    wait_check_level(node, port, "settings_changed", 1);
+    assert!(node.run(&["status"]).stdout.contains("assets.free_min"));
+    assert_check_level(port, "disk_low", 0);
+
+    assert_eq!(node.stop(), 0);
+    node.spawn();
+    wait_check_level(node, port, "disk_low", 1);
+    assert_check_level(port, "settings_changed", 0);
+
+    let before = fs::read_to_string(&file).unwrap();
+    fs::write(&file, "[assets]\nfree_min = \"a lot\"\n").unwrap();
+    wait_check_level(node, port, "settings_changed", 1);
+    assert!(node.run(&["status"]).stdout.contains("config check"));
     assert_check_level(port, "disk_low", 1);
 
     fs::write(&file, before).unwrap();
-    node.signal(Signal::HUP);
-    for id in ["settings_refused", "disk_low", "restart_needed"] {
-        wait_check_level(node, port, id, 0);
-    }
+    wait_check_level(node, port, "settings_changed", 0);
     assert_eq!(node.stop(), 0);
 }
 

@@ -170,19 +170,6 @@ fn warnings_are_reported_consistently() {
 }
 
 #[test]
-fn reports_pending_reload() {
-    let mut town = Town::founded(1);
-    let port = enable_metrics(&town.nodes[0]);
-    let uelzen = &mut town.nodes[0];
-    uelzen.start();
-    uelzen.wait_ready();
-    uelzen.run(&["config", "set", "backup.keep", "5"]).ok();
-    wait_check_level(uelzen, port, "reload_needed", 1);
-    uelzen.reload();
-    wait_check_level(uelzen, port, "reload_needed", 0);
-}
-
-#[test]
 fn reports_index_rebuild() {
     let mut town = Town::founded(1);
     let port = enable_metrics(&town.nodes[0]);

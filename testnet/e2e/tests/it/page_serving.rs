@@ -8,7 +8,7 @@ use std::process::Command;
 
 use crate::assets::{wait_known, write_asset};
 use crate::portals::{get, restart_with_web};
-use crate::town::{CURL_STALL, Node, Town, free_port, wait_for};
+use crate::town::{CURL_STALL, Node, Town, free_port};
 
 const SOCKET: &str = "page.sock";
 
@@ -176,24 +176,22 @@ fn serves_hundred_concurrent_readers() {
 }
 
 #[test]
-fn reloads_web_settings() {
-    let town = town(1);
-    let uelzen = &town.nodes[0];
-    let has = |path, text| {
-        curl(uelzen, path, &["-H", "Accept-Language: en"])
+fn configured_language_overrides_the_browser() {
+    let mut town = town(1);
+    let uelzen = &mut town.nodes[0];
+    let has = |node: &Node, path, text| {
+        curl(node, path, &["-H", "Accept-Language: en"])
             .text()
             .contains(text)
     };
-    assert!(has("/", "<html lang=\"en\""));
-    uelzen
-        .run(&["config", "set", "web.feedback", "Zimmer 12", "--json"])
-        .fails(13, "config_invalid");
-    set(uelzen, "web.feedback", "barrieren@uelzen.example");
+    assert!(has(uelzen, "/", "<html lang=\"en\""));
+
+    uelzen.stop();
     set(uelzen, "web.lang", "de");
-    uelzen.reload();
-    wait_for("a German page", || has("/", "<html lang=\"de\""));
-    assert!(has("/?lang=en", "<html lang=\"en\""));
-    assert!(has("/accessibility", "mailto:barrieren@uelzen.example"));
+    uelzen.start();
+    uelzen.wait_ready();
+    assert!(has(uelzen, "/", "<html lang=\"de\""));
+    assert!(has(uelzen, "/?lang=en", "<html lang=\"en\""));
 }
 
 #[test]

@@ -61,7 +61,7 @@ pub(crate) fn failed_check(node: &Node, id: &str) -> Option<Value> {
 }
 
 #[test]
-fn systemd_is_notified_of_start_reload_and_stop() {
+fn systemd_is_notified_of_start_and_stop() {
     let mut town = Town::founded(1);
     let socket = town.folder().join("notify");
     let uelzen = &mut town.nodes[0];
@@ -79,11 +79,7 @@ fn systemd_is_notified_of_start_reload_and_stop() {
     systemd.wait_message("READY=1");
     assert_eq!(uelzen.run(&["status", "--json"]).json()["source"], "node");
     systemd.wait_message("uelzen, connected nodes: 0");
-    // The reload completes even if the settings are rejected.
     fs::write(uelzen.home.join("config.toml"), "[log").unwrap();
-    uelzen.signal(Signal::HUP);
-    systemd.wait_message("RELOADING=1\nMONOTONIC_USEC=");
-    systemd.wait_message("READY=1");
     systemd.wait_message("STATUS=degraded");
     uelzen.signal(Signal::TERM);
     systemd.wait_message("STOPPING=1");

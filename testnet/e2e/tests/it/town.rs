@@ -735,14 +735,6 @@ impl Node {
         }
     }
 
-    /// Makes the node reload its settings.
-    pub(crate) fn reload(&self) {
-        match &self.daemon {
-            Some(Daemon::Thread(node)) => node.reload(),
-            _ => self.signal(Signal::HUP),
-        }
-    }
-
     fn log_file(&self) -> PathBuf {
         self.home.join("node.log")
     }

@@ -25,10 +25,10 @@ const JOURNAL_VARIABLE: &str = "JOURNAL_STREAM";
 /// Escape sequence that resets the terminal colour (ECMA-48, section 8.3.117).
 const COLOUR_END: &str = "\u{1b}[0m";
 
-/// Writes log lines to stderr. Clones share the settings.
-#[derive(Clone, Debug)]
+/// Writes log lines to stderr.
+#[derive(Debug)]
 pub(super) struct Stderr {
-    addresses: Arc<Mutex<LogAddresses>>,
+    addresses: LogAddresses,
     has_priority: bool,
     recent: Arc<Mutex<RecentLog>>,
     /// Replaces stderr, if set.
@@ -52,19 +52,11 @@ impl Stderr {
         file: Option<File>,
     ) -> Self {
         Self {
-            addresses: Arc::new(Mutex::new(addresses)),
+            addresses,
             has_priority,
             recent: Arc::new(Mutex::new(recent)),
             file: file.map(Arc::new),
         }
-    }
-
-    /// Sets how IP addresses are masked in subsequent log lines.
-    pub(super) fn set_addresses(&self, addresses: LogAddresses) {
-        *self
-            .addresses
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner) = addresses;
     }
 }
 
@@ -73,10 +65,7 @@ impl MakeWriter<'_> for Stderr {
 
     fn make_writer(&self) -> LineWriter {
         LineWriter {
-            addresses: *self
-                .addresses
-                .lock()
-                .unwrap_or_else(PoisonError::into_inner),
+            addresses: self.addresses,
             priority: None,
             recent: Arc::clone(&self.recent),
             file: self.file.clone(),
