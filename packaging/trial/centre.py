@@ -23,9 +23,8 @@ def pids():
     return [int(sh(f"systemctl show --value -p MainPID {unit}")) for unit in UNITS]
 
 
-def statuses(options=""):
-    items = json.loads(sh(f"kreisnetz status --all --json {options}", exits=None))["data"]["items"]
-    return {item["name"]: item for item in items}
+def checkmk_states():
+    return {line.split('"')[1]: int(line[0]) for line in sh("/usr/share/kreisnetz/checkmk").splitlines()}
 
 
 def all_have_the_catalogs():
@@ -69,16 +68,14 @@ def each_county_has_its_backup():
 
 
 def a_hanging_node_hides_no_other():
-    print(sh("kreisnetz status --all", exits=(0, 3)))
     stuck = pids()[1]
     sh(f"kill -STOP {stuck}")
     try:
-        exits = {name: item["exit"] for name, item in statuses("--timeout 5s").items()}
-        assert exits.pop(UNITS[1]) == 32 and {*exits} == {"kreisnetz", *UNITS} - {UNITS[1]} and {*exits.values()} <= {0, 3}, exits
-        assert UNITS[1] in sh("kreisnetz status --all --format nagios --timeout 5s", exits=(2,)).splitlines()[0]
+        states = checkmk_states()
+        assert {*states} == {"kreisnetz", *UNITS}, states
+        assert states.pop(UNITS[1]) == 2 and {*states.values()} <= {0, 1}, states
     finally:
         sh(f"kill -CONT {stuck}")
-    assert {line.split('"')[1] for line in sh("/usr/share/kreisnetz/checkmk").splitlines()} == {"kreisnetz", *UNITS}
 
 
 def an_upgrade_restarts_the_running_nodes():
@@ -91,7 +88,7 @@ def an_upgrade_restarts_the_running_nodes():
     play("centre.deb")
     after = pids()
     assert [pid == 0 for pid in after] == [pid == 0 for pid in before] and {*before} & {*after} == {0}, (before, after)
-    assert statuses()[UNITS[2]]["exit"] == 11
+    sh(f"kreisnetz --home @{COUNTIES[2]} status", exits=(11,))
     sh(f"systemctl start {UNITS[2]}")
     all_have_the_catalogs()
 
@@ -116,4 +113,4 @@ def run():
         for name in COUNTIES:
             sh(f"kreisnetz-instance remove {name}", exits=None)
         sh("kreisnetz config set --system metrics.enabled false; dpkg --install kreisnetz_*.deb")
-    assert {*pids()} == {0} and [*statuses()] == ["kreisnetz"]
+    assert {*pids()} == {0} and [*checkmk_states()] == ["kreisnetz"]

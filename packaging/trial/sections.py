@@ -162,7 +162,8 @@ def upgrade(text):
 def several_counties(text):
     with patch.dict(ANSWERS, {ASKS_COUNTY: "Harburg"}), patch.dict(sheet):
         assert "Next: sudo kreisnetz --home @harburg publish" in text.run(until=" init", INVITATION=invitation())
-    assert "kreisnetz@harburg" in text.run(until="status")
+    text.run(until="systemctl start")
+    assert "harburg" in text.run(until="status").lower()
     text.run()
     centre.run()
 

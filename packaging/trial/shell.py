@@ -56,6 +56,6 @@ def type_in(command):
         child.sendline(answer)
     output += child.before
     code = child.wait()
-    warnings = 1 if "nagios" in command else 3 if re.search("kreisnetz (status|doctor)", command) else 0
+    warnings = 1 if "nagios" in command else 3 if re.search(r"kreisnetz (--home \S+ )?(status|doctor)", command) else 0
     assert code in (0, warnings), f"{command}\nexit code {code}\n{output}"
     return output

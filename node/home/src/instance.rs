@@ -2,19 +2,15 @@
 //!
 //! `packaging/kreisnetz-instance` creates the user and folders that are named here.
 
+use std::fmt;
 use std::path::{Path, PathBuf};
-use std::{fmt, fs, io};
-
-use kreisnetz_api::failure::Failure;
-
-use crate::{io_failure, is_absent};
 
 const HOME_PREFIX: &str = "/var/lib/kreisnetz@";
 /// Name of the folder that contains the settings of all instances.
 const SETTINGS_FOLDER: &str = "instances";
 
 /// Name of an instance of `kreisnetz@.service`. It is displayed as `@NAME`.
-#[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
+#[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Instance(String);
 
 impl Instance {
@@ -24,24 +20,6 @@ impl Instance {
         let text = home.to_str()?.trim_end_matches('/');
         let name = text.strip_prefix(HOME_PREFIX).or(text.strip_prefix('@'))?;
         (!name.contains('/')).then(|| Self(name.to_owned()))
-    }
-
-    /// Lists the instances that have settings in `system`, sorted by name.
-    pub fn list(system: &Path) -> Result<Vec<Self>, Failure> {
-        let folder = system.join(SETTINGS_FOLDER);
-        let entries = match fs::read_dir(&folder).and_then(Iterator::collect::<io::Result<Vec<_>>>)
-        {
-            Ok(entries) => entries,
-            Err(error) if is_absent(&folder, &error) => Vec::new(),
-            Err(error) => return Err(io_failure(&folder, &error)),
-        };
-        let mut instances: Vec<Self> = entries
-            .iter()
-            .filter(|entry| !entry.path().is_file())
-            .map(|entry| Self(entry.file_name().to_string_lossy().into_owned()))
-            .collect();
-        instances.sort();
-        Ok(instances)
     }
 
     pub fn name(&self) -> &str {

@@ -1,6 +1,5 @@
 //! `status`: shows the node's state, for users or for a monitoring system.
 
-mod all;
 pub(super) mod monitoring;
 
 use std::os::unix::net::UnixStream;
@@ -37,8 +36,6 @@ const DAY: u64 = 24 * HOUR;
 #[command(name = "status")]
 pub(super) struct StatusArgs {
     #[arg(long)]
-    all: bool,
-    #[arg(long)]
     wait: bool,
     #[arg(long, value_name = "text|checkmk|nagios")]
     format: Option<StatusFormat>,
@@ -63,10 +60,6 @@ impl StatusArgs {
 
 pub(super) fn main(mut invocation: Invocation<'_, '_>, args: StatusArgs) -> Result<u8, Failure> {
     let monitor = args.monitor();
-    if args.all {
-        return all::run(&mut invocation, monitor, args.wait);
-    }
-
     let load = |mut sources: Sources| {
         if monitor.is_some() {
             sources.location.prefer_machine(&sources.variables);

@@ -149,7 +149,7 @@ fn command_with_sudo_is_not_wrapped() {
 #[test]
 fn no_message_spells_out_a_command_that_depends_on_the_installation() {
     let message = Regex::new(r"(?m)^([a-z][\w-]*) =(.*(?:\n+ .*)*)").unwrap();
-    let command = Regex::new(r"kreisnetz\s+(status --all|\w+)").unwrap();
+    let command = Regex::new(r"kreisnetz\s+(\w+)").unwrap();
     let unit = Regex::new(r"(systemctl \w+|-u) kreisnetz").unwrap();
     let locales = Path::new(env!("CARGO_MANIFEST_DIR")).join("api/locales");
     let texts: String = Language::ALL

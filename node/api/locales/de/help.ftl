@@ -407,8 +407,6 @@ help-command-status =
     Codes: 0 bereit, 3 eingeschränkt, 1 nicht bereit, 12 startet oder hält an,
     11 läuft nicht (dann wird der gespeicherte Stand angezeigt).
 
-      --all                eine Zeile je Knoten dieses Rechners und der Code des
-                           schlechtesten; Einzelheiten: --home @NAME
       --wait               warten, bis der Knoten bereit ist
       --format nagios      eine Zeile und die Codes 0 bis 3 eines Nagios-Plugins
       --format checkmk     eine Zeile eines lokalen Checks für Checkmk, immer mit

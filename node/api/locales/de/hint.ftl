@@ -204,7 +204,7 @@ hint-not_found-identity =
     den Befehl aus der E-Mail verwenden; er enthält die Kennung
     der Knoten meldet sich, sobald er verbunden ist: { $kreisnetz } pending
 hint-not_found-instance =
-    die Instanzen auflisten: sudo kreisnetz status --all
+    die Instanzen auflisten: ls /etc/kreisnetz/instances
     die Instanz anlegen: sudo kreisnetz-instance add { $name }
 hint-not_found-invitation =
     die öffentliche Adresse dieses Knotens angeben: { $kreisnetz } config set network.external /dns/HOSTNAME/tcp/4480

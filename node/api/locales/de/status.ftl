@@ -1,6 +1,3 @@
-status-all-failed = Fehler
-status-all-ready = bereit: { $ready } von { $count }
-status-all-stopped = angehalten
 status-catalog = Katalog
 status-charter = Satzung
 status-charter-advice =

@@ -398,8 +398,6 @@ help-command-status =
     Exit codes: 0 ready, 3 degraded, 1 not ready, 12 starting or stopping, 11 not
     running (the stored state is shown).
 
-      --all                one line for each node on this machine, and the exit
-                           code of the worst; details: --home @NAME
       --wait               wait until the node is ready
       --format nagios      act as a Nagios plugin, with exit codes 0 to 3
       --format checkmk     act as a Checkmk local check. Always exits with 0,

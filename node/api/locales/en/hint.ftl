@@ -204,7 +204,7 @@ hint-not_found-identity =
     use the command from its e-mail, which contains the identity
     its node makes itself known once it is connected: { $kreisnetz } pending
 hint-not_found-instance =
-    to list the instances: sudo kreisnetz status --all
+    to list the instances: ls /etc/kreisnetz/instances
     to create it: sudo kreisnetz-instance add { $name }
 hint-not_found-invitation =
     name the public address of this node: { $kreisnetz } config set network.external /dns/HOSTNAME/tcp/4480

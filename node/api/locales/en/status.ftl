@@ -1,6 +1,3 @@
-status-all-failed = error
-status-all-ready = ready: { $ready } of { $count }
-status-all-stopped = stopped
 status-catalog = Catalog
 status-charter = Charter
 status-charter-advice =

@@ -31,7 +31,7 @@ pub(crate) enum Monitor {
 
 /// Service state. Checkmk and Nagios use the same numbering.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub(super) enum State {
+enum State {
     Ok,
     Warning,
     Critical,
@@ -39,58 +39,13 @@ pub(super) enum State {
 }
 
 impl State {
-    pub(super) fn of(status: Result<&StatusData, &Failure>) -> Self {
+    fn of(status: Result<&StatusData, &Failure>) -> Self {
         status.map_or_else(state_without_status, service_state)
-    }
-
-    /// Returns a sort key that orders states by severity. As in Checkmk, `Unknown` ranks below
-    /// `Critical`.
-    pub(super) const fn severity(self) -> u8 {
-        match self {
-            Self::Ok => 0,
-            Self::Warning => 1,
-            Self::Unknown => 2,
-            Self::Critical => 3,
-        }
     }
 
     const fn label(self) -> &'static str {
         ["OK", "WARNING", "CRITICAL", "UNKNOWN"][self as usize]
     }
-}
-
-/// Returns the Nagios summary line for several nodes.
-pub(super) fn nagios_summary(
-    state: State,
-    nodes: &[(String, Result<&StatusData, &Failure>)],
-    language: Language,
-) -> String {
-    let failing = nodes
-        .iter()
-        .filter(|(_, status)| State::of(*status) != State::Ok);
-    let failing: Vec<&str> = failing.map(|(name, _)| name.as_str()).collect();
-    let counts = msg!(
-        "status-all-ready",
-        ready = nodes.len() - failing.len(),
-        count = nodes.len()
-    );
-    let ready = language.say(counts);
-
-    let mut line = format!("KREISNETZ {}: ", state.label());
-    if !failing.is_empty() {
-        line += &(failing.join(", ") + "; ");
-    }
-    line += &ready;
-
-    let mut separator = " | ";
-    for (node, status) in nodes {
-        for (name, value, unit) in status.map(collect_metrics).unwrap_or_default() {
-            // Writing to a `String` cannot fail.
-            let _ = write!(line, "{separator}'{node} {name}'={value}{unit}");
-            separator = " ";
-        }
-    }
-    line
 }
 
 /// Returns the output line and exit code for the monitoring system.
@@ -113,7 +68,7 @@ pub(crate) fn line(
     }
 }
 
-pub(super) fn describe(
+fn describe(
     status: Result<&StatusData, &Failure>,
     language: Language,
     installation: &Installation,
@@ -138,7 +93,7 @@ fn checkmk_line(service: &str, state: State, text: &str, metrics: &[Metric]) -> 
     format!("{code} \"{service}\" {metrics} {}", terminal::line(text))
 }
 
-pub(super) fn nagios_line(service: &str, state: State, text: &str, metrics: &[Metric]) -> String {
+fn nagios_line(service: &str, state: State, text: &str, metrics: &[Metric]) -> String {
     // `|` starts the performance data, so it must not appear in the text.
     let text = terminal::line(text).replace('|', "/");
     let mut line = format!("{} {}: {text}", service.to_uppercase(), state.label());

@@ -7,7 +7,7 @@ use crate::town::{CommandOutput, NOBODY, PROGRAM, Running, Tmpfs, Town, wait_for
 
 #[test]
 #[ignore = "needs root and namespaces"]
-fn status_command_lists_healthy_and_broken_instances() {
+fn status_command_reports_healthy_and_broken_instances() {
     require_root();
     let mut town = Town::founded(1);
     town.nodes[0].chown_to(NOBODY);
@@ -32,28 +32,21 @@ fn status_command_lists_healthy_and_broken_instances() {
         run("--home @running status --json").json()["source"] == "node"
     });
 
-    let all = run("status --all --json --timeout 0").json();
-    let items = all["data"]["items"].as_array().unwrap();
-    let names: Vec<_> = items.iter().map(|item| item["name"].clone()).collect();
-    let expected =
-        ["faulty", "missing", "running", "stopped"].map(|name| format!("kreisnetz@{name}"));
-    assert_eq!(names, expected, "{all}");
-    assert_eq!(items[0]["error"]["slug"], "config_invalid");
-    assert_eq!(items[1]["error"]["slug"], "not_found");
-    assert!(items[2]["status"]["uptime_s"].is_u64(), "{all}");
-    assert_eq!(items[3]["exit"], 11);
-    let text = command("status --all --timeout 0").output().unwrap();
-    assert_eq!(text.status.code(), Some(11));
-    assert_eq!(String::from_utf8_lossy(&text.stdout).lines().count(), 4);
+    let status = |name: &str| run(&format!("--home @{name} status --json --timeout 0"));
+    status("faulty").fails(13, "config_invalid");
+    status("missing").fails(4, "not_found");
+    assert!(status("running").json()["data"]["uptime_s"].is_u64());
+    assert_eq!(status("stopped").code, 11);
 
     let mut stop = Command::new("kill");
     let stopped = stop.args(["-STOP", &node.0.id().to_string()]).status();
     assert!(stopped.unwrap().success());
-    let checkmk = run("status --all --format checkmk --timeout 1s").ok();
-    for expected in [
-        "2 \"kreisnetz@running\" - no answer within 1 s",
-        "\"kreisnetz@stopped\"",
+    for (name, expected) in [
+        ("running", "2 \"kreisnetz@running\" - no answer within 1 s"),
+        ("stopped", "2 \"kreisnetz@stopped\""),
     ] {
+        let line = format!("--home @{name} status --format checkmk --timeout 1s");
+        let checkmk = run(&line).ok();
         assert!(checkmk.stdout.contains(expected), "{checkmk:?}");
     }
 }
