@@ -1,5 +1,5 @@
-//! The local policy in `policy.toml`: allowed and blocked publishers, hidden entries, and an optional
-//! stricter vouch quorum. It is not shared with other nodes.
+//! The local policy in `policy.toml`: blocked publishers, hidden entries and ignored requests for
+//! membership. It is not shared with other nodes.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{Decision, LocalRule, TrustData};
-use kreisnetz_catalog::admission::{Policy, QUORUM};
+use kreisnetz_catalog::admission::Policy;
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::PublisherId;
 use serde::Deserialize;
@@ -25,11 +25,6 @@ const POLICY_BYTES_MAX: u64 = 1024 * 1024;
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq)]
 #[serde(deny_unknown_fields)]
 struct PolicyFile {
-    /// Number of vouches required to admit a publisher. Must be at least the network's default.
-    quorum: Option<usize>,
-    /// Hex IDs of the publishers that are admitted without vouches.
-    #[serde(default)]
-    allow: BTreeSet<String>,
     /// Publishers that are never admitted, and entries that are hidden, as `ID/SLUG`.
     #[serde(default)]
     block: BTreeSet<String>,
@@ -50,8 +45,7 @@ pub fn path(home: &Home) -> PathBuf {
 ///
 /// # Errors
 ///
-/// `config_invalid` if the file is malformed or requires fewer vouches than the network does;
-/// `permission_denied`.
+/// `config_invalid` if the file is malformed; `permission_denied`.
 pub fn read(path: &Path) -> Result<Policy, Failure> {
     load(path).map(|(policy, _)| policy)
 }
@@ -83,7 +77,6 @@ pub fn undo_command(before: &TrustData) -> Option<SuggestedCommand> {
     }
     let rule = match before.local {
         LocalRule::None => "--forget",
-        LocalRule::Allowed => "--allow",
         LocalRule::Blocked => "--block",
     };
     Some(SuggestedCommand::new(["trust", &key_of(before), rule]))
@@ -135,19 +128,13 @@ fn apply_decision(text: &str, key: &str, decision: Decision) -> Result<String, S
         .parse()
         .map_err(|error: toml_edit::TomlError| error.to_string())?;
 
-    // The latest decision wins, so remove the id from conflicting lists.
-    let (add_to, remove_from): (Option<&str>, &[&str]) = match decision {
-        Decision::Allow => (Some("allow"), &["block", "ignored"]),
-        Decision::Block => (Some("block"), &["allow"]),
-        Decision::Ignore => (Some("ignored"), &[]),
-        Decision::Forget => (None, &["allow", "block", "ignored"]),
-    };
-
-    for list in remove_from {
-        remove_from_list(&mut document, list, key)?;
-    }
-    if let Some(list) = add_to {
-        remove_from_list(&mut document, list, key)?.push(key);
+    match decision {
+        Decision::Block => remove_from_list(&mut document, "block", key)?.push(key),
+        Decision::Ignore => remove_from_list(&mut document, "ignored", key)?.push(key),
+        Decision::Forget => {
+            remove_from_list(&mut document, "block", key)?;
+            remove_from_list(&mut document, "ignored", key)?;
+        }
     }
     Ok(document.to_string())
 }
@@ -176,19 +163,10 @@ fn parse(text: &str) -> Result<(Policy, BTreeSet<String>), String> {
         format!("line {line}: {}", error.message())
     })?;
 
-    let quorum = file.quorum.unwrap_or(QUORUM);
-    if quorum < QUORUM {
-        return Err(format!(
-            "quorum = {quorum}: a node may ask for more vouchers than {QUORUM}, never for fewer"
-        ));
-    }
-
     let (entries, publishers): (BTreeSet<_>, _) =
         file.block.into_iter().partition(|key| key.contains('/'));
     let hidden: Result<Vec<_>, _> = entries.iter().map(|key| parse_entry(key)).collect();
     let policy = Policy::default()
-        .with_quorum(quorum)
-        .allowing(parse_ids(&file.allow)?)
         .blocking(parse_ids(&publishers)?)
         .hiding(hidden?);
     parse_ids(&file.ignored)?;
@@ -219,20 +197,8 @@ mod tests {
     #[test]
     fn validates_policy_file_contents() {
         let id = "ab".repeat(32);
-        let (policy, _) = parse(&format!(
-            "quorum = 4\nallow = [\"{id}\"]\nblock = [\"{}\"]\n",
-            "cd".repeat(32)
-        ))
-        .unwrap();
-        assert_eq!(policy.quorum(), 4);
-        assert!(
-            policy.allows(&id.parse().unwrap()) && policy.blocks(&"cd".repeat(32).parse().unwrap())
-        );
-        assert!(
-            parse("quorum = 2\n")
-                .unwrap_err()
-                .contains("never for fewer")
-        );
+        let (policy, _) = parse(&format!("block = [\"{id}\"]\n")).unwrap();
+        assert!(policy.blocks(&id.parse().unwrap()));
         assert!(parse("\n\nblok = []\n").unwrap_err().starts_with("line 3:"));
         assert!(
             parse("block = [\"uelzen\"]\n").is_err(),
@@ -245,32 +211,31 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("policy.toml");
         let luechow: PublisherId = "ab".repeat(32).parse().unwrap();
-        std::fs::write(&path, "# our own rule\nquorum = 5\n").unwrap();
+        std::fs::write(&path, "# our own rule\nblock = []\n").unwrap();
         let decide = |decision| super::decide(&path, &luechow.to_string(), decision);
-        assert!(decide(Decision::Block).unwrap().blocks(&luechow));
-        let allowed = decide(Decision::Allow).unwrap();
-        assert!(allowed.allows(&luechow) && !allowed.blocks(&luechow) && allowed.quorum() == 5);
-        assert_eq!(read(&path).unwrap(), allowed);
+        let blocked = decide(Decision::Block).unwrap();
+        assert!(blocked.blocks(&luechow));
+        assert_eq!(read(&path).unwrap(), blocked);
         decide(Decision::Ignore).unwrap();
         assert!(ignored(&path).unwrap().contains(&luechow.to_string()));
         assert!(
-            read(&path).unwrap().allows(&luechow),
+            read(&path).unwrap().blocks(&luechow),
             "ignoring must not affect admission"
         );
         let forgotten = decide(Decision::Forget).unwrap();
         assert!(ignored(&path).unwrap().is_empty());
-        assert!(!forgotten.allows(&luechow) && !forgotten.blocks(&luechow));
+        assert!(!forgotten.blocks(&luechow));
         assert!(
             std::fs::read_to_string(&path)
                 .unwrap()
                 .starts_with("# our own rule\n")
         );
-        std::fs::write(&path, "quorum = 1\n").unwrap();
+        std::fs::write(&path, "block = 1\n").unwrap();
         assert!(
             decide(Decision::Block).is_err(),
             "an invalid file must not be overwritten"
         );
-        assert_eq!(std::fs::read_to_string(&path).unwrap(), "quorum = 1\n");
+        assert_eq!(std::fs::read_to_string(&path).unwrap(), "block = 1\n");
     }
 
     #[test]
@@ -280,7 +245,7 @@ mod tests {
             read(&folder.path().join("policy.toml")).unwrap(),
             Policy::default()
         );
-        std::fs::write(folder.path().join("policy.toml"), "quorum = 0\n").unwrap();
+        std::fs::write(folder.path().join("policy.toml"), "block = 0\n").unwrap();
         assert_eq!(
             read(&folder.path().join("policy.toml")).unwrap_err().code(),
             ErrorCode::ConfigInvalid

@@ -21,8 +21,6 @@ use crate::session::Session;
 pub(super) struct TrustArgs {
     #[arg(value_name = "COUNTY")]
     county: String,
-    #[arg(long, conflicts_with_all = ["block", "forget"])]
-    allow: bool,
     #[arg(long, conflicts_with = "forget")]
     block: bool,
     #[arg(long)]
@@ -71,11 +69,12 @@ async fn set_rule(
 
 impl TrustArgs {
     const fn rule(&self) -> Option<Decision> {
-        match (self.allow, self.block, self.forget) {
-            (true, ..) => Some(Decision::Allow),
-            (_, true, _) => Some(Decision::Block),
-            (.., true) => Some(Decision::Forget),
-            _ => None,
+        if self.block {
+            Some(Decision::Block)
+        } else if self.forget {
+            Some(Decision::Forget)
+        } else {
+            None
         }
     }
 }
@@ -87,7 +86,7 @@ pub(super) fn render(response: &ApiResponse<TrustData>, screen: &Screen) -> Stri
         let reference = format!("{}/{slug}", data.publisher.slug);
         let message = match data.local {
             LocalRule::Blocked => msg!("trust-entry-hidden", ref = reference),
-            LocalRule::None | LocalRule::Allowed => msg!("trust-entry-shown", ref = reference),
+            LocalRule::None => msg!("trust-entry-shown", ref = reference),
         };
         return message_line(screen, message) + &render_decision(data, screen);
     }
@@ -134,7 +133,6 @@ fn policy_facts(data: &TrustData, screen: &Screen) -> Vec<Fact> {
     let admission = labels::admission(language, data.publisher.admission);
     let local = match data.local {
         LocalRule::None => msg!("trust-local-none"),
-        LocalRule::Allowed => msg!("trust-local-allowed"),
         LocalRule::Blocked => msg!("trust-local-blocked"),
     };
 

@@ -7,13 +7,14 @@ use kreisnetz_identity::{Class, PublisherId};
 
 use super::members::{Admission, Membership, MembershipReason, Row};
 use super::profile::Profile;
-use super::rule::{MEMBERS_MAX, Tally, Thresholds, UnmetRequirement};
+use super::rule::{MEMBERS_MAX, Tally, UnmetRequirement};
 
 /// A graph with publishers as nodes and vouches as edges.
 pub(super) struct Graph {
     /// The publishers, sorted by id. Edges are indices into this list.
     pub(super) nodes: Vec<Node>,
-    pub(super) thresholds: Thresholds,
+    /// How many trustees can admit a publisher by themselves. `None` if no county is a trustee.
+    pub(super) trustee_majority: Option<usize>,
 }
 
 pub(super) struct Node {
@@ -97,7 +98,7 @@ impl Graph {
                 unmet: vec![UnmetRequirement::Capacity],
             },
             _ => MembershipReason::Pending {
-                unmet: support.tally.unmet(self.thresholds).collect(),
+                unmet: support.tally.unmet(self.trustee_majority).collect(),
             },
         }
     }
@@ -188,6 +189,6 @@ impl Graph {
     /// Whether `node` is still undecided and now has enough vouches.
     fn can_admit(&self, node: &Node, support: &Support) -> bool {
         let is_undecided = node.fixed_status.is_none() && support.admitted_with.is_none();
-        is_undecided && support.tally.unmet(self.thresholds).count() == 0
+        is_undecided && support.tally.unmet(self.trustee_majority).count() == 0
     }
 }

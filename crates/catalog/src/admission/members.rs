@@ -11,8 +11,6 @@ use super::rule::UnmetRequirement;
 pub enum Membership {
     /// Named by the charter. Needs no vouches.
     Founding,
-    /// On the local allowlist. Needs no vouches.
-    Allowed,
     /// A member because enough other members vouch for it.
     Admitted,
     /// Not a member. Its catalog is neither searched nor relayed.
@@ -24,7 +22,7 @@ pub enum Membership {
 impl Membership {
     /// Whether the publisher is a member of the network.
     pub const fn is_member(self) -> bool {
-        matches!(self, Self::Founding | Self::Allowed | Self::Admitted)
+        matches!(self, Self::Founding | Self::Admitted)
     }
 }
 
@@ -33,8 +31,6 @@ impl Membership {
 pub enum MembershipReason {
     /// The charter names the publisher as a trustee or a further member.
     Founding,
-    /// On the local allowlist.
-    Allowed,
     /// A member because enough other members vouch for it.
     Vouched,
     /// Not a member.
@@ -53,7 +49,6 @@ impl From<&MembershipReason> for Membership {
     fn from(reason: &MembershipReason) -> Self {
         match reason {
             MembershipReason::Founding => Self::Founding,
-            MembershipReason::Allowed => Self::Allowed,
             MembershipReason::Vouched => Self::Admitted,
             MembershipReason::Pending { .. } => Self::Pending,
             MembershipReason::Blocked { .. } => Self::Blocked,

@@ -10,7 +10,7 @@ use super::graph::{Graph, Node};
 use super::members::{Admission, MembershipReason};
 use super::policy::Policy;
 use super::profile::Profile;
-use super::rule::{QUORUM, TRUSTEE_VOUCHES_MAX, Thresholds, VOUCHES_MAX};
+use super::rule::{TRUSTEE_VOUCHES_MAX, VOUCHES_MAX};
 use crate::charter::{Terms, Trustee};
 
 /// Maximum number of founding members whose identities are requested individually.
@@ -141,7 +141,7 @@ impl Register {
         let starting_points = self.starting_points.iter().copied();
         vouched
             .chain(starting_points)
-            .chain(self.policy.listed())
+            .chain(self.policy.blocked())
             .collect()
     }
 
@@ -237,7 +237,7 @@ impl Register {
             .copied()
             .chain(self.starting_points.iter().copied())
             .chain(self.blocked.iter().copied())
-            .chain(self.policy.listed())
+            .chain(self.policy.blocked())
             .collect();
         ids.sort();
         ids.dedup();
@@ -254,19 +254,15 @@ impl Register {
                 .collect(),
         };
 
-        // An administrator who asks for more vouches does not want fewer trustees to be enough.
-        let follows_trustees = self.policy.quorum() == QUORUM && !self.trustees.is_empty();
+        let has_trustees = !self.trustees.is_empty();
         Graph {
             nodes: ids.iter().map(node).collect(),
-            thresholds: Thresholds {
-                counties: self.policy.quorum(),
-                trustees: follows_trustees.then_some(self.trustees.len() / 2 + 1),
-            },
+            trustee_majority: has_trustees.then_some(self.trustees.len() / 2 + 1),
         }
     }
 
-    /// Returns the status of a blocked, founding or explicitly allowed publisher. Returns `None` if
-    /// the status depends on vouches.
+    /// Returns the status of a blocked or founding publisher. Returns `None` if the status depends
+    /// on vouches.
     fn fixed_status(&self, id: &PublisherId) -> Option<MembershipReason> {
         let by_charter = self.blocked.contains(id);
         if by_charter || self.policy.blocks(id) {
@@ -274,7 +270,7 @@ impl Register {
         } else if self.starting_points.contains(id) {
             Some(MembershipReason::Founding)
         } else {
-            self.policy.allows(id).then_some(MembershipReason::Allowed)
+            None
         }
     }
 }

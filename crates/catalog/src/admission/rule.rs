@@ -46,14 +46,6 @@ pub enum UnmetRequirement {
     Capacity,
 }
 
-/// How many vouches admit a county or partner organisation. Either number is enough.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Thresholds {
-    pub(super) counties: usize,
-    /// `None` if the trustees have no special weight.
-    pub(super) trustees: Option<usize>,
-}
-
 /// The distinct counties that vouch for one publisher.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Tally {
@@ -86,27 +78,30 @@ impl Tally {
     }
 
     /// Returns the membership requirements that are not met yet.
-    pub(super) fn unmet(&self, need: Thresholds) -> impl Iterator<Item = UnmetRequirement> + use<> {
+    pub(super) fn unmet(
+        &self,
+        trustee_majority: Option<usize>,
+    ) -> impl Iterator<Item = UnmetRequirement> + use<> {
         let counties = self.counties.len();
         let laender = self.laender;
         let trustees = self.trustees;
-        let has_quorum = counties >= need.counties && laender >= LAENDER_MIN;
-        let has_majority = need.trustees.is_some_and(|need| trustees >= need);
+        let has_quorum = counties >= QUORUM && laender >= LAENDER_MIN;
+        let has_majority = trustee_majority.is_some_and(|need| trustees >= need);
 
         // An array avoids an allocation for each vouch that the search visits.
         let unmet = if has_quorum || has_majority {
             [None; 3]
         } else {
             [
-                (counties < need.counties).then_some(UnmetRequirement::Counties {
+                (counties < QUORUM).then_some(UnmetRequirement::Counties {
                     have: counties,
-                    need: need.counties,
+                    need: QUORUM,
                 }),
                 (laender < LAENDER_MIN).then_some(UnmetRequirement::Laender {
                     have: laender,
                     need: LAENDER_MIN,
                 }),
-                need.trustees.map(|need| UnmetRequirement::Trustees {
+                trustee_majority.map(|need| UnmetRequirement::Trustees {
                     have: trustees,
                     need,
                 }),

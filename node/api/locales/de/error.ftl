@@ -333,8 +333,6 @@ error-usage-address =
         [no_address] es ist keine Adresse bekannt
        *[other] { $why }
     }
-error-usage-allow_entry = Für einen einzelnen Eintrag sind nur --block und --forget möglich
-    .form = Ein einzelner Eintrag lässt sich nur sperren oder entsperren.
 error-usage-answer_encoding = Ihr Terminal hat die Antwort nicht in UTF-8 gesendet
 error-usage-argument_encoding = „{ $value }“ ist nicht in UTF-8 kodiert
 error-usage-body = Der Inhalt der Anfrage ist ungültig: { $what }
@@ -373,6 +371,7 @@ error-usage-extra = Unerwartete Angabe „{ $value }“
 error-usage-found_connected = Dieser Datenordner gehört bereits zum Netz „{ $name }“
 error-usage-hide_own = Einen eigenen Eintrag können Sie nicht ausblenden, sondern nur zurückziehen
 error-usage-host = „{ $value }“ ist keine Adresse eines Knotens
+error-usage-ignore_entry = Für einen einzelnen Eintrag sind nur --block und --forget möglich
 error-usage-invalid_answer = Diese Antwort ist nicht möglich: { $why }
 error-usage-invitation = Die Einladung ist unvollständig oder beschädigt
 error-usage-leave_trustee = Ein Treuhänder kann nicht austreten

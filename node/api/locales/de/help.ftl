@@ -421,14 +421,12 @@ help-command-sync =
 help-command-trust =
     kreisnetz trust KREIS: zeigt die Prüfziffern und die lokale Regel zum Kreis
 
-      --allow              auf diesem Knoten ohne Bürgschaften zulassen
       --block              auf diesem Knoten sperren
       --forget             die lokale Regel aufheben
 
     Mit KREIS/EINTRAG blendet --block nur diesen Eintrag auf Ihren Seiten aus.
 
-    Lokale Regeln stehen in policy.toml im Datenordner. Mit quorum = 4 verlangen
-    Sie dort mehr Bürgen, als das Netz vorsieht; weniger sind nicht möglich.
+    Lokale Regeln stehen in policy.toml im Datenordner.
 help-command-undo =
     kreisnetz rückgängig: macht die letzte Veröffentlichung rückgängig
 

@@ -587,7 +587,6 @@ view-deadline = Frist
 view-link = Link
 view-listed = aufgenommen am { $day }
 view-listed-by = eingetragen von { $name }
-view-member-allowed = nur hier zugelassen
 view-member-founding = Mitglied laut Satzung
 view-member-vouched = Mitglied durch Bürgschaften
 view-more = { $count } weitere (--all)

@@ -1,5 +1,4 @@
 publisher-admitted = in der Satzung als Mitglied genannt
-publisher-allowed = nur auf diesem Knoten zugelassen, durch eine lokale Regel
 publisher-conflict = { $name } hat zwei Kataloge mit dem Stand { $seq } signiert. Der Rechner wurde zurückgesetzt oder kopiert, oder der Schlüssel wurde gestohlen. Es gilt der ranghöhere Stand.
 publisher-conflict-higher = Ranghöherer Stand
 publisher-conflict-lower = Unterlegener Stand

@@ -3,7 +3,6 @@ show-also-entry = „{ $name }“ ist auch ein Eintrag: { $kreisnetz } zeige { $
 show-altered = aus den Texten wurden unsichtbare Zeichen entfernt; den Originaltext zeigt --json
 show-basis-charter = in der Satzung genannt
 show-basis-none = nicht aufgenommen
-show-basis-policy = nur hier, auf eigene Entscheidung
 show-basis-trustee = laut Satzung Treuhänder
 show-basis-vouches = genügend Mitglieder bürgen
 show-charter-value = Fassung { $version }, Prüfziffern { $digits }

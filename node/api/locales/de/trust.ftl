@@ -3,7 +3,6 @@ trust-entry-shown = { $ref } ist durch keine lokale Regel ausgeblendet.
 trust-ignored = wird nicht mehr gezeigt
 trust-lapse-go-on = Regel trotzdem eintragen? Sie gilt nur auf diesem Knoten. [j/N]
 trust-local = Lokale Regel
-trust-local-allowed = ohne Bürgschaften zugelassen
 trust-local-blocked = gesperrt
 trust-local-none = keine; es gelten die Regeln des Netzes
 trust-regard = Status

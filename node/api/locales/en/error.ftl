@@ -333,8 +333,6 @@ error-usage-address =
         [no_address] no address is known
        *[other] { $why }
     }
-error-usage-allow_entry = for a single entry, there are only --block and --forget
-    .form = A single entry can only be blocked or unblocked.
 error-usage-answer_encoding = your terminal did not send the answer as UTF-8
 error-usage-argument_encoding = "{ $value }" is not valid UTF-8
 error-usage-body = the body of the request is not accepted: { $what }
@@ -369,6 +367,7 @@ error-usage-extra = unexpected argument "{ $value }"
 error-usage-found_connected = this home already belongs to the network "{ $name }"
 error-usage-hide_own = your own entry cannot be hidden, only withdrawn
 error-usage-host = "{ $value }" is not an address of a node
+error-usage-ignore_entry = for a single entry, there are only --block and --forget
 error-usage-invalid_answer = this answer cannot be used: { $why }
 error-usage-invitation = the invitation is incomplete or damaged
 error-usage-leave_trustee = a trustee cannot leave

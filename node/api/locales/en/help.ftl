@@ -411,14 +411,12 @@ help-command-sync =
 help-command-trust =
     kreisnetz trust COUNTY: show its check digits, or set your local policy for it
 
-      --allow              admit it without vouches, on this node only
       --block              block it on this node
       --forget             remove the local rule
 
     With COUNTY/ENTRY, --block hides that one entry on your pages and your site.
 
-    The policy is stored in policy.toml in the data folder. Set quorum = 4 there
-    to require more vouches than the network does. You cannot require fewer.
+    The policy is stored in policy.toml in the data folder.
 help-command-undo =
     kreisnetz undo: revert the last publication, such as an import or a withdrawal
 

@@ -563,7 +563,6 @@ view-deadline = Deadline
 view-link = Link
 view-listed = listed { $day }
 view-listed-by = listed by { $name }
-view-member-allowed = admitted only here
 view-member-founding = member by charter
 view-member-vouched = member by vouches
 view-more = { $count } more (--all)

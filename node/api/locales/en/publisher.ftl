@@ -1,5 +1,4 @@
 publisher-admitted = the charter names it as a member
-publisher-allowed = admitted by this node alone: the local policy allows it
 publisher-conflict = { $name } signed two catalogs with the number { $seq }. Its machine was restored or cloned, or its key was stolen. The higher head counts.
 publisher-conflict-higher = Higher head
 publisher-conflict-lower = Lower head

@@ -3,7 +3,6 @@ show-also-entry = "{ $name }" is also an entry: { $kreisnetz } show { $ref }
 show-altered = invisible characters were removed from its texts; --json has them
 show-basis-charter = the charter names it
 show-basis-none = not admitted
-show-basis-policy = only here, by this node's policy
 show-basis-trustee = the charter names it as a trustee
 show-basis-vouches = enough members vouch for it
 show-charter-value = version { $version }, check digits { $digits }

@@ -3,7 +3,6 @@ trust-entry-shown = { $ref } is not hidden by a local rule.
 trust-ignored = is not shown any more
 trust-lapse-go-on = Write the rule anyway? It applies to this node only. [y/N]
 trust-local = Local policy
-trust-local-allowed = admitted without vouches
 trust-local-blocked = blocked
 trust-local-none = none; the rules of the network apply
 trust-regard = Here

@@ -188,8 +188,6 @@ pub struct TrustData {
 pub enum LocalRule {
     /// No override; the network's admission rule applies.
     None,
-    /// Accepted by this node without vouches.
-    Allowed,
     /// Never accepted by this node.
     Blocked,
 }
@@ -198,8 +196,6 @@ pub enum LocalRule {
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Decision {
-    /// Admit the publisher without vouches.
-    Allow,
     /// Never admit the publisher.
     Block,
     /// Hide the publisher's membership request.
@@ -212,7 +208,6 @@ impl Decision {
     /// Updates `data` to show the effect of this decision, without saving it.
     pub fn preview(self, data: &mut TrustData) {
         match self {
-            Self::Allow => data.local = LocalRule::Allowed,
             Self::Block => data.local = LocalRule::Blocked,
             Self::Ignore => data.ignored = true,
             Self::Forget => {

@@ -47,8 +47,6 @@ pub struct AdmissionPath {
 pub enum AdmissionRule {
     /// The charter lists the publisher as a current or former trustee.
     Founding,
-    /// The local policy accepts the publisher.
-    Allowed,
     /// Enough members vouch for the publisher.
     Vouched,
     /// No rule applies; the publisher is pending.

@@ -334,8 +334,6 @@ pub enum MembershipBasis {
     /// The charter names it, but not as a trustee.
     Charter,
     Vouches,
-    /// Only this node's policy admits it.
-    Policy,
     /// It is not a member.
     None,
 }

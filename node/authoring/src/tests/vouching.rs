@@ -120,10 +120,11 @@ async fn membership_ends_when_endorsement_is_withdrawn() {
         })
     };
     // The local policy must not mask the effect on other nodes.
-    let allowing = Policy::default().allowing([id(&loerrach)]);
-    uelzen.authoring.storage.admit(allowing).await.unwrap();
+    let blocking = Policy::default().blocking([id(&loerrach)]);
+    uelzen.authoring.storage.admit(blocking).await.unwrap();
     let plan = withdraw(true).await.unwrap().data;
     assert_eq!(slugs(&plan.lapsing), ["loerrach"]);
+    admit(&uelzen).await;
 
     withdraw(false).await.unwrap();
     let uelzen = open(uelzen.stop().await);
@@ -200,8 +201,9 @@ async fn county_claimed_by_two_identities_is_ambiguous() {
     };
     assert_eq!(resolve("coesfeld").unwrap().id, coesfeld.to_string());
 
-    let policy = Policy::default().allowing([rival]);
-    uelzen.authoring.storage.admit(policy).await.unwrap();
+    // Uelzen is the only trustee, so its vouch is enough.
+    vouch(uelzen, &rival.to_string()).await.unwrap();
+    admit(uelzen).await;
     for name in ["coesfeld", "05558", "Kreis Coesfeld"] {
         let Err(NamingError::Ambiguous { slugs }) = resolve(name) else {
             panic!("{name} should be ambiguous");
@@ -214,6 +216,8 @@ async fn county_claimed_by_two_identities_is_ambiguous() {
         }
     }
 
+    // This replaces the vouch for the rival.
+    vouch(uelzen, &coesfeld.to_string()).await.unwrap();
     admit(uelzen).await;
     let settled = resolve(&format!("coesfeld-{}", &coesfeld.to_string()[..8])).unwrap();
     assert_eq!(
@@ -353,21 +357,15 @@ async fn endorsement_command_validates_its_arguments() {
 
 #[tokio::test]
 async fn cannot_endorse_a_blocked_publisher() {
-    let nodes = network_founded_by(2, ["uelzen", "luechow-dannenberg", "coesfeld"]);
-    let [uelzen, luechow, coesfeld] = &nodes;
+    let nodes = network(["uelzen", "luechow-dannenberg"]);
+    let [uelzen, luechow] = &nodes;
     introduce(&nodes, uelzen).await;
-    let policy = Policy::default()
-        .blocking([id(luechow)])
-        .allowing([id(coesfeld)]);
+    let policy = Policy::default().blocking([id(luechow)]);
     let membership = uelzen.authoring.storage.admit(policy).await.unwrap();
     assert_eq!(
         membership.admission.membership(&id(luechow)),
         Membership::Blocked,
         "even a founder can be blocked"
-    );
-    assert_eq!(
-        membership.admission.membership(&id(coesfeld)),
-        Membership::Allowed
     );
     assert_eq!(
         vouch(uelzen, "03354").await.unwrap_err().code(),

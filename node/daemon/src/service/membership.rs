@@ -65,9 +65,7 @@ fn require_applicable(about: &TrustData, decision: Decision) -> Result<(), Failu
         (Some(slug), _) if is_own => {
             Err(usage(msg!("error-usage-hide_own")).hint(msg!("hint-usage-hide_own", slug)))
         }
-        (Some(_), Decision::Allow | Decision::Ignore) => {
-            Err(usage(msg!("error-usage-allow_entry")))
-        }
+        (Some(_), Decision::Ignore) => Err(usage(msg!("error-usage-ignore_entry"))),
         _ => Ok(()),
     }
 }

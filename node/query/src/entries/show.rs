@@ -255,7 +255,6 @@ fn trust_chain(view: &QueryView, found: &ResolvedEntry<'_>) -> TrustChain {
         }
         Membership::Founding => MembershipBasis::Charter,
         Membership::Admitted => MembershipBasis::Vouches,
-        Membership::Allowed => MembershipBasis::Policy,
         Membership::Pending | Membership::Blocked => MembershipBasis::None,
     };
     let vouchers = membership.admission.vouchers(&publisher).iter().copied();

@@ -1,7 +1,7 @@
 //! The catalogs as the public page shows them.
 //!
-//! A [`PublicView`] has no own county and knows only the publishers that are members without the
-//! local allowlist. It has no access to the home, the settings or the network.
+//! A [`PublicView`] has no own county and knows only the members. It has no access to the home, the
+//! settings or the network.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -17,7 +17,7 @@ use kreisnetz_api::{
 use kreisnetz_api::{ExportRequest, Publisher};
 use kreisnetz_api::{InboxItem, TaskData, TaskRequest, TasksData, TasksRequest};
 use kreisnetz_catalog::Leaf;
-use kreisnetz_catalog::admission::{Policy, Register};
+use kreisnetz_catalog::admission::Register;
 use kreisnetz_entries::schema::{self, Listing};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::PublisherId;
@@ -109,24 +109,17 @@ fn listed_leaves(view: &QueryView, publisher: PublisherId) -> Result<Vec<Leaf>, 
     Ok(leaves)
 }
 
-/// Recomputes the membership, ignoring the local allowlist. The local blocklist and quorum setting
-/// still apply.
+/// Returns the state without an own county, and without the publishers that are no members. Local
+/// blocks still apply.
 fn public_state(derived: &Derived, local: &MembershipView) -> State {
-    let blocked = local.register.referenced_publishers().into_iter();
-    let policy = Policy::default()
-        .with_quorum(local.register.policy().quorum())
-        .blocking(blocked.filter(|id| local.is_blocked(id)))
-        .hiding(local.hidden().iter().cloned());
-    let mut register = Register::clone(&local.register);
-    register.set_policy(policy);
-    let membership = MembershipView::new(NOBODY, Arc::clone(&local.charter), Arc::new(register));
+    let register = Arc::clone(&local.register);
+    let membership = MembershipView::new(NOBODY, Arc::clone(&local.charter), register);
 
     let mut derived = derived.clone();
     derived.holdings = Arc::default();
     derived.redirect(&membership);
     derived.publishers.retain(|id, known| {
         known.received = Arc::default();
-        known.is_disputed = !membership.admission.disputes(id).is_empty();
         membership.is_member_or_own(id)
     });
     (Arc::new(derived), Arc::new(membership))

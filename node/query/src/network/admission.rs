@@ -91,7 +91,7 @@ impl QueryView {
         let id = known.identity.publisher();
         let policy = self.membership.register.policy();
 
-        let mut rules = (policy.blocks(&id), policy.allows(&id));
+        let mut is_blocked = policy.blocks(&id);
         if let Some(slug) = &slug {
             let is_hidden = policy.hidden().contains(&(id, slug.clone()));
             if !is_hidden && self.reader.leaf(&id, slug).map_err(read_failure)?.is_none() {
@@ -100,12 +100,12 @@ impl QueryView {
                     msg!("error-not_found-ref", ref = %name),
                 ));
             }
-            rules = (is_hidden, false);
+            is_blocked = is_hidden;
         }
-        let local = match rules {
-            (true, _) => LocalRule::Blocked,
-            (false, true) => LocalRule::Allowed,
-            (false, false) => LocalRule::None,
+        let local = if is_blocked {
+            LocalRule::Blocked
+        } else {
+            LocalRule::None
         };
 
         Ok(self.respond(TrustData {
@@ -128,7 +128,6 @@ impl QueryView {
         let id = known.identity.publisher();
         let rule = match self.membership.admission.membership(&id) {
             Membership::Founding => AdmissionRule::Founding,
-            Membership::Allowed => AdmissionRule::Allowed,
             Membership::Admitted => AdmissionRule::Vouched,
             Membership::Pending | Membership::Blocked => AdmissionRule::None,
         };

@@ -132,7 +132,7 @@ impl MembershipView {
             admission: match self.admission.membership(&id) {
                 _ if id == self.own => kreisnetz_api::Admission::Own,
                 Membership::Founding => kreisnetz_api::Admission::Founding,
-                Membership::Allowed | Membership::Admitted => kreisnetz_api::Admission::Admitted,
+                Membership::Admitted => kreisnetz_api::Admission::Admitted,
                 Membership::Pending => kreisnetz_api::Admission::Pending,
                 Membership::Blocked => kreisnetz_api::Admission::Blocked,
             },
@@ -144,6 +144,7 @@ impl MembershipView {
 #[cfg(test)]
 mod tests {
     use kreisnetz_catalog::admission::{Policy, Profile};
+    use kreisnetz_entries::Vouch;
     use kreisnetz_testkit::{County, charter, refounded, slug};
 
     use super::*;
@@ -179,14 +180,20 @@ mod tests {
 
     #[test]
     fn lapses_and_blocks_are_not_additions() {
-        let allowing = || Policy::default().allowing([id(2)]);
+        let vouching = |view: MembershipView| {
+            let newcomer = County::new(2);
+            let vouch = Vouch::new(id(2), Class::County, newcomer.identity().ags());
+            let mut register = Register::clone(&view.register);
+            register.set_vouches(id(1), [vouch]);
+            MembershipView::new(id(1), view.charter, Arc::new(register))
+        };
         let alone = view(Policy::default(), None);
-        let joined = view(allowing(), None);
+        let joined = vouching(view(Policy::default(), None));
         assert!(joined.only_adds_members(&alone));
         assert!(!alone.only_adds_members(&joined));
         assert!(!view(Policy::default().blocking([id(2)]), None).only_adds_members(&alone));
 
-        let with_block = view(allowing(), Some("kuubu"));
+        let with_block = vouching(view(Policy::default(), Some("kuubu")));
         assert!(!with_block.only_adds_members(&joined));
     }
 }

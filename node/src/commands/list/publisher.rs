@@ -49,7 +49,6 @@ pub(super) fn heading(data: &PublisherData, inhabitants: Option<u64>, screen: &S
         _ if publisher.admission == Admission::Blocked => msg!("admission-blocked"),
         AdmissionRule::Founding => msg!("view-member-founding"),
         AdmissionRule::Vouched => msg!("view-member-vouched"),
-        AdmissionRule::Allowed => msg!("view-member-allowed"),
         AdmissionRule::None => msg!("admission-pending"),
     }));
     // The name comes from the official list, because a profile could claim any title.
@@ -123,7 +122,6 @@ fn membership_reason(data: &PublisherData, screen: &Screen) -> String {
     let path = &data.path;
     let message = match (path.rule, path.standing) {
         (AdmissionRule::Founding, _) => msg!("publisher-admitted"),
-        (AdmissionRule::Allowed, _) => msg!("publisher-allowed"),
         (AdmissionRule::Vouched, _) => msg!("publisher-vouched"),
         (AdmissionRule::None, Some(standing)) => {
             let (message, _) = pending::standing(standing);

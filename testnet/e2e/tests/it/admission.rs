@@ -19,15 +19,6 @@ fn pending(node: &Node) -> Option<Value> {
         .cloned()
 }
 
-fn admission(node: &Node) -> Value {
-    let shown = node.run(&["show", "--versions", &format!("{STRANGER}/"), "--json"]);
-    if shown.code == 0 {
-        shown.json()["data"]["publisher"]["admission"].clone()
-    } else {
-        Value::Null
-    }
-}
-
 fn vouch(node: &Node) -> Value {
     node.run(&["vouch", STRANGER, "--yes", "--no-input", "--json"])
         .ok()
@@ -153,10 +144,10 @@ fn lost_application_is_repeated_by_the_next_command() {
 }
 
 #[test]
-fn county_with_two_identities_is_not_counted_twice() {
-    let mut town = Town::started(2);
+fn county_with_two_identities_is_shown_as_disputed() {
+    let mut town = Town::started(3);
     town.join("3354", "luechow-dannenberg");
-    let [uelzen, luechow, rival] = &town.nodes[..] else {
+    let [uelzen, luechow, coesfeld, rival] = &town.nodes[..] else {
         unreachable!()
     };
     let id = |node: &Node| {
@@ -172,14 +163,15 @@ fn county_with_two_identities_is_not_counted_twice() {
         node.publish_service("landraeume", "LandRäume");
         node.wait_title("uelzen/bus", "Bus");
     }
-    wait_for("Lüchow-Dannenberg", || {
-        uelzen.run(&["vouch", &id(luechow), "--yes"]).code == 0
-    });
-    for node in [uelzen, luechow] {
+    for node in [uelzen, coesfeld] {
         wait_for("the rival's identity", || {
-            node.run(&["trust", &rival_id, "--allow"]).code == 0
+            node.run(&["vouch", &rival_id, "--yes"]).code == 0
         });
-        assert!(node.failing_checks().contains(&"disputed".to_owned()));
+    }
+    for node in [uelzen, luechow] {
+        wait_for("the dispute", || {
+            node.failing_checks().contains(&"disputed".to_owned())
+        });
     }
     for node in [luechow, rival] {
         node.run(&["adopt", "uelzen/bus", "--yes", "--no-input"])
@@ -194,9 +186,9 @@ fn county_with_two_identities_is_not_counted_twice() {
         .run(&["show", "luechow-dannenberg/landraeume", "--json"])
         .fails(2, "ambiguous");
     let members = &uelzen.status()["members"];
-    assert_eq!([&members["admitted"], &members["disputed"]], [2, 1]);
+    assert_eq!([&members["admitted"], &members["disputed"]], [3, 1]);
     let adopters = uelzen.run(&["show", "uelzen/bus", "--json"]).ok().json();
-    assert_eq!(adopters["data"]["adopters"]["on_the_way"], 1);
+    assert_eq!(adopters["data"]["adopters"]["on_the_way"], 2);
     let reference = format!("{}/landraeume", slug(rival));
     for words in [
         &["show", &reference][..],
@@ -233,14 +225,14 @@ fn trust_decisions_affect_only_the_local_node() {
     let hidden = || uelzen.run(&["pending", "--json"]).ok().json()["data"]["hidden"].clone();
     let trust = |node: &Node| node.run(&["trust", STRANGER, "--json"]).ok().json()["data"].clone();
 
-    let planned = decide(&["trust", STRANGER, "--allow", "--dry-run"]);
+    let planned = decide(&["trust", STRANGER, "--block", "--dry-run"]);
     assert_eq!(
         (
             &planned["local"],
             &planned["dry_run"],
             &trust(uelzen)["local"]
         ),
-        (&"allowed".into(), &true.into(), &"none".into())
+        (&"blocked".into(), &true.into(), &"none".into())
     );
 
     decide(&["pending", "ignore", STRANGER]);
@@ -257,11 +249,9 @@ fn trust_decisions_affect_only_the_local_node() {
         pending(uelzen).is_some() && trust(uelzen)["ignored"] == false,
         "--forget reverts all decisions"
     );
-    assert_eq!(decide(&["trust", STRANGER, "--allow"])["local"], "allowed");
-    wait_for("the stranger to be a member here", || {
-        admission(uelzen) == "admitted"
-    });
-    assert_ne!(admission(luechow), "admitted");
+    assert_eq!(decide(&["trust", STRANGER, "--block"])["local"], "blocked");
+    assert_eq!(trust(uelzen)["publisher"]["admission"], "blocked");
+    assert_eq!(trust(luechow)["publisher"]["admission"], "pending");
 }
 
 #[test]

@@ -77,7 +77,6 @@ fn undo_is_offered_only_for_reversible_changes() {
         uelzen.run(&["trust", "03354"]).code == 0
     });
     let trust = |rule| undo(&["trust", "03354", rule]);
-    assert!(trust("--allow").as_str().unwrap().ends_with("--forget"));
-    assert!(trust("--block").as_str().unwrap().ends_with("--allow"));
-    assert!(trust("--allow").as_str().unwrap().ends_with("--block"));
+    assert!(trust("--block").as_str().unwrap().ends_with("--forget"));
+    assert!(trust("--forget").as_str().unwrap().ends_with("--block"));
 }

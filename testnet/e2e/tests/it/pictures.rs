@@ -241,7 +241,7 @@ fn other_nodes_serve_sanitised_pictures() {
     wait_back("the all-clear");
     run(reader, &["trust", "uelzen", "--block"]);
     wait_gone("the block");
-    run(reader, &["trust", "uelzen", "--allow"]);
+    run(reader, &["trust", "uelzen", "--forget"]);
     wait_back("the end of the block");
     uelzen.withdraw("kuubu", "personal-data");
     wait_gone("the withdrawal");

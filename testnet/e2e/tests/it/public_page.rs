@@ -5,7 +5,6 @@ use std::io::{Read, Write};
 use std::net::TcpStream;
 
 use crate::assets::write_asset;
-use crate::portals::SOFTWARE;
 use crate::town::{Node, Town, free_port, service, wait_for};
 
 const ORIGIN: &str = "https://www.uelzen.example";
@@ -92,19 +91,12 @@ fn public_pages_leak_no_private_data() {
     uelzen.write_draft("entwurf", &service("Geheimer Entwurf"));
     let guest_id = guest.publisher("self")["publisher"]["id"].clone();
     let guest_id = guest_id.as_str().unwrap();
-    wait_for("the guest to be allowed", || {
-        uelzen.run(&["trust", guest_id, "--allow", "--yes"]).code == 0
-    });
-    let software = |name: &str| SOFTWARE.replace("KUUBU", name).replace("kuubu", name);
-    guest.write_draft("geheimplan", &software("geheimplan"));
-    guest.publish();
     guest.publish_service("geheimdienst", "Geheimer Rufbus");
-    let bundle = town.folder().join("guest.bundle");
-    let bundle = bundle.to_str().unwrap();
-    guest.run(&["export", "bundle", "-o", bundle]).ok();
-    wait_for("the guest's entry", || {
-        uelzen.run(&["import", bundle, "--yes"]);
-        uelzen.search("rufbus").len() == 2
+    wait_for("the guest's application", || {
+        uelzen.run(&["pending", "--json"]).stdout.contains(guest_id)
+    });
+    wait_for("the search index", || {
+        uelzen.search("rufbus") == ["uelzen/bus"]
     });
 
     let get_public = |path: &str| get(public, &format!("/katalog{path}"), "Host: evil.example");
@@ -176,7 +168,7 @@ fn public_pages_leak_no_private_data() {
     assert_eq!(kept.count(), 1, "only the own asset is stored");
 
     let pages = crawl(staff, "/intern", &["/status"]);
-    assert!(pages["/intern/entries/celle/geheimdienst"].contains("Geheimer Rufbus"));
+    assert!(pages["/intern/entries/uelzen/bus"].contains("Rufbus"));
     assert!(pages["/intern/"].contains(&format!("frame-ancestors {PORTAL}")));
     assert!(!pages.values().any(|page| page.contains("access-control-")));
     for (headers, status) in [

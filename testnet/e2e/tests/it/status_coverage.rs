@@ -105,7 +105,7 @@ fn start_impostor(town: &Town, node: &mut Node) -> (String, String) {
 
 #[test]
 fn status_fields_and_metrics_are_not_hardcoded() {
-    let mut town = Town::founded(2);
+    let mut town = Town::founded(3);
     let port = enable_metrics(&town.nodes[1]);
     town.nodes[1].start_with(&[BACKUPS]);
     town.nodes[1].wait_ready();
@@ -113,6 +113,7 @@ fn status_fields_and_metrics_are_not_hardcoded() {
     seen.sample(&town.nodes[1], port);
 
     town.nodes[0].start();
+    town.nodes[2].start();
     let (uelzen, node) = (&town.nodes[0], &town.nodes[1]);
     uelzen.wait_ready();
     node.wait_peers(1);
@@ -147,14 +148,19 @@ fn status_fields_and_metrics_are_not_hardcoded() {
         wait_for(field, || seen.sample(node, port)["members"][field] == count);
     };
     wait_members("pending", 1);
-    node.run(&["trust", &id, "--allow"]).ok();
+    for trustee in &town.nodes[1..] {
+        wait_for("the vouch", || {
+            trustee.run(&["vouch", &id, "--yes"]).code == 0
+        });
+    }
     wait_members("disputed", 1);
     wait_members("pending", 0);
-    node.run(&["trust", &id, "--forget"]).ok();
+    node.run(&["vouch", &id, "--withdraw", "--yes"]).ok();
+    wait_members("disputed", 0);
     let founder = uelzen.run(&["status", "--json"]).json()["data"]["publisher"]["id"].take();
     node.run(&["trust", founder.as_str().unwrap(), "--block"])
         .ok();
-    wait_members("admitted", 1);
+    wait_members("admitted", 2);
     node.run(&["trust", founder.as_str().unwrap(), "--forget"])
         .ok();
 

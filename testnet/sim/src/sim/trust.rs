@@ -103,9 +103,10 @@ impl Trust {
 
     /// Admits a publisher that nobody has vouched for. Tests use this to inject a bug.
     #[cfg(test)]
-    pub(crate) fn allow(&mut self, publisher: PublisherId) {
-        let policy = kreisnetz_catalog::admission::Policy::default().allowing([publisher]);
-        self.register.set_policy(policy);
+    pub(crate) fn admit_falsely(&mut self, charter: &Charter, publisher: PublisherId) {
+        let mut terms = kreisnetz_catalog::Terms::clone(charter);
+        terms.further_members.insert(publisher);
+        self.register.set_charter(&terms);
     }
 
     /// Recomputes the membership, and returns the previous result.

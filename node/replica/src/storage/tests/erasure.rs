@@ -19,7 +19,7 @@ use kreisnetz_home::Home;
 use kreisnetz_home::clock::Clock;
 
 const MARKER: &str = "Erika Mustermann";
-/// Index of a test county that only the local policy admits.
+/// Index of a test county that the first charter does not name.
 const GUEST: usize = 3;
 
 fn id(county: usize) -> PublisherId {
@@ -76,6 +76,13 @@ impl Fixture {
     fn block(&mut self, name: &str) {
         self.charter = Arc::new(refounded(&self.charter, |terms| {
             terms.blocked_entries.insert((id(COESFELD), slug(name)));
+        }));
+    }
+
+    /// Amends the charter to name `publisher` as a member.
+    fn add_member(&mut self, publisher: PublisherId) {
+        self.charter = Arc::new(refounded(&self.charter, |terms| {
+            terms.further_members.insert(publisher);
         }));
     }
 
@@ -187,13 +194,17 @@ async fn failed_erasure_is_reported_as_overdue_and_retried() {
 
 #[tokio::test]
 async fn catalog_of_former_member_is_deleted_after_a_year() {
-    let county = Fixture::new();
+    let mut county = Fixture::new();
+    county.add_member(id(GUEST));
     let mut coesfeld = County::new(COESFELD);
-    let node = county.start(Policy::default().allowing([id(GUEST)]), NOW);
+    let node = county.start(Policy::default(), NOW);
     let catalog = sign(&mut County::new(GUEST), vec![marked()], NOW);
     assert!(node.put(catalog).await);
     assert!(node.put(sign(&mut coesfeld, Vec::new(), NOW)).await);
-    node.storage.admit(Policy::default()).await.unwrap();
+    node.stop();
+
+    county.charter = first_charter();
+    let node = county.start(Policy::default(), NOW);
     assert_eq!(node.storage.sweep(true).await.unwrap(), []);
     node.stop();
     // A clock that was reset must not backdate the lapse.
@@ -238,27 +249,6 @@ async fn limited_number_of_readmitted_catalogs_stays_loaded() {
     assert_eq!(node.view.derived().former.len(), 2);
 }
 
-/// Stores a catalog under a county's former identity. Returns the identity and a policy that admits
-/// it.
-async fn earlier_identity(node: &Running) -> (County, Policy) {
-    let ags = County::new(COESFELD).identity().ags().unwrap();
-    let mut old = County::with_keys(network(), ags.as_str(), "Kreis", key(99), key(98));
-    let identity = Arc::clone(old.identity());
-    let allowed = Policy::default().allowing([identity.publisher()]);
-    node.storage.admit(allowed.clone()).await.unwrap();
-    node.storage
-        .put_identity(Arc::clone(&identity))
-        .await
-        .unwrap()
-        .unwrap();
-    node.storage.admit(allowed.clone()).await.unwrap();
-    assert!(
-        node.put(sign(&mut old, vec![marked(), put("rufbus", "rufbus")], NOW))
-            .await
-    );
-    (old, allowed)
-}
-
 fn live_slugs(node: &Running, machine: &County) -> Vec<String> {
     let leaves = node
         .view
@@ -271,19 +261,32 @@ fn live_slugs(node: &Running, machine: &County) -> Vec<String> {
 
 #[tokio::test]
 async fn erasure_does_not_reach_another_identity() {
-    let county = Fixture::new();
+    let mut county = Fixture::new();
     let mut coesfeld = County::new(COESFELD);
+    let ags = coesfeld.identity().ags().unwrap();
+    let mut old = County::with_keys(network(), ags.as_str(), "Kreis", key(99), key(98));
+    county.add_member(old.publisher());
     let node = county.start(Policy::default(), NOW);
-    let (old, allowed) = earlier_identity(&node).await;
+    let stored = node.storage.put_identity(Arc::clone(old.identity())).await;
+    stored.unwrap().unwrap();
+    node.storage.admit(Policy::default()).await.unwrap();
+    let catalog = sign(&mut old, vec![marked(), put("rufbus", "rufbus")], NOW);
+    assert!(node.put(catalog).await);
+
     let erase = withdraw("kuubu", "personal-data");
     for change in [marked(), erase] {
         assert!(node.put(sign(&mut coesfeld, vec![change], NOW)).await);
     }
-    for policy in [Policy::default(), allowed] {
-        node.storage.admit(policy).await.unwrap();
+    node.stop();
+
+    // The earlier identity loses its membership, and then regains it.
+    for charter in [first_charter(), Arc::clone(&county.charter)] {
+        county.charter = charter;
+        let node = county.start(Policy::default(), NOW);
         node.storage.sweep(true).await.unwrap();
         let catalog = node.view.reader.delta(&old.publisher(), Since::Start);
         assert!(catalog.unwrap().unwrap().is_complete());
         assert_eq!(live_slugs(&node, &old), ["kuubu", "rufbus"]);
+        node.stop();
     }
 }

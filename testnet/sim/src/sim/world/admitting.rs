@@ -51,7 +51,8 @@ impl World {
         }
         #[cfg(test)]
         if self.injected_bug == Some(super::InjectedBug::AdmitsFalseIdentity) {
-            trust.allow(self.cast.publisher(NodeId::of(self.cast.real())));
+            let sybil = self.cast.publisher(NodeId::of(self.cast.real()));
+            trust.admit_falsely(chain.current(), sybil);
         }
         trust.run(&mut self.outcomes);
         self.node_mut(node).trust = Some(trust);
