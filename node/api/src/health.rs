@@ -70,9 +70,7 @@ checks! {
     Lag "lag" Warning;
     /// Blocked or erased entries could not be removed from the disk.
     ErasureOverdue "erasure_overdue" Warning;
-    /// There is no disk space for other publishers' catalogs.
-    DiskScarce "disk_scarce" Warning;
-    /// Free disk space is below the configured threshold.
+    /// Free disk space is running out.
     DiskLow "disk_low" Warning;
     /// The newest backup is more than a week old.
     BackupOld "backup_old" Warning;

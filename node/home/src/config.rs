@@ -23,8 +23,8 @@ pub use load::{LoadedConfig, Sources, language, load, load_lenient, load_without
 pub use location::{HomeLocation, find_home};
 pub use proxy::ProxySettings;
 pub use settings::{
-    Assets, Backup, Config, Health, Log, LogAddresses, LogFormat, Mail, Metrics, NetworkSettings,
-    Node, Proxy, Ui, Web,
+    Assets, Backup, Config, Log, LogAddresses, LogFormat, Mail, Metrics, NetworkSettings, Node,
+    Proxy, Ui, Web,
 };
 pub use units::{Rate, Size, Span, UnitError};
 

@@ -19,6 +19,8 @@ const OTHERS_FREE_PERCENT: u64 = 5;
 /// Free space in bytes that is always enough to accept other counties' catalogs, regardless of
 /// `OTHERS_FREE_PERCENT`.
 const OTHERS_FREE_MAX: u64 = 256 << 20;
+/// Size of the reserve in bytes.
+const RESERVE: u64 = 64 << 20;
 /// Step size in bytes for shrinking the disk space reserve. Before publishing, the reserve shrinks
 /// until at least this many bytes are free.
 const RESERVE_STEP: u64 = 8 << 20;
@@ -92,18 +94,14 @@ impl DiskSpace {
         true
     }
 
-    /// Resizes the disk space reserve to `bytes`. The reserve does not grow if space is low.
+    /// Grows the reserve to its full size, unless space is low.
     ///
     /// # Errors
     ///
     /// Fails if the file cannot be written. A full disk is not an error.
-    pub fn resize_reserve(&self, bytes: u64) -> io::Result<()> {
+    pub fn fill_reserve(&self) -> io::Result<()> {
         let reserved = self.reserved();
-        if reserved > bytes {
-            return self.shrink(bytes);
-        }
-
-        let missing = bytes - reserved;
+        let missing = RESERVE.saturating_sub(reserved);
         if missing == 0 {
             return Ok(());
         }
@@ -119,7 +117,7 @@ impl DiskSpace {
             .append(true)
             .mode(SECRET_MODE)
             .open(&self.reserve)?;
-        match preallocate(file, reserved, bytes) {
+        match preallocate(file, reserved, RESERVE) {
             Err(error) if is_out_of_space(&error) => self.shrink(reserved),
             filled => filled,
         }
@@ -207,21 +205,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn reserves_the_requested_disk_space() {
+    fn fills_and_refills_the_reserve() {
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
         let disk_space = DiskSpace::new(&home);
         assert!(disk_space.make_space(), "no reserve should be needed");
-        for mebibytes in [3, 5, 2] {
-            disk_space.resize_reserve(mebibytes << 20).unwrap();
+        for remaining in [RESERVE_STEP, 0] {
+            disk_space.fill_reserve().unwrap();
             let file = fs::metadata(home.reserve()).unwrap();
-            assert_eq!(file.len(), mebibytes << 20);
+            assert_eq!(file.len(), RESERVE);
             assert!(
-                file.blocks() * 512 >= mebibytes << 20,
+                file.blocks() * 512 >= RESERVE,
                 "the reserve must not be sparse"
             );
+            disk_space.shrink(remaining).unwrap();
         }
-        disk_space.resize_reserve(0).unwrap();
         assert!(!home.reserve().exists());
     }
 }

@@ -36,7 +36,7 @@ pub fn command(program: impl AsRef<OsStr>, home: &Path) -> Command {
         command.env_remove(name);
     }
     // Do not reserve disk space, since hundreds of nodes may share one disk.
-    command.env("KREISNETZ_NODE__RESERVE", "0B");
+    command.env("KREISNETZ_TESTNET_RESERVE", "off");
     command.env("KREISNETZ_HOME", home);
     command
 }

@@ -11,7 +11,7 @@ pub fn status(world: &World, catalogs: &QueryView, node: Option<&RuntimeStatus>)
         .status(&StatusContext {
             store: &store,
             backups: None,
-            disk_free_min: "0B".parse().unwrap(),
+            disk_free_min: 0,
             node,
         })
         .unwrap()

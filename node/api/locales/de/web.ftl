@@ -203,7 +203,6 @@ web-health-copies_full = Der Platz für die Dateien anderer Kreise ist belegt.
 web-health-copies_refused = Für Dateien, die kein anderer Kreis aufbewahrt, fehlt der Platz.
 web-health-disk_full = Der Datenträger ist voll.
 web-health-disk_low = Der Speicherplatz wird knapp.
-web-health-disk_scarce = Der Datenträger ist fast voll.
 web-health-disputed = Zwei Mitglieder beanspruchen denselben amtlichen Schlüssel.
 web-health-entry_blocked = Ein Eintrag unseres Kreises wurde gesperrt.
 web-health-erasure_overdue = Eine Löschung ist überfällig.

@@ -203,7 +203,6 @@ web-health-copies_full = The space for the files of other counties is full.
 web-health-copies_refused = There is no room for files that no other county keeps.
 web-health-disk_full = The disk is full.
 web-health-disk_low = Disk space is running low.
-web-health-disk_scarce = The disk is almost full.
 web-health-disputed = Two members claim the same official key.
 web-health-entry_blocked = An entry of our county was blocked.
 web-health-erasure_overdue = An erasure is overdue.

@@ -16,17 +16,23 @@ const RESPONSE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Monitors free space until `stop` is cancelled.
 pub(super) async fn watch_space(node: Node, stop: CancellationToken) {
+    // A test network has up to 400 nodes on one disk, whose reserves would take 25 GiB. It is also
+    // measured with release builds, so this cannot be a `KREISNETZ_TEST_` variable.
+    let switch = node.settings.variables().get("KREISNETZ_TESTNET_RESERVE");
+    let has_reserve = switch.is_none_or(|value| value != "off");
+
     let mut before = None;
     loop {
         let disk = node.disk_space.clone();
-        let reserve = node.settings.config.node.reserve.bytes();
-        let check = spawn_blocking(move || (disk.resize_reserve(reserve), disk.level()));
-        let Ok((restored, space)) = check.await else {
+        let check = spawn_blocking(move || {
+            if has_reserve && let Err(error) = disk.fill_reserve() {
+                tracing::debug!(%error, "failed to fill the disk reserve");
+            }
+            disk.level()
+        });
+        let Ok(space) = check.await else {
             return;
         };
-        if let Err(error) = restored {
-            tracing::debug!(%error, "failed to resize the disk reserve");
-        }
 
         if before != Some(space) {
             let is_normal_start = before.is_none() && space == SpaceLevel::Plenty;
@@ -52,7 +58,7 @@ fn log_space_change(space: SpaceLevel) {
             "accepting other publishers' catalogs again"
         ),
         SpaceLevel::Low => tracing::warn!(
-            event = "disk_scarce",
+            event = "disk_low",
             "the disk is nearly full; rejecting other publishers' catalogs"
         ),
         SpaceLevel::Full => tracing::error!(

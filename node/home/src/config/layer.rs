@@ -24,6 +24,7 @@ const OTHER_VARIABLES: &[&str] = &[
     "KREISNETZ_BIN",
     "KREISNETZ_PYTHON",
     "KREISNETZ_TESTNET_DIR",
+    "KREISNETZ_TESTNET_RESERVE",
 ];
 /// Variables that are recognised only in builds with debug assertions.
 const TEST_VARIABLES: &[&str] = &[

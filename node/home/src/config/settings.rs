@@ -22,16 +22,13 @@ use super::units::{Rate, Size};
 use crate::Home;
 
 settings! {
-    /// The publisher and its files. `kreisnetz init` sets `county` and `contact`.
+    /// The publisher. `kreisnetz init` sets `county` and `contact`.
     node: Node {
         /// Official code (AGS) of the county. A partner organisation
         /// enters its slug instead.
         county: String = "", Text(ANY);
         /// Email address of a team or office, never of a person.
         contact: String = "", Text(ANY);
-        /// Disk space to reserve in the home. The reserve is released when the disk is full, so
-        /// that the county can still publish and withdraw entries.
-        reserve: Size = "64MiB", Text(SIZE);
     }
 
     /// Addresses and connections.
@@ -177,12 +174,6 @@ settings! {
         listen: String = "127.0.0.1:8481", Text(HOST_PORT);
         /// File that contains the bearer token. If empty, no token is required.
         token_file: PathBuf = "", Text(ANY);
-    }
-
-    /// Thresholds of the health checks.
-    health: Health {
-        /// Warn if the free disk space falls below this size.
-        disk_free_min: Size = "2GiB", Text(SIZE);
     }
 
     /// The log, on stderr.

@@ -10,7 +10,6 @@ use kreisnetz_api::i18n::{Value, ago, instant, msg};
 use kreisnetz_api::{KeysStatus, moment_of};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_home::clock::ClockComparison;
-use kreisnetz_home::config::Size;
 use kreisnetz_home::{Home, SpaceLevel, proposals};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_identity::Timestamp;
@@ -80,7 +79,7 @@ impl QueryView {
         self.check_charter(&mut checks, context.node);
         self.check_version(&mut checks, context.node);
         self.check_load(&mut checks, context.node);
-        check_disk(&mut checks, disk, context.disk_free_min);
+        check_disk(&mut checks, disk, context);
 
         checks
     }
@@ -130,20 +129,6 @@ impl QueryView {
                 msg!("check-index_rebuilding"),
                 msg!("check-index_rebuilding-hint"),
             );
-        }
-
-        match node.space {
-            SpaceLevel::Plenty => {}
-            SpaceLevel::Low => checks.report(
-                CheckId::DiskScarce,
-                msg!("check-disk_scarce"),
-                msg!("check-disk_scarce-hint"),
-            ),
-            SpaceLevel::Full => checks.report(
-                CheckId::DiskFull,
-                msg!("check-disk_full"),
-                msg!("check-disk_full-hint"),
-            ),
         }
     }
 
@@ -477,9 +462,24 @@ fn check_own_catalog(checks: &mut Checks, own: &KnownPublisher, keys: &KeysStatu
     }
 }
 
-fn check_disk(checks: &mut Checks, disk: Disk, min: Size) {
-    let wanted = min.bytes();
-    if let Some(free) = disk.free_bytes.filter(|free| *free < wanted) {
+fn check_disk(checks: &mut Checks, disk: Disk, context: &StatusContext<'_>) {
+    let space = context.node.map(|node| node.space);
+    if space == Some(SpaceLevel::Full) {
+        checks.report(
+            CheckId::DiskFull,
+            msg!("check-disk_full"),
+            msg!("check-disk_full-hint"),
+        );
+    }
+
+    let wanted = context.disk_free_min;
+    if space == Some(SpaceLevel::Low) {
+        checks.report(
+            CheckId::DiskLow,
+            msg!("check-disk_low-paused"),
+            msg!("check-disk_low-hint"),
+        );
+    } else if let Some(free) = disk.free_bytes.filter(|free| *free < wanted) {
         checks.report(
             CheckId::DiskLow,
             msg!(

@@ -9,7 +9,6 @@ use kreisnetz_api::{
     KeysStatus, Network, PeerCounts, ReaderStatus, Replica, StatusData, StatusRequest, StoreStatus,
     moment_of,
 };
-use kreisnetz_catalog::{Content, Leaf};
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{FIRST_EPOCH, PublisherId};
 use kreisnetz_store::StoreReader;
@@ -17,7 +16,6 @@ use kreisnetz_store::StoreReader;
 use crate::{Connectivity, Context, Query, QueryView, RunningNode, RuntimeStatus};
 use kreisnetz_home::Home;
 use kreisnetz_home::backup_files::newest;
-use kreisnetz_home::config::Size;
 use kreisnetz_home::proposals;
 use kreisnetz_home::reader::last_sync;
 use kreisnetz_home::store::read_failure;
@@ -29,7 +27,8 @@ pub struct StatusContext<'a> {
     pub store: &'a Path,
     /// Backup folder, if configured.
     pub backups: Option<&'a Path>,
-    pub disk_free_min: Size,
+    /// Free disk space below which `disk_low` warns, in bytes.
+    pub disk_free_min: u64,
     /// The status of the running node, or `None` if it is stopped.
     pub node: Option<&'a RuntimeStatus>,
 }

@@ -3,8 +3,11 @@
 use std::path::PathBuf;
 
 use kreisnetz_home::Home;
-use kreisnetz_home::config::{Config, Size};
+use kreisnetz_home::config::Config;
 use kreisnetz_home::policy;
+
+/// Free disk space that leaves an administrator time to react, in bytes.
+const DISK_FREE_MIN: u64 = 2 << 30;
 
 /// The paths and settings of a node's home directory that queries need.
 #[derive(Clone, Debug)]
@@ -16,8 +19,8 @@ pub struct HomeView {
     pub policy: PathBuf,
     /// Socket on which a running node serves queries.
     pub socket: PathBuf,
-    /// Free disk space below which `disk_low` warns.
-    pub disk_free_min: Size,
+    /// Free disk space below which `disk_low` warns, in bytes.
+    pub disk_free_min: u64,
 }
 
 impl HomeView {
@@ -29,11 +32,7 @@ impl HomeView {
             policy: policy::path(home),
             socket: home.read_socket(),
             // The warning must come no later than the refusal of files.
-            disk_free_min: std::cmp::max_by_key(
-                config.health.disk_free_min,
-                config.assets.free_min,
-                |size| size.bytes(),
-            ),
+            disk_free_min: DISK_FREE_MIN.max(config.assets.free_min.bytes()),
         }
     }
 }

@@ -206,7 +206,7 @@ fn unix_group_members_get_read_only_access() {
         call.args(words)
             .env("LANG", "en_GB.UTF-8")
             .env("HOME", "/nowhere")
-            .env("KREISNETZ_NODE__RESERVE", "0B");
+            .env("KREISNETZ_TESTNET_RESERVE", "off");
         wrap_command(&prefix, &call)
     };
     let run = |user, group, words: &[&str]| {

@@ -8,7 +8,7 @@ use std::time::Instant;
 use crate::health::{enable_metrics, wait_check_level};
 use crate::town::{Node, Town, fill_disk, service, wait_for};
 
-const RESERVE: (&str, &str) = ("KREISNETZ_NODE__RESERVE", "64MiB");
+const RESERVE: (&str, &str) = ("KREISNETZ_TESTNET_RESERVE", "on");
 
 fn withdraw(node: &Node, slug: &str) -> crate::town::CommandOutput {
     node.run(&[
@@ -34,9 +34,9 @@ fn entry_can_be_withdrawn_while_the_disk_is_full() {
     for slug in ["kuubu", "lotse"] {
         town.nodes[0].write_draft(slug, &service(slug));
     }
-    for key in ["assets.free_min", "health.disk_free_min"] {
-        town.nodes[0].run(&["config", "set", key, "16MiB"]).ok();
-    }
+    town.nodes[0]
+        .run(&["config", "set", "assets.free_min", "16MiB"])
+        .ok();
     town.nodes[0].mount_tmpfs(None, 320);
     town.nodes[0].start_with(&[RESERVE]);
     town.nodes[1].start();
@@ -56,7 +56,13 @@ fn entry_can_be_withdrawn_while_the_disk_is_full() {
 
     let filler = uelzen.tmpfs_path("filler");
     fill_disk(&filler);
-    wait_check_level(uelzen, port, "disk_scarce", 1);
+    // This disk is so small that `disk_low` always warns. Only its message changes.
+    let is_paused = || {
+        let status = uelzen.run(&["status", "--json"]);
+        status.stdout.contains("check-disk_low-paused")
+    };
+    wait_for("replication to pause", is_paused);
+    wait_check_level(uelzen, port, "disk_low", 1);
     neighbour.write_draft("werkstatt", &service("Werkstatt"));
     neighbour.publish();
     withdraw(uelzen, "kuubu").ok();
@@ -89,7 +95,7 @@ fn entry_can_be_withdrawn_while_the_disk_is_full() {
     fs::remove_file(&taken).unwrap();
     let freed = Instant::now();
     wait_check_level(uelzen, port, "disk_full", 0);
-    wait_check_level(uelzen, port, "disk_scarce", 0);
+    wait_for("replication to resume", || !is_paused());
     wait_for("the entry published in the meantime", || {
         is_shown(uelzen, "luechow-dannenberg/werkstatt")
     });

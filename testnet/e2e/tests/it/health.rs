@@ -19,7 +19,7 @@ const NOW: &str = "+0s";
 const FAULTS: &[Fault] = &[
     Fault {
         id: "disk_low",
-        settings: &[("health.disk_free_min", "\"1000TiB\"")],
+        settings: &[("assets.free_min", "\"1000TiB\"")],
         clock: NOW,
         peer: None,
     },

@@ -21,7 +21,7 @@ fn status_command_reports_healthy_and_broken_instances() {
     let command_as = |user: u32, line: &str| {
         let mut call = Command::new(PROGRAM);
         call.args(line.split(' ')).args(["--lang", "en"]);
-        call.env("KREISNETZ_NODE__RESERVE", "0B");
+        call.env("KREISNETZ_TESTNET_RESERVE", "off");
         let prefix = format!("nsenter --mount --target {holder} -S {user} -G {user}");
         wrap_command(&prefix.split(' ').collect::<Vec<_>>(), &call)
     };

@@ -33,7 +33,7 @@ fn shell(script: &str, folder: &Path) -> Command {
         .current_dir(folder)
         .env_clear()
         .env("PATH", format!("{}:/usr/bin:/bin", programs.display()))
-        .env("KREISNETZ_NODE__RESERVE", "0B")
+        .env("KREISNETZ_TESTNET_RESERVE", "off")
         .env("KREISNETZ_NETWORK__PRIVATE_RANGES", "[\"127.0.0.0/8\"]");
     command
 }

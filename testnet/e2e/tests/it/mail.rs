@@ -82,7 +82,7 @@ fn mail_survives_an_outage_and_restarts() {
     );
     set(user, "mail.admins", ADMINS);
     set(user, "mail.page", PAGE);
-    set(user, "health.disk_free_min", "1000TiB");
+    set(user, "assets.free_min", "1000TiB");
     maker.start();
     user.spawn_with(&trust);
     maker.wait_ready();

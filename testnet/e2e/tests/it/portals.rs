@@ -58,7 +58,7 @@ fn metrics_endpoint_requires_a_token() {
         ("metrics.enabled", "true"),
         ("metrics.listen", &format!("127.0.0.1:{port}")),
         ("metrics.token_file", "token"),
-        ("health.disk_free_min", "1000TiB"),
+        ("assets.free_min", "1000TiB"),
     ] {
         node.run(&["config", "set", key, value]).ok();
     }
@@ -97,7 +97,7 @@ fn metrics_are_accepted_by_the_prometheus_parser() {
     let node = &mut town.nodes[0];
     // Low disk space adds a failed check to the metrics.
     node.start_with(&[
-        ("KREISNETZ_HEALTH__DISK_FREE_MIN", "1000TiB"),
+        ("KREISNETZ_ASSETS__FREE_MIN", "1000TiB"),
         ("KREISNETZ_METRICS__ENABLED", "true"),
         ("KREISNETZ_METRICS__LISTEN", &format!("127.0.0.1:{port}")),
     ]);

@@ -504,7 +504,7 @@ fn withdrawal_in_the_browser_works_on_a_full_disk() {
     enable_editing(node);
     node.publish_service("bus", "Rufbus");
     node.mount_tmpfs(None, 128);
-    node.spawn_with(&[("KREISNETZ_NODE__RESERVE", "64MiB")]);
+    node.spawn_with(&[("KREISNETZ_TESTNET_RESERVE", "on")]);
     node.wait_ready();
     wait_for("the reserve", || node.tmpfs_path("reserve").exists());
     fill_disk(&node.tmpfs_path("filler"));

@@ -171,7 +171,7 @@ fn status_fields_and_metrics_are_not_hardcoded() {
     node.start_with(&[
         BACKUPS,
         ("KREISNETZ_NETWORK__BOOTSTRAP", &address),
-        ("KREISNETZ_HEALTH__DISK_FREE_MIN", "1000TiB"),
+        ("KREISNETZ_ASSETS__FREE_MIN", "1000TiB"),
     ]);
     node.wait_ready();
     node.wait_peers(1);

@@ -454,7 +454,7 @@ impl Node {
     fn environment(&self, extra: &[(&str, &str)]) -> BTreeMap<String, String> {
         let mut variables: BTreeMap<_, _> = owned(&[
             ("KREISNETZ_HOME", self.home.to_str().unwrap()),
-            ("KREISNETZ_NODE__RESERVE", "0B"),
+            ("KREISNETZ_TESTNET_RESERVE", "off"),
             ("LANG", "en_GB.UTF-8"),
             ("PAGER", ""),
         ])
