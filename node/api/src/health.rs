@@ -78,8 +78,6 @@ checks! {
     Mail "mail" Warning;
     /// The file of a proposal cannot be read.
     ProposalDamaged "proposal_damaged" Warning;
-    /// Proposals of version 0.11 or earlier are left, which this version does not read.
-    ProposalsObsolete "proposals_obsolete" Warning;
     /// Re-encoded pictures cannot be stored or deleted.
     Pictures "pictures" Warning;
     /// The search index is being rebuilt.
@@ -97,8 +95,6 @@ checks! {
     Behind "behind" Notice;
     /// The same for ten minutes, and this county uses something of that publisher.
     ProviderBehind "provider_behind" Warning;
-    /// Some members do not answer, or have missed their weekly renewal.
-    MembersSilent "members_silent" Notice;
     /// Own, adopted or backed-up files are damaged, and not repaired yet.
     FilesDamaged "files_damaged" Warning;
     /// This node has the only confirmed copy of another publisher's files, and no backup of it.
@@ -349,7 +345,11 @@ mod tests {
             ("tcp_443", CheckName::Probe(ProbeId::Tcp443)),
             ("weather", CheckName::Unknown("weather".to_owned())),
         ] {
-            let sent = json!({"id": name, "level": "warning", "message": "rain", "hint": "wait"});
+            let sent = json!({
+                "id": name, "level": "warning",
+                "message": "rain", "message_key": "check-rain", "args": {},
+                "hint": {"message": "wait", "message_key": "check-rain-hint", "args": {}},
+            });
             let check: Check = serde_json::from_value(sent).unwrap();
             assert_eq!(check.id, id);
             assert_eq!(check.id.to_string(), name);

@@ -14,7 +14,7 @@ use super::{io_failure, is_absent, read_file};
 
 /// Name of the folder that contains the proposed catalog changes.
 pub const FOLDER: &str = "proposals";
-/// Subfolder for the proposals. Up to 0.11, they were directly in [`FOLDER`].
+/// Subfolder for the proposals.
 pub const WAITING_FOLDER: &str = "waiting";
 /// Subfolder for uploads in progress. Backups skip it.
 pub const INCOMING_FOLDER: &str = ".incoming";
@@ -75,15 +75,6 @@ pub fn read<T: DeserializeOwned>(home: &Path, id: &str) -> Result<Option<T>, Fai
             msg!("error-import_invalid-proposal", file = path),
         )
         .hint(msg!("hint-import_invalid-proposal"))
-    })
-}
-
-/// Whether proposals of 0.11 or earlier, or their uploads, are left. Nothing reads or erases them.
-pub fn has_obsolete(home: &Path) -> bool {
-    let entries = fs::read_dir(home.join(FOLDER)).into_iter().flatten();
-    entries.flatten().any(|entry| {
-        let name = entry.file_name();
-        is_id(name.to_string_lossy().trim_end_matches(".json"))
     })
 }
 

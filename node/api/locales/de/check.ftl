@@ -102,12 +102,6 @@ check-mail-tls = die verschlüsselte Verbindung zum Mailserver ist gescheitert (
 check-mail-tls-hint = den Port in mail.relay prüfen: 465 nutzt TLS von Anfang an, alle anderen STARTTLS
 check-mail-unreachable = der Mailserver ist nicht erreichbar ({ $detail })
 check-mail-unreachable-hint = mail.relay und die Firewall prüfen
-check-members_silent =
-    von { $count ->
-        [one] 1 Mitglied
-       *[other] { $count } Mitgliedern
-    } fehlt ein Lebenszeichen
-check-members_silent-hint = { $kreisnetz } peers zeigt jeweils den letzten Kontakt
 check-memory_short = der Arbeitsspeicher ist knapp, Gäste werden abgewiesen; die größten Kataloge sind { $names }
 check-memory_short-hint = missbraucht einer davon das Netz, melden Sie es einem Treuhänder oder sperren Sie ihn hier: { $kreisnetz } trust KREIS --block
 check-moved = der Kreis ist auf einen anderen Rechner umgezogen; dieser signiert nichts mehr
@@ -142,8 +136,6 @@ check-pictures = Logos und Bildschirmfotos lassen sich nicht speichern oder lös
 check-pictures-hint = freien Platz, Eigentümer und Rechte des Ordners blobs/pictures prüfen; der Knoten versucht es von selbst erneut
 check-proposal_damaged = diese Vorschläge sind nicht lesbar und fehlen in den Listen: { $files }
 check-proposal_damaged-hint = Eigentümer und Rechte prüfen; sonst die Datei aus einer Sicherung wiederherstellen oder samt dem gleichnamigen Ordner löschen
-check-proposals_obsolete = es liegen noch Vorschläge aus Version 0.11 oder älter vor; sie werden nicht mehr gelesen und können personenbezogene Daten enthalten
-check-proposals_obsolete-hint = in { $folder } alles außer log.jsonl und dem Ordner waiting löschen
 check-provider_behind = Sie nutzen Lösungen von { $names }; der neueste Katalog fehlt seit über zehn Minuten und könnte einen Rückruf enthalten
 check-provider_behind-hint = führen Sie { $kreisnetz } sync aus; hilft das nicht, bitten Sie dort um eine Datei aus kreisnetz export und lesen Sie diese ein
 check-recalled = bei Ihnen ist eine Version gespeichert oder im Einsatz, die zurückgerufen, gelöscht oder gesperrt wurde: { $names }

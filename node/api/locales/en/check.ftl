@@ -102,12 +102,6 @@ check-mail-tls = the encrypted connection to the mail server failed ({ $detail }
 check-mail-tls-hint = check the port in mail.relay: 465 uses TLS from the start, all others use STARTTLS
 check-mail-unreachable = the mail server is unreachable ({ $detail })
 check-mail-unreachable-hint = check mail.relay and the firewall
-check-members_silent =
-    { $count ->
-        [one] 1 member is
-       *[other] { $count } members are
-    } silent
-check-members_silent-hint = { $kreisnetz } peers shows when each was last heard of
 check-memory_short = memory is short, so guests are refused; the largest catalogs are { $names }
 check-memory_short-hint = if one of them abuses the network, tell a trustee or block it here: { $kreisnetz } trust COUNTY --block
 check-moved = the county has moved to another machine; this one signs nothing
@@ -142,8 +136,6 @@ check-pictures = logos and screenshots cannot be stored or deleted: { $why }
 check-pictures-hint = check the free space, owner and permissions of the folder blobs/pictures; the node tries again by itself
 check-proposal_damaged = these proposals cannot be read and are missing from the lists: { $files }
 check-proposal_damaged-hint = check owner and permissions; otherwise restore the file from a backup, or delete it together with the folder of the same name
-check-proposals_obsolete = proposals of version 0.11 or earlier are left; they are no longer read, and may contain personal data
-check-proposals_obsolete-hint = in { $folder }, delete everything except log.jsonl and the folder waiting
 check-provider_behind = you use work of { $names }, whose newest catalog has not arrived for over ten minutes; it may hold a recall
 check-provider_behind-hint = run { $kreisnetz } sync; if that fails, ask them for a file from kreisnetz export, and import it
 check-recalled = you have saved or use a version that was recalled, erased or blocked: { $names }

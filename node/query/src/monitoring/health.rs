@@ -10,7 +10,7 @@ use kreisnetz_api::i18n::{Value, ago, instant, msg};
 use kreisnetz_api::{KeysStatus, moment_of};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_home::clock::ClockComparison;
-use kreisnetz_home::{Home, SpaceLevel, proposals};
+use kreisnetz_home::{Home, SpaceLevel};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_identity::Timestamp;
 use kreisnetz_protocol::Behind;
@@ -73,7 +73,7 @@ impl QueryView {
             self.check_backup(&mut checks, own, context, home);
         }
 
-        check_proposals(&mut checks, home, damaged_proposals);
+        check_proposals(&mut checks, damaged_proposals);
         self.check_holdings(&mut checks, home);
         self.check_site(&mut checks, home);
         self.check_charter(&mut checks, context.node);
@@ -139,13 +139,6 @@ impl QueryView {
             report_no_peers(checks, network);
         }
 
-        if let count @ 1.. = self.silent_members(Some(network)).len() {
-            checks.report(
-                CheckId::MembersSilent,
-                msg!("check-members_silent", count),
-                msg!("check-members_silent-hint"),
-            );
-        }
         if !node.stale_addresses.is_empty() {
             checks.report(
                 CheckId::AddressStale,
@@ -390,15 +383,7 @@ fn check_clock(checks: &mut Checks, node: Option<&RuntimeStatus>, now: Timestamp
     }
 }
 
-fn check_proposals(checks: &mut Checks, home: &Home, damaged: &[PathBuf]) {
-    if proposals::has_obsolete(home.root()) {
-        let folder = home.resolve(proposals::FOLDER);
-        checks.report(
-            CheckId::ProposalsObsolete,
-            msg!("check-proposals_obsolete"),
-            msg!("check-proposals_obsolete-hint", folder),
-        );
-    }
+fn check_proposals(checks: &mut Checks, damaged: &[PathBuf]) {
     if !damaged.is_empty() {
         checks.report(
             CheckId::ProposalDamaged,
