@@ -254,7 +254,7 @@ fn plain_cause(item: &InboxItem) -> Option<String> {
             Some(InboxKind::Recall.name().to_owned())
         }
         InboxKind::Blocked => Some(item.blocked_by?.name().to_owned()),
-        InboxKind::Charter | InboxKind::RivalCharter => Some(item.charter_version?.to_string()),
+        InboxKind::Charter => Some(item.charter_version?.to_string()),
         InboxKind::Refused => {
             let rules = item.problems.iter().map(|problem| {
                 let field = problem.key.as_deref().unwrap_or_default();

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use kreisnetz_api::i18n::{Language, msg};
-use kreisnetz_api::{CharterChange, CharterChangeKind, CharterNotice, CharterParty, InboxKind};
+use kreisnetz_api::{CharterChange, CharterChangeKind, CharterNotice, CharterParty};
 
 use super::labels;
 
@@ -50,13 +50,10 @@ pub fn change(language: Language, change: &CharterChange) -> String {
 }
 
 /// Says who has signed a version of the charter, and what it changes.
-pub(super) fn notice(language: Language, kind: InboxKind, notice: &CharterNotice) -> String {
+pub(super) fn notice(language: Language, notice: &CharterNotice) -> String {
     let version = notice.version;
     let digits = &notice.check_digits;
     let signed = names(&notice.signed);
-    if kind == InboxKind::RivalCharter {
-        return language.say(msg!("notice-rival_charter", version, digits, signed));
-    }
     let signers = notice.signed.len();
     let opening = language.say(msg!("notice-charter", version, digits, signers, signed));
 
@@ -120,7 +117,7 @@ mod tests {
             changes: kinds.map(changed).into(),
         };
 
-        let text = notice(Language::English, InboxKind::Charter, &version);
+        let text = notice(Language::English, &version);
         let lines: Vec<_> = text.lines().collect();
         assert_eq!(
             lines[1..3],

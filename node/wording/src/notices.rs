@@ -71,7 +71,7 @@ fn notice(language: Language, item: &InboxItem) -> Option<String> {
         return Some(text);
     }
     if let Some(notice) = &item.charter {
-        return Some(super::charter::notice(language, item.what, notice));
+        return Some(super::charter::notice(language, notice));
     }
     if let Some(text) = handover(language, item).or_else(|| quotation(language, item)) {
         return Some(text);

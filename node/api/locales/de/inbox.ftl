@@ -41,7 +41,6 @@ inbox-what-refused = nicht auffindbar
 inbox-what-report = Bericht
 inbox-what-request = Frage
 inbox-what-revised = überarbeitet
-inbox-what-rival_charter = konkurrierende Satzung
 inbox-what-unavailable = nicht verfügbar
 inbox-what-variant = Weiterentwicklung
 inbox-what-vouch_request = Bitte um Bürgschaft

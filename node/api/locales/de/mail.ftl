@@ -24,7 +24,6 @@ mail-heading-refused = Einer unserer Einträge ist fehlerhaft
 mail-heading-report = { $county } hat einen Bericht veröffentlicht
 mail-heading-request = { $county } hat eine Frage
 mail-heading-revised = { $county } hat einen Eintrag überarbeitet
-mail-heading-rival_charter = Eine konkurrierende Satzung wurde unterzeichnet
 mail-heading-unavailable = Eine Lösung, die wir nutzen oder erwägen, ist nicht mehr verfügbar
 mail-heading-variant = { $county } hat eine Lösung weiterentwickelt
 mail-heading-withdrawn = { $county } hat eine Lösung zurückgezogen, die wir nutzen oder erwägen

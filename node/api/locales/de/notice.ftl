@@ -21,5 +21,4 @@ notice-publisher_returned = { $name }, der Herausgeber von { $entry }, ist wiede
 notice-publisher_silent = { $name }, der Herausgeber von { $entry }, ist seit dem { $day } im Netz inaktiv. Der Eintrag bleibt verfügbar; ob er weiter gepflegt wird, ist offen.
 notice-release = { $name } hat Version { $version } von { $entry } veröffentlicht. Neu ist: { $notes }
 notice-request = { $name } fragt: { $text }
-notice-rival_charter = Mit den Wiederherstellungsschlüsseln von { $signed } wurde eine konkurrierende Fassung { $version } der Satzung unterzeichnet ({ $digits }). Hier gilt sie nicht. Bitte verständigen Sie die Treuhänder: Möglicherweise wurde ein Wiederherstellungsblatt kopiert.
 notice-unavailable = { $entry } ist nicht mehr verfügbar: Die Identität, unter der der Eintrag veröffentlicht wurde, ist kein Mitglied mehr, und niemand hat ihn übernommen. Rückrufe erreichen Sie von dort nicht mehr. Nachgenutzte Dateien bleiben Ihnen erhalten.

@@ -404,7 +404,6 @@ web-news-label-refused = Fehlerhaft
 web-news-label-report = Bericht
 web-news-label-request = Frage
 web-news-label-revised = Überarbeitet
-web-news-label-rival_charter = Konkurrierende Satzung
 web-news-label-unavailable = Nicht mehr verfügbar
 web-news-label-variant = Weiterentwicklung
 web-news-label-vouch_request = Bitte um Bürgschaft

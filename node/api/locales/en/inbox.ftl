@@ -41,7 +41,6 @@ inbox-what-refused = not searched
 inbox-what-report = report
 inbox-what-request = question
 inbox-what-revised = revised
-inbox-what-rival_charter = competing charter
 inbox-what-unavailable = unavailable
 inbox-what-variant = variant
 inbox-what-vouch_request = asks for a vouch

@@ -24,7 +24,6 @@ mail-heading-refused = One of our entries has errors
 mail-heading-report = { $county } has published a report
 mail-heading-request = { $county } has a question
 mail-heading-revised = { $county } has revised an entry
-mail-heading-rival_charter = A competing charter was signed
 mail-heading-unavailable = A solution that we use or consider is no longer available
 mail-heading-variant = { $county } has published a variant of a solution
 mail-heading-withdrawn = { $county } has withdrawn a solution that we use or consider

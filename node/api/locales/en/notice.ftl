@@ -21,5 +21,4 @@ notice-publisher_returned = { $name }, the publisher of { $entry }, has signed a
 notice-publisher_silent = { $name }, the publisher of { $entry }, has been silent since { $day }. The entry stays available, but do not count on updates.
 notice-release = { $name } has released version { $version } of { $entry }. New: { $notes }
 notice-request = { $name } asks: { $text }
-notice-rival_charter = A competing version { $version } of the charter ({ $digits }) was signed with the recovery keys of { $signed }. This node ignores it. Tell the trustees: a recovery sheet may have been copied.
 notice-unavailable = { $entry } is no longer available: the identity that published it is not a member any more, and nobody has taken the entry over. No recall from it will reach you. The files that you adopted stay yours.

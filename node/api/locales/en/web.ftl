@@ -408,7 +408,6 @@ web-news-label-refused = Faulty
 web-news-label-report = Report
 web-news-label-request = Question
 web-news-label-revised = Revised
-web-news-label-rival_charter = Competing charter
 web-news-label-unavailable = No longer available
 web-news-label-variant = Variant
 web-news-label-vouch_request = Asks for a vouch

@@ -138,8 +138,6 @@ pub enum InboxKind {
     Blocked,
     /// The charter has a new version.
     Charter,
-    /// The trustees of an earlier version have also signed a competing one, which this node ignores.
-    RivalCharter,
     /// The publisher of an adopted entry has signed again after more than 180 days of silence.
     PublisherReturned,
     /// The files of an adopted entry changed, but its version did not.
@@ -212,7 +210,7 @@ impl InboxKind {
     }
 
     pub const fn is_about_charter(self) -> bool {
-        matches!(self, Self::Charter | Self::RivalCharter)
+        matches!(self, Self::Charter)
     }
 
     /// Returns the name used in JSON.
@@ -224,7 +222,6 @@ impl InboxKind {
             Self::FilesChanged => "files_changed",
             Self::Blocked => "blocked",
             Self::Charter => "charter",
-            Self::RivalCharter => "rival_charter",
             Self::PublisherReturned => "publisher_returned",
             Self::Refused => "refused",
             Self::Withdrawn => "withdrawn",

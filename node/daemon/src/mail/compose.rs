@@ -254,7 +254,6 @@ fn heading(kind: InboxKind, county: &str) -> i18n::Message {
         InboxKind::RecallOther => msg!("mail-heading-recall_other", county),
         InboxKind::AllClear => msg!("mail-heading-all_clear", county),
         InboxKind::Charter => msg!("mail-heading-charter"),
-        InboxKind::RivalCharter => msg!("mail-heading-rival_charter"),
         InboxKind::Blocked => msg!("mail-heading-blocked"),
         InboxKind::PublisherReturned => msg!("mail-heading-publisher_returned", county),
         InboxKind::FilesChanged => msg!("mail-heading-files_changed", county),

@@ -247,7 +247,6 @@ const fn is_urgent(item: &InboxItem) -> bool {
                 | InboxKind::AllClear
                 | InboxKind::Blocked
                 | InboxKind::Charter
-                | InboxKind::RivalCharter
                 | InboxKind::PublisherReturned
                 | InboxKind::FilesChanged
         )

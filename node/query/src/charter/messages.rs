@@ -1,4 +1,4 @@
-//! Inbox messages about the charter: one for each new version, and one for a rival.
+//! Inbox messages about the charter: one for each new version.
 
 use kreisnetz_api::i18n::SuggestedCommand;
 use kreisnetz_api::{CharterNotice, InboxItem, InboxKind, midnight};
@@ -16,23 +16,20 @@ impl QueryView {
         let mut items = Vec::new();
         for version in chain.versions().rev().take(VERSIONS_MAX) {
             if version.predecessor().is_some() {
-                items.push(self.charter_message(InboxKind::Charter, version));
+                items.push(self.charter_message(version));
             }
-        }
-        if let Some(rival) = chain.rival() {
-            items.push(self.charter_message(InboxKind::RivalCharter, rival));
         }
         items
     }
 
-    fn charter_message(&self, kind: InboxKind, version: &Charter) -> InboxItem {
+    fn charter_message(&self, version: &Charter) -> InboxItem {
         let key = version.digest().to_string();
         // A charter has no date.
         let at = midnight(self.today());
         InboxItem {
             charter_version: Some(version.number()),
             next: SuggestedCommand::new(["help", "charter"]),
-            ..self.message(kind, "charter", None, at, &key)
+            ..self.message(InboxKind::Charter, "charter", None, at, &key)
         }
     }
 
@@ -41,11 +38,7 @@ impl QueryView {
         let chain = &self.membership.charter;
         let number = item.charter_version?;
         let numbered = |number: u64| chain.versions().find(|held| held.number() == number);
-        let version = match item.what {
-            InboxKind::Charter => numbered(number)?,
-            InboxKind::RivalCharter => chain.rival()?,
-            _ => return None,
-        };
+        let version = numbered(number)?;
 
         let names = NameResolver::new(&self.derived, &self.membership, &[]);
         let mut notice = CharterNotice {

@@ -355,8 +355,6 @@ fn node_on_a_rival_branch_returns_and_nothing_is_inherited() {
     wait_for("the end of the warnings", || {
         !has_rival(uelzen) && !has_rival(luechow)
     });
-    let inbox = data(uelzen, "inbox").to_string();
-    assert_eq!(inbox.matches("\"rival_charter\"").count(), 1, "{inbox}");
 }
 
 #[test]
