@@ -168,7 +168,6 @@ pub struct SyncRequest {}
 #[serde(default, deny_unknown_fields)]
 pub struct SiteRequest {
     pub lang: String,
-    pub download_url: String,
     pub legal_notice: String,
     pub privacy_statement: String,
 }

@@ -190,7 +190,7 @@ fn message(
         "\n\n",
     );
 
-    let mailbox = ui.feedback().map(|to| Link::new(&to, mailto(&to)));
+    let mailbox = ui.operator_email().map(|to| Link::new(&to, mailto(&to)));
     Ok(Response {
         status,
         ..Response::html(&MessagePage {

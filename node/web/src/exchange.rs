@@ -51,8 +51,6 @@ pub struct PublicSettings {
     pub operator: Option<Publisher>,
     /// The day of the export, if the page is written as plain files.
     pub exported: Option<Moment>,
-    /// Where to get the program. May be empty.
-    pub download_url: String,
     /// URL of the operator's legal notice. May be empty in an exported site.
     pub legal_notice: String,
     /// URL of the operator's privacy statement. May be empty in an exported site.
@@ -64,8 +62,8 @@ pub struct PublicSettings {
 pub struct Settings {
     /// The default language. `None` follows the browser's preference.
     pub language: Option<Language>,
-    /// Email address for feedback. If empty, the county's contact address is used.
-    pub feedback: String,
+    /// Email address of the node's operators. If empty, the one in the county's profile is used.
+    pub contact: String,
     /// Licence notices for bundled third-party data.
     pub notices: &'static [&'static str],
     /// Prefix of all links, without a trailing slash. Request paths do not include it.

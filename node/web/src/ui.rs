@@ -333,9 +333,9 @@ impl<'a> Ui<'a> {
     }
 
     /// Returns the email address of the node's operators.
-    pub(crate) fn feedback(&self) -> Option<String> {
-        if !self.settings.feedback.is_empty() {
-            return Some(self.settings.feedback.clone());
+    pub(crate) fn operator_email(&self) -> Option<String> {
+        if !self.settings.contact.is_empty() {
+            return Some(self.settings.contact.clone());
         }
         let contact = self.profile(self.operator()?)?.contact?;
         Some(line(&contact.email))

@@ -304,7 +304,6 @@ web-join-ask = Das Installationspaket und das Handbuch erhalten Sie auf Anfrage 
 web-join-bundle = Alle signierten Kataloge als Datei
 web-join-connect = Dieser Befehl lädt alle Kataloge und prüft ihre Signaturen. Danach ruft das Programm auch die Dateien aller Mitglieder ab.
 web-join-contact = An wen Sie sich wenden
-web-join-download = Programm herunterladen
 web-join-it = Für Ihre IT
 web-join-program = Das Programm läuft unter Linux; alle anderen benötigen nur einen Browser.
 web-join-site = { $kreisnetz } connect ADRESSE-DIESER-SEITE

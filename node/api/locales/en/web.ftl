@@ -308,7 +308,6 @@ web-join-ask = Write to us for the package and the manual.
 web-join-bundle = All signed catalogs in one file
 web-join-connect = This command copies all catalogs and verifies their signatures. Afterwards the program can also fetch the files of all members.
 web-join-contact = Whom to write to
-web-join-download = Download the program
 web-join-it = For your IT
 web-join-program = The program runs on Linux; everybody else needs only a browser.
 web-join-site = { $kreisnetz } connect ADDRESS-OF-THIS-PAGE

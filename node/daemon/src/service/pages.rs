@@ -126,14 +126,11 @@ impl Node {
 
     pub(super) fn web_settings(&self) -> kreisnetz_web::Settings {
         let config = &self.settings.config;
-        let feedback = [&config.web.feedback, &config.node.contact]
-            .into_iter()
-            .find(|address| !address.is_empty());
         let base_path = self.1.as_deref().unwrap_or(&config.web.base_path);
         kreisnetz_web::Settings {
             editing: self.1.is_some() || (config.web.is_editing() && !self.is_embedded()),
             language: config.web.lang.parse().ok(),
-            feedback: feedback.cloned().unwrap_or_default(),
+            contact: config.node.contact.clone(),
             base_path: base_path.trim_end_matches('/').to_owned(),
             public: None,
             notices: NOTICES,
@@ -157,7 +154,6 @@ pub(super) fn public_settings(
             origin: origin.to_owned(),
             operator: view.operator(),
             exported,
-            download_url: web.download_url.clone(),
             legal_notice: web.legal_notice.clone(),
             privacy_statement: web.privacy_statement.clone(),
         }),

@@ -33,7 +33,6 @@ impl Node {
             .of(QueryView::from_node(&self.store_view, now))?;
         let web = Web {
             lang: request.lang,
-            download_url: request.download_url,
             legal_notice: request.legal_notice,
             privacy_statement: request.privacy_statement,
             ..self.web_config()

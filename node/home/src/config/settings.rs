@@ -121,18 +121,12 @@ settings! {
         /// Offer the freely licensed files of all members on the public page and in an exported site.
         /// The node fetches them in advance, within `assets.total`.
         offer_files: bool = false, Bool;
-        /// URL at which visitors of the public page get the program. If empty, they are asked to
-        /// write to you.
-        download_url: String = "", Text(URL);
         /// URL of your legal notice (Impressum). Required for the public page.
         legal_notice: String = "", Text(URL);
         /// URL of your privacy statement. Required for the public page.
         privacy_statement: String = "", Text(URL);
         /// Default language of the pages; "auto" follows the browser.
         lang: String = "auto", Choice(&["auto", "de", "en"]);
-        /// Email address for feedback on the pages and their accessibility. If empty,
-        /// `node.contact` is used.
-        feedback: String = "", Text(MAILBOX);
     }
 
     /// Email notifications. Recalls and failing health checks are sent immediately, and other news

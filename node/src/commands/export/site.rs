@@ -37,7 +37,6 @@ pub(super) async fn run(session: &mut Session<'_>, folder: PathBuf) -> Result<u8
     let web = &session.config().web;
     let request = SiteRequest {
         lang: web.lang.clone(),
-        download_url: web.download_url.clone(),
         legal_notice: web.legal_notice.clone(),
         privacy_statement: web.privacy_statement.clone(),
     };

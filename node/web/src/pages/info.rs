@@ -42,7 +42,7 @@ pub(crate) fn page(ui: &Ui<'_>, topic: Topic) -> Result<Response, Failure> {
         title: ui.say(topic.title()),
         body: ui.say(body),
         mailbox: ui
-            .feedback()
+            .operator_email()
             .map(|address| Link::new(&address, mailto(&address))),
     })
 }

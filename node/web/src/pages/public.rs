@@ -34,7 +34,6 @@ struct Join<'a> {
     /// One paragraph per line. Headings start with `# `.
     body: String,
     mailbox: Option<Link>,
-    download_url: &'a str,
 }
 
 #[derive(Template)]
@@ -79,9 +78,8 @@ pub(crate) fn join(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, F
         invitation,
         body: ui.say(msg!("web-join-text")),
         mailbox: ui
-            .feedback()
+            .operator_email()
             .map(|address| Link::new(&address, mailto(&address))),
-        download_url: ui.public().map_or("", |public| &public.download_url),
     })
 }
 

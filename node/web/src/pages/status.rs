@@ -69,7 +69,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
                 status.publisher.map(|_| status.keys.check_digits),
             ),
             Detail::new(ui.say(msg!("web-status-version")), [status.version]),
-            Detail::new(ui.say(msg!("heading-contact")), ui.feedback()),
+            Detail::new(ui.say(msg!("heading-contact")), ui.operator_email()),
         ],
     })
 }

@@ -66,7 +66,7 @@ fn configure(node: &Node, public: u16, staff: u16) {
     set("web.base_path", "/intern");
     set("web.allowed_hosts", "geheim.intranet");
     set("web.frame_ancestors", PORTAL);
-    set("web.feedback", "geheim@uelzen.example");
+    set("mail.from", "geheim@uelzen.example");
     set("assets.steward", "false");
 }
 
