@@ -424,7 +424,6 @@ error-usage-recall_text = Geben Sie entweder den Grund an (--reason TEXT) oder d
 error-usage-recall_versions = { $ref } hat keine Versionen; lassen Sie --versions weg
     .form = { $ref } hat keine Versionen.
 error-usage-reference = „{ $ref }“ bezeichnet keinen Eintrag; erwartet wird kreis/name, klein geschrieben
-error-usage-relay_program = E-Mails werden nur über SMTP versandt; geben Sie Name und Port an, etwa localhost:25
 error-usage-repeated = { $flag } ist doppelt angegeben
 error-usage-resolution = Geben Sie an, ob Sie die betroffene Version entfernt haben (--gone) oder weiter einsetzen (--keep)
     .form = Geben Sie an, ob Sie die betroffene Version entfernt haben oder weiter einsetzen.

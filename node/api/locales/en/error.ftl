@@ -407,7 +407,6 @@ error-usage-recall_text = give either the reason (--reason TEXT) or the all-clea
 error-usage-recall_versions = { $ref } has no versions; leave out --versions
     .form = { $ref } has no versions.
 error-usage-reference = "{ $ref }" does not name an entry; write county/name in lower case
-error-usage-relay_program = mail is only sent by SMTP; name a host and port, such as localhost:25
 error-usage-repeated = { $flag } was given twice
 error-usage-resolution = say whether you have removed the affected version (--gone) or go on using it (--keep)
     .form = Say whether you have removed the affected version or go on using it.

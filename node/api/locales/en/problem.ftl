@@ -28,7 +28,6 @@ problem-bad_version = "{ $actual }" is not a version: at most 40 characters with
     .form = Please write the version without spaces, such as 2.1.
 problem-bases_not_saved = which entries the files now match could not be noted ({ $detail }); before you change one, get its text with { $kreisnetz } edit
     .form = Which entries the files now match could not be noted ({ $detail }).
-problem-config_dropped_key = "{ $key }" no longer exists and has no effect; you can remove it
 problem-config_path_too_long = "{ $key }" makes a path of { $actual } bytes; a socket has at most { $limit }
 problem-config_syntax = this is not TOML: { $detail }
 problem-config_unknown_key = unknown key "{ $key }"

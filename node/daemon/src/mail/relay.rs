@@ -37,15 +37,6 @@ pub(super) fn is_refusal(error: &MailError) -> bool {
     error.cause == MailCause::Refused
 }
 
-/// Refuses the path of a program in `mail.relay`, which 0.10.0 ran. The service's user can change
-/// the settings, and would thereby choose what root's `doctor` runs.
-pub(super) fn refuse_program(config: &Config) -> Result<(), MailError> {
-    if config.mail.names_program() {
-        return Err(MailError::new(MailCause::Program, &config.mail.relay));
-    }
-    Ok(())
-}
-
 pub(super) struct Relay {
     from: Address,
     smtp: Smtp,
@@ -64,7 +55,6 @@ struct Smtp {
 impl Relay {
     /// Validates the settings and reads the password file.
     pub(super) fn new(home: &Home, config: &Config) -> Result<Self, MailError> {
-        refuse_program(config)?;
         let mail = &config.mail;
         if Audience::Staff.mailboxes(config).is_empty() {
             return Err(MailError::new(MailCause::Settings, "mail.to"));

@@ -362,13 +362,6 @@ async fn password_is_never_sent_in_cleartext() {
     assert_eq!(send(&config, PATIENCE).await, Some(MailCause::Cleartext));
 }
 
-#[tokio::test]
-async fn program_as_relay_is_refused() {
-    let mut config = config();
-    config.mail.relay = "/bin/true".to_owned();
-    assert_eq!(send(&config, PATIENCE).await, Some(MailCause::Program));
-}
-
 #[test]
 fn commands_for_a_system_service_have_sudo() {
     let alert = |home: &str| {

@@ -54,13 +54,6 @@ impl LoadedConfig {
             .problems
             .retain(|problem| problem.key.as_deref() == Some(name));
         let changed = finish(layers, self.sources.clone())?;
-        // A path is only tolerated where 0.10.0 has left it.
-        if name == "mail.relay" && changed.config.mail.names_program() {
-            return Err(Failure::new(
-                ErrorCode::Usage,
-                msg!("error-usage-relay_program"),
-            ));
-        }
         changed.require_valid()?;
         self.save(&after, system, dry_run)
     }

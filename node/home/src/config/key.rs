@@ -146,11 +146,10 @@ pub(super) const RECIPIENT: Format = Format::new(
     |text| is_email(&text.to_ascii_lowercase()),
 );
 
-/// Accepts `host:port`, an absolute path or the empty string.
-/// A path is tolerated, so that a node with the settings of 0.10.0 starts. `status` warns of it.
+/// Accepts `host:port` or the empty string.
 pub(super) const RELAY: Format = Format::new(
     |key, value| msg!("problem-config_wrong_relay", key, value),
-    |text| text.is_empty() || text.starts_with('/') || (HOST_PORT.accepts)(text),
+    |text| text.is_empty() || (HOST_PORT.accepts)(text),
 );
 
 pub(super) const PROXY: Format = Format::new(
@@ -297,12 +296,6 @@ fn is_base_path(text: &str) -> bool {
         && segments.all(|part| !matches!(part, "" | "." | "..") && part.chars().all(is_plain))
 }
 
-/// Returns the name of the environment variable for the setting `name`.
-pub(super) fn variable_of(name: &str) -> String {
-    let name = name.to_ascii_uppercase().replace('.', "__");
-    format!("KREISNETZ_{name}")
-}
-
 impl Key {
     /// Whether the setting's value may be confidential. This is true for all free text.
     pub const fn is_private(&self) -> bool {
@@ -316,7 +309,8 @@ impl Key {
 
     /// Returns the name of the environment variable.
     pub(super) fn variable(&self) -> String {
-        variable_of(self.name)
+        let name = self.name.to_ascii_uppercase().replace('.', "__");
+        format!("KREISNETZ_{name}")
     }
 
     pub(super) fn default_value(&self) -> Value {

@@ -7,13 +7,13 @@ use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{ConfigLayer, ConfigOrigin, Problem, ProblemKind, ProblemLevel};
+use kreisnetz_api::{ConfigLayer, ConfigOrigin, Problem, ProblemKind};
 use toml::Value;
 use toml_edit::{Document, Item, TableLike};
 
 use super::CONFIG_BYTES_MAX;
-use super::key::{Key, variable_of};
-use super::settings::{DROPPED, keys};
+use super::key::Key;
+use super::settings::{SECTIONS, keys};
 use crate::{io_failure, is_absent, read_text};
 use kreisnetz_entries::encoding::DecodeError;
 
@@ -51,8 +51,6 @@ pub(super) struct Layers {
     pub(super) entries: Vec<Entry>,
     pub(super) files: Vec<String>,
     pub(super) problems: Vec<Problem>,
-    /// [`DROPPED`], except in tests.
-    pub(super) dropped: &'static [&'static str],
 }
 
 impl Default for Layers {
@@ -67,7 +65,6 @@ impl Default for Layers {
             entries: entries.collect(),
             files: Vec::new(),
             problems: Vec::new(),
-            dropped: DROPPED,
         }
     }
 }
@@ -116,8 +113,8 @@ impl Layers {
         };
 
         for (section, item) in document.iter() {
-            let is_known = self.is_section(section);
-            // A copy of an older sample file may contain the header of a removed section.
+            let is_known = SECTIONS.iter().any(|known| known.name == section);
+            // `config unset` leaves the header of an unknown section behind.
             let table = item.as_table_like();
             let Some(table) = table.filter(|table| is_known || table.is_empty()) else {
                 let line = line_in(document.as_table(), section);
@@ -130,22 +127,10 @@ impl Layers {
                 let name = format!("{section}.{name}");
                 match keys().find(|key| key.name == name) {
                     Some(key) => self.set(key, value_of(item), origin(layer, Some(file), line)),
-                    None if self.dropped.contains(&name.as_str()) => {
-                        self.problems.push(dropped_key(file, &name).at(line, None));
-                    }
                     None => self.problems.push(unknown_key(file, &name, line)),
                 }
             }
         }
-    }
-
-    /// Whether this release or an earlier one has settings in `section`.
-    fn is_section(&self, section: &str) -> bool {
-        let prefix = format!("{section}.");
-        let mut names = keys()
-            .map(|key| key.name)
-            .chain(self.dropped.iter().copied());
-        names.any(|name| name.starts_with(&prefix))
     }
 
     /// Overrides settings with the values of their environment variables.
@@ -162,8 +147,6 @@ impl Layers {
                     key.parse(text),
                     origin(ConfigLayer::Environment, Some(name), None),
                 );
-            } else if self.dropped.iter().any(|key| variable_of(key) == *name) {
-                self.problems.push(dropped_key(name, name));
             } else {
                 self.problems.push(unknown_variable(name));
             }
@@ -257,13 +240,6 @@ fn unknown_variable(key: &str) -> Problem {
     Problem::error(key, message)
         .with_key(key)
         .with_kind(ProblemKind::UnknownSetting { nearest })
-}
-
-fn dropped_key(file: &str, key: &str) -> Problem {
-    let message = msg!("problem-config_dropped_key", key);
-    Problem::new(ProblemLevel::Warning, file, message)
-        .with_key(key)
-        .with_kind(ProblemKind::Setting)
 }
 
 fn line_of(text: &str, span: Option<Range<usize>>) -> Option<u32> {

@@ -6,7 +6,7 @@ use std::{fs, io};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Language, msg};
-use kreisnetz_api::{ConfigLayer, ConfigOrigin, Problem, ProblemKind, ProblemLevel};
+use kreisnetz_api::{ConfigLayer, ConfigOrigin, Problem, ProblemKind};
 use toml::{Table, Value};
 
 use super::layer::{Entry, Layers, unreadable};
@@ -148,19 +148,14 @@ impl LoadedConfig {
         &self.sources.location.home
     }
 
-    /// Returns the settings that have no effect: dropped ones as warnings, and unknown or invalid
-    /// ones as errors.
+    /// Returns the settings that have no effect, because they are unknown or invalid.
     pub fn ignored(&self) -> &[Problem] {
         &self.ignored
     }
 
     /// Fails like [`load`] if a setting is unknown or invalid.
     pub fn require_valid(&self) -> Result<(), Failure> {
-        let errors = self
-            .ignored
-            .iter()
-            .filter(|problem| problem.level == ProblemLevel::Error);
-        failure(errors.cloned().collect()).map_or(Ok(()), Err)
+        failure(self.ignored.clone()).map_or(Ok(()), Err)
     }
 
     /// Returns the system-wide settings that the home's file overrides with a different value.

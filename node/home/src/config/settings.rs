@@ -198,10 +198,6 @@ settings! {
     }
 }
 
-/// The settings that an earlier release had, as `section.key`. They are ignored with a warning, so
-/// that an upgrade does not stop a node. A name stays here for good.
-pub(super) const DROPPED: &[&str] = &[];
-
 /// Returns all settings in the order of their declaration.
 pub(super) fn keys() -> impl Iterator<Item = &'static Key> {
     SECTIONS.iter().flat_map(|section| section.keys)
@@ -226,12 +222,7 @@ pub enum LogAddresses {
 
 impl Mail {
     pub fn is_enabled(&self) -> bool {
-        !self.relay.is_empty() && !self.names_program()
-    }
-
-    /// Whether `relay` is a path, as 0.10.0 allowed. That switches mail off.
-    pub fn names_program(&self) -> bool {
-        self.relay.starts_with('/')
+        !self.relay.is_empty()
     }
 }
 

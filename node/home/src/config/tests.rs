@@ -368,28 +368,6 @@ fn setting_a_value_preserves_comments() {
 }
 
 #[test]
-fn dropped_setting_is_only_a_warning() {
-    let home = home("");
-    let sources = sources(home.path(), &[("KREISNETZ_LOG__COLOUR", "true")]);
-    let mut layers = layer::Layers {
-        dropped: &["log.colour", "fax.number"],
-        ..Default::default()
-    };
-    let text = "[log]\ncolour = true\n[fax]\nnumber = 1\n";
-    layers.parse(Path::new("config.toml"), text, ConfigLayer::Home);
-    layers.apply_environment(&sources.variables);
-
-    let loaded = load::finish(layers, sources).unwrap();
-    loaded.require_valid().unwrap();
-    let lines: Vec<_> = loaded
-        .ignored()
-        .iter()
-        .map(|problem| problem.line)
-        .collect();
-    assert_eq!(lines, [Some(2), Some(4), None]);
-}
-
-#[test]
 fn errors_can_be_corrected_one_by_one() {
     let home = home("ui = 'de'\n[backup]\nkeep = 0\nkep = 3\n[fax]\nnumber = 1\n");
     let loaded = load_lenient(sources(home.path(), &[])).unwrap();

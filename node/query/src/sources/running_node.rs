@@ -136,8 +136,6 @@ pub enum MailCause {
     Cleartext,
     PasswordFile,
     Settings,
-    /// `mail.relay` names a program.
-    Program,
     /// The relay refused one message or recipient.
     Refused,
     /// The node cannot read or write its own data.
@@ -160,7 +158,6 @@ impl MailCause {
             Self::Cleartext => "cleartext",
             Self::PasswordFile => "password_file",
             Self::Settings => "settings",
-            Self::Program => "program",
             Self::Refused => "refused",
             Self::Storage => "storage",
         }
@@ -208,7 +205,6 @@ impl MailProblem {
             MailCause::Cleartext => msg!("check-mail-cleartext"),
             MailCause::PasswordFile => msg!("check-mail-password_file", detail),
             MailCause::Settings => msg!("check-mail-settings", detail),
-            MailCause::Program => msg!("check-mail-program", detail),
             MailCause::Refused => msg!("check-mail-refused", detail),
             MailCause::Storage => msg!("check-mail-storage", detail),
         };
@@ -231,7 +227,6 @@ impl MailProblem {
             MailCause::Cleartext => msg!("check-mail-cleartext-hint"),
             MailCause::PasswordFile => msg!("check-mail-password_file-hint"),
             MailCause::Settings => msg!("check-mail-settings-hint", detail),
-            MailCause::Program => msg!("check-mail-program-hint"),
             MailCause::Refused => msg!("check-mail-refused-hint"),
             MailCause::Storage => msg!("check-mail-storage-hint"),
         }

@@ -240,26 +240,3 @@ fn change_of_the_charter_reaches_the_administrators() {
         "{mail}"
     );
 }
-
-#[test]
-fn program_as_relay_switches_mail_off() {
-    let mut town = Town::founded(1);
-    let node = &mut town.nodes[0];
-    let refused = node.run(&["config", "set", "mail.relay", "/bin/true"]);
-    assert!(refused.stderr.contains("only sent by SMTP"));
-
-    // As 0.10.0 could write it.
-    set(node, "mail.relay", "localhost:25");
-    let file = node.home.join("config.toml");
-    let settings = std::fs::read_to_string(&file).unwrap();
-    std::fs::write(file, settings.replace("localhost:25", "/bin/true")).unwrap();
-    node.start();
-    node.wait_ready();
-
-    wait_for("the warning", || {
-        node.run(&["status"])
-            .stdout
-            .contains("mail is switched off")
-    });
-    assert!(!node.home.join("mail.json").exists());
-}
