@@ -19,7 +19,7 @@ PLACEHOLDERS = {
     "COMMAND": "search", "COUNTY": "coesfeld", "LOGIN": ADMIN, "WORD": "ehrenamt", "WORDS": "ehrenamt",
 }
 # Sections that are not about the package. The process tests in testnet/e2e cover them.
-ELSEWHERE = {"Without a server", "Publishing each release from CI"}
+ELSEWHERE = {"Without a server", "Publishing from a script"}
 
 
 @dataclass

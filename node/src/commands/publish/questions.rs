@@ -472,7 +472,7 @@ impl Interview<'_> {
     }
 }
 
-/// Returns the files of our entry `earlier`. A job in CI has to fetch their list from another node.
+/// Returns the files of our entry `earlier`. After a recovery, their list comes from another node.
 async fn published_files(client: &Client, earlier: &DraftText) -> Option<Vec<File>> {
     let request = FetchRequest {
         reference: format!("self/{}", earlier.slug.as_ref()?),

@@ -13,8 +13,6 @@ use crate::software::{checkout, differences, sh};
 use crate::town::{CommandOutput, Node, PROGRAM, Town, wait_for};
 
 const AGS: &str = "03351";
-/// Maximum size of a GitHub Actions secret.
-const SECRET_BYTES_MAX: usize = 48_000;
 /// A generous timeout. Otherwise a slow peer could make a command fall back to offline mode or give
 /// up copying changes to peers.
 const PATIENT: &str = "--timeout=400s";
@@ -58,23 +56,21 @@ fn county_publishes_files_without_a_server() {
     county.wait_ready();
     county.publish();
 
-    let answers = format!(
-        "init --county {AGS} --contact digital@celle.example --proxy none \
-         --sheet sheet.txt --no-input --json >init.json --network"
+    let setup = format!(
+        "kreisnetz --home laptop init --county {AGS} --contact digital@celle.example --proxy none \
+         --sheet sheet.txt --no-input --json --network charter.cbor >init.json"
     );
-    let recipe = Recipe::load("docs/publishing.md", "Publishing each release from CI")
-        .replace("init --network", &answers)
+    let recipe = Recipe::load("docs/publishing.md", "Publishing from a script")
+        .replace("sudo ", "")
         .replace(
             "--wait 1",
             &format!("--wait 1 --allow-secret template.env {PATIENT}"),
         );
-    let [setup, release] = recipe.scripts()[..] else {
-        panic!("expected two scripts")
+    let [release] = recipe.scripts()[..] else {
+        panic!("expected one script")
     };
-    CommandOutput::from(shell(setup, &folder).output().unwrap()).ok();
-    let secret = fs::read_to_string(folder.join("secret.txt")).unwrap();
-    assert!(secret.len() < SECRET_BYTES_MAX, "{}", secret.len());
-    let laptop = Node::new("celle", folder.join("ci"));
+    CommandOutput::from(shell(&setup, &folder).output().unwrap()).ok();
+    let laptop = Node::new("celle", folder.join("laptop"));
     laptop.listen();
     let published = laptop.publish_with(&["--yes", "--json"]);
     assert_eq!(warnings(published), ["awaits_admission"]);
@@ -111,14 +107,13 @@ fn county_publishes_files_without_a_server() {
     let synced = laptop.run(&["sync", PATIENT]).ok().stdout;
     assert!(synced.contains("karte are held by: uelzen"), "{synced}");
 
-    // Two runs of the recipe, each from the same secret.
-    // The second has to fetch the list of files to see that the licence is unchanged.
+    // The second run of the recipe needs no licence, because the licence files are unchanged.
     for (tag, licence) in [("v1.0.0", "MIT OR Apache-2.0"), ("v1.1.0", "")] {
         sh(&source, &format!("git checkout -q {tag}"));
         let mut job = shell(release, &source);
         let job = job
             .arg(tag)
-            .env("PUBLISHER_SECRET", &secret)
+            .env("KREISNETZ_HOME", &laptop.home)
             .env("LICENCE", licence);
         let log = CommandOutput::from(job.output().unwrap()).ok().stdout;
         assert!(log.contains("heidehelfer are held by: uelzen"), "{log}");
