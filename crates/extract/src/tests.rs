@@ -42,6 +42,12 @@ fn addresses_and_long_numbers_stay_out() {
 }
 
 #[test]
+fn disguised_address_gives_no_words() {
+    let text = "erika.muster [at] kreis.example, meier (at) kreis.example Satzung";
+    assert_eq!(words(text), "Satzung");
+}
+
+#[test]
 fn spelled_out_address_is_not_quoted() {
     let reading = Format::Plain.parse(b"Erika at kreis.example\nMeet at home.");
     assert_eq!(reading.opening, "Meet at home.");

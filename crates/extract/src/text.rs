@@ -25,6 +25,7 @@ const WORD_CHARS: std::ops::RangeInclusive<usize> = 2..=50;
 const DIGITS_MAX: usize = 4;
 /// A page count that implies more is left over from a template.
 const PAGE_BYTES_MAX: u64 = 10_000;
+const AT_SIGNS: [&str; 3] = ["@", "(at)", "[at]"];
 
 /// What a parser has found so far.
 #[derive(Debug, Default)]
@@ -119,9 +120,8 @@ fn join_divided(text: &str) -> String {
 }
 
 fn is_address(token: &str) -> bool {
-    ["@", "(at)", "[at]", "://", "www."]
-        .iter()
-        .any(|mark| token.contains(mark))
+    let mut marks = AT_SIGNS.iter().chain(&["://", "www."]);
+    marks.any(|mark| token.contains(mark))
 }
 
 /// Recognises `name at host.example`.
@@ -148,7 +148,12 @@ fn is_word(word: &str) -> bool {
 /// Returns one form of each word that a search could find, the most frequent first.
 fn words(text: &str) -> String {
     // A change of font or of line may divide an address.
-    let text = text.split('@').map(str::trim).collect::<Vec<_>>().join("@");
+    let mut text = text.to_owned();
+    for sign in AT_SIGNS {
+        let parts: Vec<&str> = text.split(sign).map(str::trim).collect();
+        text = parts.join("@");
+    }
+
     let mut forms: BTreeMap<&str, usize> = BTreeMap::new();
     for token in text.split_whitespace().filter(|token| !is_address(token)) {
         // An unknown glyph spoils its word, rather than dividing it into two false ones.
