@@ -46,10 +46,22 @@ const fn is_digit(c: char) -> bool {
     c.is_ascii_digit()
 }
 
-/// Whether what follows `before` is the rest of a number, a date, a time or a version.
+/// Whether what follows `before` is the rest of a number, a date, a time, a version or an IBAN.
 fn continues_number(before: &str) -> bool {
-    let before = before.strip_suffix(['.', ':', '-']).unwrap_or(before);
-    before.ends_with(is_digit)
+    let joined = before.strip_suffix(['.', ':', '-']).unwrap_or(before);
+    joined.ends_with(is_digit) || ends_within_iban(before)
+}
+
+/// Whether `text` ends with the first groups of a German IBAN, such as `DE89 3704 `.
+fn ends_within_iban(text: &str) -> bool {
+    for group in text.as_bytes().rchunks(5).take(5) {
+        match group {
+            [b'D', b'E', b'0'..=b'9', b'0'..=b'9', b' '] => return true,
+            [digits @ .., b' '] if digits.iter().all(u8::is_ascii_digit) => {}
+            _ => break,
+        }
+    }
+    false
 }
 
 /// Whether `text` starts like `+49`, `0049`, `0581` or `0 58 41`, unlike a date such as `01.02.`.
@@ -145,6 +157,7 @@ mod tests {
             "0.12.20260301",
             "1.0.0+20260301",
             "git-01234567",
+            "IBAN DE89 3704 0044 0532 0130 00",
             "0123456789abcdef0123456789",
         ] {
             assert!(find_phone_numbers(text).is_empty(), "{text}");
