@@ -17,6 +17,7 @@ use kreisnetz_net::dial_rules::DialRules;
 use kreisnetz_net::https::{download, final_url};
 use kreisnetz_net::invitation::{self, FetchError, refused_ranges};
 use kreisnetz_replica::address_book::AddressBook;
+use kreisnetz_replica::bundle;
 
 use crate::outbound;
 
@@ -288,16 +289,7 @@ fn open_bundle(path: &Path) -> Result<Reader<BufReader<std::fs::File>>, Failure>
     let file = open_file(path).map_err(|error| io_failure(path, &error))?;
     Reader::open(BufReader::new(file)).map_err(|error| match error {
         OpenError::Source(error) => io_failure(path, &error),
-        OpenError::NotABundle => Failure::new(
-            ErrorCode::ImportInvalid,
-            msg!("error-import_invalid-bundle"),
-        )
-        .hint(msg!("hint-import_invalid-bundle")),
-        OpenError::OtherVersion => Failure::new(
-            ErrorCode::ImportInvalid,
-            msg!("error-import_invalid-bundle_version"),
-        )
-        .hint(msg!("hint-import_invalid-bundle_version")),
+        error => bundle::open_failure(error),
     })
 }
 

@@ -12,4 +12,4 @@ mod summary;
 pub use crate::bundle::export::start_export;
 pub use crate::bundle::export::write_bundle;
 pub use crate::bundle::export::{Export, ExportPlan};
-pub use crate::bundle::import::Importer;
+pub use crate::bundle::import::{Importer, open_failure};

@@ -232,7 +232,7 @@ impl SourceFile {
             Err(kreisnetz_bundle::OpenError::NotABundle) => {
                 Ok(Self::Backup(Box::new(VerifiedBackup::open(path)?)))
             }
-            Err(error) => Err(unreadable(path, &error)),
+            Err(error) => Err(kreisnetz_replica::bundle::open_failure(error)),
             Ok(()) => Ok(Self::Bundle(bundle)),
         }
     }

@@ -457,7 +457,8 @@ fn entries_of(delta: &Delta, slugs: &BTreeSet<&Slug>) -> Vec<Vec<u8>> {
     entries
 }
 
-fn open_failure(error: OpenError) -> Failure {
+/// Explains why a bundle cannot be opened.
+pub fn open_failure(error: OpenError) -> Failure {
     match error {
         OpenError::NotABundle => Failure::new(
             ErrorCode::ImportInvalid,
