@@ -97,6 +97,8 @@ fn entry_stays_erased_after_restoring_a_snapshot() {
     uelzen.run(&["acknowledge", "--yes"]).ok();
     assert!(!uelzen.failing_checks().contains(&"foreign_head".into()));
 
+    // This draft is outdated if the other version has won, which depends on the date in its digest.
+    fs::remove_file(uelzen.draft("lotse")).unwrap();
     uelzen.publish_service("rufbus", "Rufbus");
     assert_eq!(
         uelzen.title("uelzen/raeume"),
