@@ -27,8 +27,17 @@ pub enum AddressSource {
     Entry,
     /// The network's charter lists the address.
     Charter,
+    /// The peer answered at this address when the home joined with an invitation.
+    Invitation,
+    /// The address is configured for an earlier peer id of the same member.
+    Inherited,
     /// We dialled the address to reach another peer, but this peer answered.
     Answered,
+}
+
+impl AddressSource {
+    /// The sources that somebody has written down. Their addresses outlast a change of peer id.
+    pub(super) const CONFIGURED: [Self; 3] = [Self::Settings, Self::Charter, Self::Invitation];
 }
 
 /// A peer's listen addresses, up to eight per source.

@@ -22,13 +22,12 @@ pub(super) const PER_BLOCK_MAX: usize = 2;
 /// A candidate for a long-term outbound connection.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Candidate {
-    /// The peer's ID. Only nodes of members should be candidates.
     pub peer: PeerId,
     /// The address at which the peer was reached. `None` for a host name, which often only the proxy
     /// can resolve.
     pub ip: Option<IpAddr>,
-    /// The peer's county, if known.
-    pub owner: Option<PublisherId>,
+    /// The member whose node this is. Nobody else can be an anchor.
+    pub owner: PublisherId,
     pub is_from_settings: bool,
     /// Whether the peer is already a long-term peer.
     pub is_anchor: bool,
@@ -66,10 +65,7 @@ pub fn choose(candidates: &[Candidate], rules: &DialRules) -> Vec<PeerId> {
         if anchors.len() == ANCHORS_MAX {
             break;
         }
-        let is_represented = anchors.iter().any(|anchor| {
-            anchor.peer == candidate.peer
-                || anchor.owner.is_some() && anchor.owner == candidate.owner
-        });
+        let is_represented = anchors.iter().any(|anchor| anchor.owner == candidate.owner);
         let is_block_full = candidate.ip.is_some_and(|ip| {
             let of_block = anchors
                 .iter()
@@ -92,13 +88,13 @@ pub(super) fn block(ip: IpAddr) -> IpAddr {
 mod tests {
     use super::{ANCHORS_MAX, Candidate, choose};
     use crate::dial_rules::DialRules;
-    use crate::test_peers::numbered;
+    use crate::test_peers::{numbered, owner};
 
     fn candidate(number: u64, ip: &str, held_seconds: u64) -> Candidate {
         Candidate {
             peer: numbered(number),
             ip: Some(ip.parse().unwrap()),
-            owner: None,
+            owner: owner(numbered(number)),
             is_from_settings: false,
             is_anchor: false,
             held_seconds,

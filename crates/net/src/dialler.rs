@@ -18,6 +18,9 @@
 //! A node with all its connections still replaces one every few minutes. Otherwise the parts of a
 //! network that was cut for long would each fill their slots, and never meet again. It dials
 //! first and closes afterwards, so it never trades a working peer for one that is down or full.
+//!
+//! The settings, the charter or an invitation may still name a peer after its member was blocked, or
+//! has moved on to another peer id. Such a *former* node is neither dialled nor reported.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -71,6 +74,10 @@ pub const OUTBOUND_NEEDED: usize = 3;
 /// A new connection that closes within this time counts as rejected. The peer is assumed to have no
 /// free slot.
 const REJECTED_WITHIN: Duration = Duration::from_secs(5);
+
+/// How long a blocked member's node may stay when it dials us. This lets it fetch the charter, which
+/// is the only way for it to learn of the block.
+const BLOCKED_STAY: Duration = Duration::from_secs(3);
 
 /// How long to avoid a peer that had no free slot.
 const FULL_PEER_BACKOFF: Duration = Duration::from_secs(30 * 60);
@@ -209,12 +216,24 @@ impl Known {
         }
     }
 
-    /// Whether the charter or the settings list `address` for this peer.
-    fn is_configured(&self, address: &Multiaddr) -> bool {
-        [AddressSource::Charter, AddressSource::Settings]
-            .iter()
-            .any(|source| self.addresses.of(*source).contains(address))
+    fn configured_addresses(&self) -> impl Iterator<Item = &Multiaddr> {
+        let sources = AddressSource::CONFIGURED.into_iter();
+        sources.flat_map(|source| self.addresses.of(source))
     }
+
+    /// Whether `address` is configured for this peer, or for one that it has replaced.
+    fn is_configured(&self, address: &Multiaddr) -> bool {
+        let inherited = self.addresses.of(AddressSource::Inherited);
+        inherited.contains(address) || self.configured_addresses().any(|other| other == address)
+    }
+}
+
+/// Why a peer is no longer a member's node.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+enum Former {
+    Blocked,
+    /// Its member now lists other peer ids, of which this is one.
+    ReplacedBy(PeerId),
 }
 
 /// Schedules outbound connections.
@@ -230,6 +249,9 @@ pub struct Dialler {
     visited: BTreeSet<PeerId>,
     /// The county or partner of each member's node.
     owners: BTreeMap<PeerId, PublisherId>,
+    /// Like `owners`, but also has the peers that no catalog lists any more.
+    last_owners: BTreeMap<PeerId, PublisherId>,
+    former: BTreeMap<PeerId, Former>,
     /// Kept apart from the peers, so that a county gains no turn by listing new ones.
     turns: BTreeMap<PublisherId, Turn>,
     /// Peers of long-inactive publishers. They are dialled last.
@@ -255,6 +277,8 @@ impl Dialler {
             links: BTreeMap::new(),
             visited: BTreeSet::new(),
             owners: BTreeMap::new(),
+            last_owners: BTreeMap::new(),
+            former: BTreeMap::new(),
             turns: BTreeMap::new(),
             silent: BTreeSet::new(),
             backoff: Backoff::new(FAILED_PEERS_MAX),
@@ -336,7 +360,90 @@ impl Dialler {
                 rank: entropy(),
             });
         }
+        self.last_owners.extend(&owners);
         self.owners = owners;
+    }
+
+    /// Records whose nodes some peers are or were.
+    pub fn remember_owners(&mut self, owners: impl IntoIterator<Item = (PeerId, PublisherId)>) {
+        self.last_owners.extend(owners);
+    }
+
+    /// Works out which peers are former nodes. Call this after [`Self::set_owners`].
+    pub fn find_former(
+        &mut self,
+        now: Duration,
+        is_blocked: impl Fn(&PublisherId) -> bool,
+        entropy: impl FnMut() -> u64,
+    ) {
+        // A member can list new peer ids without end.
+        self.last_owners.retain(|peer, owner| {
+            self.owners.contains_key(peer) || self.contacts.contains_key(peer) || is_blocked(owner)
+        });
+
+        let current: BTreeMap<_, _> = self
+            .owners
+            .iter()
+            .map(|(peer, owner)| (owner, *peer))
+            .collect();
+        self.former.clear();
+        for (peer, owner) in &self.last_owners {
+            if self.owners.contains_key(peer) {
+                continue;
+            }
+            if is_blocked(owner) {
+                self.former.insert(*peer, Former::Blocked);
+            } else if let Some(successor) = current.get(owner) {
+                self.former.insert(*peer, Former::ReplacedBy(*successor));
+            }
+        }
+
+        self.replace(AddressSource::Inherited, self.inherited(), entropy);
+        self.choose_anchors(now);
+    }
+
+    /// Returns the configured addresses of replaced peers under the ids of their successors. A
+    /// recovered node may have lost its settings, and then publishes no address.
+    fn inherited(&self) -> Vec<Contact> {
+        let mut contacts = Vec::new();
+        for (peer, former) in &self.former {
+            if let Former::ReplacedBy(successor) = former
+                && let Some(known) = self.contacts.get(peer)
+            {
+                let addresses = known.configured_addresses().cloned().collect();
+                contacts.push(Contact::new(*successor, addresses));
+            }
+        }
+        contacts
+    }
+
+    /// Returns the owners that must be known after a restart: those of former and of dialable peers.
+    pub fn last_owners(&self) -> impl Iterator<Item = (&PeerId, &PublisherId)> {
+        self.last_owners.iter().filter(|(peer, _)| {
+            self.is_former(peer)
+                || self
+                    .contacts
+                    .get(peer)
+                    .is_some_and(|known| known.is_dialable)
+        })
+    }
+
+    pub fn is_former(&self, peer: &PeerId) -> bool {
+        self.former.contains_key(peer)
+    }
+
+    /// Returns the nodes of blocked members that the caller must disconnect now.
+    pub fn blocked(&self, now: Duration) -> Vec<PeerId> {
+        let is_due = |peer: &PeerId| match self.links.get(peer) {
+            Some(Link::Outbound { .. }) => true,
+            Some(Link::Inbound { since }) => now >= *since + BLOCKED_STAY,
+            Some(Link::Dialling) | None => false,
+        };
+        let blocked = self
+            .former
+            .iter()
+            .filter(|(_, former)| **former == Former::Blocked);
+        blocked.map(|(peer, _)| *peer).filter(is_due).collect()
     }
 
     /// Sets the peers of long-inactive publishers, which are dialled last.
@@ -347,8 +454,11 @@ impl Dialler {
     /// Restores the saved long-term peers and their uptimes.
     pub fn restore_anchors(&mut self, anchors: impl IntoIterator<Item = (PeerId, Duration)>) {
         for (peer, held) in anchors.into_iter().take(ANCHORS_MAX) {
-            if let Some(known) = self.contacts.get_mut(&peer) {
-                (known.is_anchor, known.held) = (true, held);
+            if self.owners.contains_key(&peer)
+                && let Some(known) = self.contacts.get_mut(&peer)
+            {
+                known.is_anchor = true;
+                known.held = held;
             }
         }
     }
@@ -588,7 +698,7 @@ impl Dialler {
     }
 
     pub fn known(&self) -> impl Iterator<Item = &PeerId> {
-        self.contacts.keys()
+        self.contacts.keys().filter(|peer| !self.is_former(peer))
     }
 
     pub fn is_dialling(&self, peer: &PeerId) -> bool {
@@ -668,7 +778,7 @@ impl Dialler {
         let mut peers: Vec<(Option<Duration>, &PeerId)> = self
             .contacts
             .iter()
-            .filter(|(peer, _)| !self.is_connected(peer))
+            .filter(|(peer, _)| !self.is_connected(peer) && !self.is_former(peer))
             .map(|(peer, known)| (known.tried, peer))
             .collect();
         peers.sort_by(|one, other| other.cmp(one));
@@ -741,7 +851,9 @@ impl Dialler {
             .filter(move |(peer, link)| match link {
                 Link::Dialling => true,
                 Link::Inbound { .. } => false,
-                Link::Outbound { .. } => !self.contacts.get(peer).is_some_and(is_on_top),
+                Link::Outbound { .. } => {
+                    self.is_former(peer) || !self.contacts.get(peer).is_some_and(is_on_top)
+                }
             })
     }
 
@@ -796,6 +908,7 @@ impl Dialler {
     fn is_open(&self, peer: &PeerId, known: &Known) -> bool {
         known.is_dialable
             && !self.links.contains_key(peer)
+            && !self.is_former(peer)
             && (known.occupants.is_empty() || !self.unoccupied(known).is_empty())
     }
 
@@ -893,7 +1006,7 @@ impl Dialler {
         let mut away: Vec<PeerId> = self
             .anchors()
             .map(|(peer, _)| peer)
-            .filter(|peer| !chosen.contains(peer))
+            .filter(|peer| !chosen.contains(peer) && self.owners.contains_key(peer))
             .collect();
         away.retain(|peer| !candidates.iter().any(|candidate| candidate.peer == *peer));
         away.truncate(missing);
@@ -914,7 +1027,7 @@ impl Dialler {
         Some(Candidate {
             peer,
             ip,
-            owner: self.owners.get(&peer).copied(),
+            owner: *self.owners.get(&peer)?,
             is_from_settings: known.is_from_settings(),
             is_anchor: known.is_anchor,
             held_seconds: held.as_secs(),
@@ -936,7 +1049,7 @@ mod tests {
 
     use super::{AddressSource, Contact, DialFailure, DialOutcome, Dialler};
     use crate::dial_rules::DialRules;
-    use crate::test_peers::{UELZEN, numbered, peer};
+    use crate::test_peers::{UELZEN, numbered, owner, peer};
 
     fn at(seconds: u64) -> Duration {
         Duration::from_secs(1_800_000_000 + seconds)
@@ -990,6 +1103,11 @@ mod tests {
             drawn += 1;
             drawn
         });
+        let mut owners = std::collections::BTreeMap::new();
+        for number in 0..contacts {
+            owners.insert(numbered(number), owner(numbered(number)));
+            dialler.set_owners(owners.clone(), || number);
+        }
         dialler
     }
 

@@ -242,7 +242,13 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
     for (source, contacts) in remembered.into_iter().chain(settings.contacts) {
         dialler.learn(source, contacts, &mut entropy);
     }
-    dialler.set_owners(settings.view.owners.first_owners(), &mut entropy);
+    dialler.remember_owners(settings.memory.owners());
+    commands::set_members(
+        &mut dialler,
+        &settings.view,
+        clocks.waiting.now(),
+        &mut entropy,
+    );
     dialler.restore_anchors(settings.memory.anchors());
 
     let (sender, commands) = mpsc::channel(COMMANDS_MAX);
@@ -397,6 +403,10 @@ impl Driver {
 
         for dead in self.connections.take_dead(self.clocks.waiting.now()) {
             self.swarm.close_connection(dead);
+        }
+
+        for peer in self.dialler.blocked(self.clocks.waiting.now()) {
+            let _ = self.swarm.disconnect_peer_id(peer);
         }
 
         self.repeat_visits();

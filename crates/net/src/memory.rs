@@ -1,10 +1,11 @@
 //! The network state that is persisted across restarts, as a small JSON document. It contains
-//! reputation, anchors, and addresses that have no other source.
+//! reputation, anchors, and the addresses and owners of peers that have no other source.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
 use kreisnetz_address::Contact;
+use kreisnetz_identity::PublisherId;
 use libp2p::PeerId;
 use serde::{Deserialize, Serialize};
 
@@ -24,6 +25,8 @@ pub struct NetworkMemory {
     pub anchors: Vec<AnchorRecord>,
     /// Peer addresses that worked most recently or were entered by the operator.
     pub addresses: Vec<AddressRecord>,
+    /// The catalog of a blocked member is deleted, so only this record tells which peers are its nodes.
+    pub owners: Vec<OwnerRecord>,
 }
 
 impl NetworkMemory {
@@ -47,7 +50,14 @@ impl NetworkMemory {
                     })
             });
 
+        let owners = dialler.last_owners().map(|(peer, owner)| OwnerRecord {
+            peer: peer.to_base58(),
+            owner: owner.to_string(),
+            is_former: dialler.is_former(peer),
+        });
+
         Self {
+            owners: owners.collect(),
             standing: standing.records(now),
             anchors: anchors.collect(),
             addresses: addresses.collect(),
@@ -70,6 +80,20 @@ impl NetworkMemory {
         self.anchors.iter().filter_map(read).collect()
     }
 
+    /// Returns whose node each peer is or was. Skips invalid records.
+    pub fn owners(&self) -> impl Iterator<Item = (PeerId, PublisherId)> {
+        let records = self.owners.iter();
+        records.filter_map(|record| Some((record.peer.parse().ok()?, record.owner.parse().ok()?)))
+    }
+
+    /// Whether the member of `peer` was blocked, or had another peer id, when the state was saved.
+    pub fn is_former(&self, peer: &PeerId) -> bool {
+        let peer = peer.to_base58();
+        self.owners
+            .iter()
+            .any(|record| record.is_former && record.peer == peer)
+    }
+
     /// Returns the saved peer addresses, grouped by source. Skips invalid records.
     pub fn addresses(&self) -> BTreeMap<AddressSource, Vec<Contact>> {
         let mut addresses: BTreeMap<AddressSource, Vec<Contact>> = BTreeMap::new();
@@ -80,6 +104,15 @@ impl NetworkMemory {
         }
         addresses
     }
+}
+
+/// The member whose node a peer is or was.
+#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+pub struct OwnerRecord {
+    /// Peer ID in base58.
+    peer: String,
+    owner: String,
+    is_former: bool,
 }
 
 /// The saved addresses of a peer.

@@ -188,7 +188,12 @@ fn spawn_service_tasks(
         assets::run(assets, is_steward, stop)
     });
     tasks.spawn_restartable(Component::PeerMemory, node, |node, stop| {
-        network_memory::save_periodically(node.net.clone(), node.storage.clone(), stop)
+        network_memory::save_periodically(
+            node.net.clone(),
+            node.storage.clone(),
+            node.store_view.clone(),
+            stop,
+        )
     });
     if node.settings.config.mail.is_enabled() {
         tasks.spawn_restartable(Component::Mail, node, mail::run);

@@ -18,13 +18,16 @@ use std::path::Path;
 use kreisnetz_address::Contact;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{Check, ReachData};
+use kreisnetz_api::{Check, PeerItem, ReachData};
 use kreisnetz_home::config::LoadedConfig;
-use kreisnetz_home::{Home, charter_file, peer_id, read_key};
+use kreisnetz_home::{Home, charter_file, open_reader, peer_id, read_key};
 use kreisnetz_identity::{KeyRole, Timestamp};
+use kreisnetz_lifecycle::connect::invited_contacts;
 use kreisnetz_lifecycle::outbound;
 use libp2p::multiaddr::Protocol;
 use libp2p::{Multiaddr, PeerId};
+
+use crate::network_memory;
 
 const PORT_HTTPS: u16 = 443;
 
@@ -83,22 +86,44 @@ impl Target {
         })
     }
 
-    /// Returns the peer addresses listed in the `bootstrap` setting and in the charter, except our
+    /// Returns the addresses from the `bootstrap` setting, invitations and the charter, except our
     /// own.
     pub fn configured(loaded: &LoadedConfig) -> Result<Vec<Self>, Failure> {
         let home = Home::new(loaded.home());
-        let mut addresses = loaded.config.network.bootstrap.clone();
+        let mut targets = parse_contacts(&loaded.config.network.bootstrap);
+        targets.extend(invited_contacts(&home)?.iter().flat_map(Self::of));
         if home.charter().exists() {
             let charter = charter_file::load(&home)?;
-            let trustees = charter.trustees.iter();
-            addresses.extend(trustees.flat_map(|trustee| trustee.addresses.clone()));
+            for trustee in &charter.trustees {
+                targets.extend(parse_contacts(&trustee.addresses));
+            }
         }
 
         let own = read_key(&home.transport_key(), KeyRole::Transport);
         let own = own.ok().map(|key| peer_id(&key));
-        let mut targets = parse_contacts(&addresses);
         targets.retain(|target| target.peer.map(|peer| peer.to_string()) != own);
         Ok(targets)
+    }
+
+    /// Adds the addresses that a stopped node has last reached, and removes the peers that it no
+    /// longer dials.
+    pub fn apply_memory(targets: &mut Vec<Self>, home: &Home) -> Result<(), Failure> {
+        let memory = network_memory::read(&open_reader(home)?);
+        targets.extend(memory.addresses().values().flatten().flat_map(Self::of));
+        targets.retain(|target| !target.peer.is_some_and(|peer| memory.is_former(&peer)));
+        Ok(())
+    }
+
+    /// Whether the target belongs to one of the `peers` of a running node.
+    pub fn is_among(&self, peers: &[PeerItem]) -> bool {
+        let id = self.peer.map(|peer| peer.to_string());
+        peers.iter().any(|peer| Some(&peer.peer_id) == id.as_ref())
+    }
+
+    fn of(contact: &Contact) -> Vec<Self> {
+        let peer = Some(contact.peer());
+        let addresses = contact.addresses().iter().cloned();
+        addresses.map(|address| Self { address, peer }).collect()
     }
 }
 
@@ -121,15 +146,7 @@ fn parse_contacts<'a>(addresses: impl IntoIterator<Item = &'a String>) -> Vec<Ta
     let contacts = addresses
         .into_iter()
         .filter_map(|address| Contact::parse(address).ok());
-    contacts
-        .flat_map(|contact| {
-            let peer = Some(contact.peer());
-            let addresses = contact.addresses().to_vec();
-            addresses
-                .into_iter()
-                .map(move |address| Target { address, peer })
-        })
-        .collect()
+    contacts.flat_map(|contact| Target::of(&contact)).collect()
 }
 
 /// Probes all targets and returns the resulting checks. Takes up to 50 s.

@@ -3,10 +3,13 @@
 
 use std::time::Duration;
 
+use kreisnetz_identity::PublisherId;
 use kreisnetz_net::handle::NetworkHandle;
 use kreisnetz_net::memory::NetworkMemory;
+use kreisnetz_store::StoreReader;
 use tokio_util::sync::CancellationToken;
 
+use kreisnetz_replica::derived::MembershipView;
 use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
 /// The key under which the network state is saved in the database.
@@ -15,8 +18,8 @@ const STORE_KEY: &str = "network";
 const SAVE_INTERVAL: Duration = Duration::from_secs(3600);
 
 /// Loads the saved state. Falls back to an empty state, with no bans and no remembered addresses.
-pub(crate) fn read(store_view: &StoreView) -> NetworkMemory {
-    let stored = store_view.reader.peer_state(STORE_KEY).ok().flatten();
+pub(crate) fn read(reader: &StoreReader) -> NetworkMemory {
+    let stored = reader.peer_state(STORE_KEY).ok().flatten();
     stored
         .and_then(|bytes| serde_json::from_slice(&bytes).ok())
         .unwrap_or_default()
@@ -32,20 +35,35 @@ pub(crate) async fn write(storage: &StorageHandle, memory: &NetworkMemory) {
     }
 }
 
-/// Saves the state every hour until `stop` is cancelled.
+/// Saves the state every hour, and when a member is blocked, until `stop` is cancelled.
 pub(crate) async fn save_periodically(
     network: NetworkHandle,
     storage: StorageHandle,
+    store_view: StoreView,
     stop: CancellationToken,
 ) {
+    let mut memberships = store_view.membership_changes();
     loop {
+        let before = blocked(&memberships.borrow());
+        let block = async {
+            memberships
+                .wait_for(|now| blocked(now) != before)
+                .await
+                .is_ok()
+        };
         tokio::select! {
             () = stop.cancelled() => return,
             () = tokio::time::sleep(SAVE_INTERVAL) => {}
+            true = block => {}
         }
         let Ok(memory) = network.memory().await else {
             return;
         };
         write(&storage, &memory).await;
     }
+}
+
+fn blocked(membership: &MembershipView) -> Vec<PublisherId> {
+    let all = membership.admission.all().map(|(id, _)| id);
+    all.filter(|id| membership.is_blocked(id)).collect()
 }

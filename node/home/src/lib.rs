@@ -64,6 +64,8 @@ pub const SOCKET_PATH_BYTES_MAX: usize = 107;
 
 /// Name of the private record of the releases that this home has saved or uses.
 pub const HOLDINGS_FILE: &str = "holdings.cbor";
+/// Name of the file [`Home::invitation_addresses`].
+pub const INVITATION_ADDRESSES_FILE: &str = "invitation-addresses";
 
 /// The directory containing all of a node's state.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -235,6 +237,11 @@ impl Home {
     /// Path of the file with the time of the last successful sync.
     pub fn sync_record(&self) -> PathBuf {
         self.root.join("synced")
+    }
+
+    /// Path of the file with the addresses from invitations, one on each line.
+    pub fn invitation_addresses(&self) -> PathBuf {
+        self.root.join(INVITATION_ADDRESSES_FILE)
     }
 
     /// The list of the entries in the last exported site.

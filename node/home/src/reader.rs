@@ -70,6 +70,7 @@ pub fn absent_paths(home: &Home) -> Vec<PathBuf> {
         home.reserve(),
         home.charter(),
         home.config(),
+        home.invitation_addresses(),
         home.reader_marker(),
         home.index(),
         home.blobs(),

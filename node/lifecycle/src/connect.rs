@@ -1,7 +1,7 @@
 //! Finds a network's charter from an invitation, a public page or a bundle, and prepares a home for
 //! reading it.
 
-use std::hash::{BuildHasher, RandomState};
+use std::collections::BTreeSet;
 use std::io::BufReader;
 use std::path::{Path, PathBuf};
 
@@ -11,7 +11,9 @@ use kreisnetz_api::i18n::msg;
 use kreisnetz_bundle::{OpenError, Reader};
 use kreisnetz_catalog::Chain;
 use kreisnetz_home::config::LoadedConfig;
-use kreisnetz_home::{Home, Scratch, io_failure, open_file, reader};
+use kreisnetz_home::{
+    Home, PLAIN_MODE, Scratch, io_failure, is_absent, open_file, read_text, reader, replace,
+};
 use kreisnetz_net::dial_failure::DialFailure;
 use kreisnetz_net::dial_rules::DialRules;
 use kreisnetz_net::https::{download, final_url};
@@ -25,9 +27,9 @@ use crate::outbound;
 const PAGE_PATH: &str = "/invitation.txt";
 const PAGE_BYTES_MAX: u64 = 4096;
 
-/// A node stays connected to every saved contact. Two cost nothing, because they become its anchors.
-/// The catalogs have the addresses of the others.
-const SAVED_CONTACTS_MAX: usize = 2;
+/// Maximum number of addresses that a home remembers from invitations. The oldest are forgotten.
+const SAVED_ADDRESSES_MAX: usize = 32;
+const SAVED_BYTES_MAX: u64 = 64 * 1024;
 
 /// Where an invitation came from.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -186,44 +188,45 @@ impl Network {
         loaded
     }
 
-    /// Saves some contacts' addresses in the settings, and allows the node to dial them. Each
+    /// Remembers the contacts' addresses in the home, and allows the node to dial them. Each
     /// contact replaces any saved contact with the same address.
     pub fn save(&self, loaded: &LoadedConfig) -> Result<(), Failure> {
-        let set = |key: &str, items: &[String]| {
-            let list: toml_edit::Array = items.iter().map(String::as_str).collect();
-            loaded.set(key, &list.to_string(), false, false).map(drop)
-        };
-        let settings = self.settings(loaded).config.network;
         if !self.private_ranges.is_empty() {
-            set("network.private_ranges", &settings.private_ranges)?;
+            let ranges = self.settings(loaded).config.network.private_ranges;
+            let list: toml_edit::Array = ranges.iter().collect();
+            loaded.set("network.private_ranges", &list.to_string(), false, false)?;
+        }
+        if self.contacts.is_empty() {
+            return Ok(());
         }
 
-        let mut bootstrap = settings.bootstrap.clone();
-        for contact in self.contacts_to_save(&settings.bootstrap) {
+        let home = Home::new(loaded.home());
+        let earlier = invited_contacts(&home)?;
+        let mut seen = BTreeSet::new();
+        let mut lines = Vec::new();
+        for contact in self.contacts.iter().chain(&earlier) {
             for address in contact.addresses() {
-                let prefix = format!("{address}/p2p/");
-                bootstrap.retain(|earlier| !earlier.starts_with(&prefix));
-                bootstrap.push(format!("{prefix}{}", contact.peer()));
+                if seen.insert(address) {
+                    lines.push(format!("{address}/p2p/{}\n", contact.peer()));
+                }
             }
         }
-        if bootstrap != settings.bootstrap {
-            set("network.bootstrap", &bootstrap)?;
-        }
-        Ok(())
+        lines.truncate(SAVED_ADDRESSES_MAX);
+        replace(
+            &home.invitation_addresses(),
+            PLAIN_MODE,
+            lines.concat().as_bytes(),
+        )
     }
+}
 
-    /// Prefers the contacts that are `saved` already. Otherwise chance decides, so that the users of
-    /// one invitation do not all depend on the same nodes.
-    fn contacts_to_save(&self, saved: &[String]) -> Vec<&Contact> {
-        let random = RandomState::new();
-        let mut contacts: Vec<&Contact> = self.contacts.iter().collect();
-        contacts.sort_by_cached_key(|contact| {
-            let peer = contact.peer().to_string();
-            let position = saved.iter().position(|address| address.ends_with(&peer));
-            (position.unwrap_or(usize::MAX), random.hash_one(&peer))
-        });
-        contacts.truncate(SAVED_CONTACTS_MAX);
-        contacts
+/// Returns the addresses that `home` remembers from invitations, the newest first.
+pub fn invited_contacts(home: &Home) -> Result<Vec<Contact>, Failure> {
+    let path = home.invitation_addresses();
+    match read_text(&path, SAVED_BYTES_MAX) {
+        Ok(text) => Ok(text.lines().flat_map(Contact::parse).collect()),
+        Err(error) if is_absent(&path, &error) => Ok(Vec::new()),
+        Err(error) => Err(io_failure(&path, &error)),
     }
 }
 
@@ -296,7 +299,7 @@ fn open_bundle(path: &Path) -> Result<Reader<BufReader<std::fs::File>>, Failure>
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use std::collections::{BTreeMap, BTreeSet};
+    use std::collections::BTreeMap;
 
     use kreisnetz_home::config::{Sources, find_home, load};
     use kreisnetz_home::peer_id;
@@ -307,7 +310,7 @@ mod tests {
     use crate::init::test_home;
 
     #[test]
-    fn saves_two_of_four_contacts() {
+    fn remembers_contacts_outside_the_settings() {
         let folder = tempfile::TempDir::new().unwrap();
         let home = test_home(folder.path(), "uelzen", None);
         let loaded = || {
@@ -334,15 +337,10 @@ mod tests {
             private_ranges: Vec::new(),
         };
 
-        network.save(&loaded()).unwrap();
-        let saved = loaded().config.network.bootstrap;
-        assert_eq!(saved.len(), 2);
-        assert!(saved.iter().all(|address| addresses.contains(address)));
-        network.save(&loaded()).unwrap();
-        assert_eq!(loaded().config.network.bootstrap, saved);
-
-        let chosen = (0..100).flat_map(|_| network.contacts_to_save(&[]));
-        let peers: BTreeSet<_> = chosen.map(Contact::peer).collect();
-        assert_eq!(peers.len(), 4, "other homes choose other contacts");
+        for _ in 0..2 {
+            network.save(&loaded()).unwrap();
+            assert_eq!(invited_contacts(&home).unwrap(), network.contacts);
+        }
+        assert!(loaded().config.network.bootstrap.is_empty());
     }
 }

@@ -78,19 +78,9 @@ impl AddressBook {
 
     /// Returns the addresses of all trustees in the charter, for dialling.
     ///
-    /// This includes trustees that have since replaced their keys. Dialling them is safe even if
-    /// the old key was stolen, because the thief is treated as a non-member.
+    /// This includes trustees that are blocked or have replaced their keys. The dialler sorts them out.
     pub fn charter_contacts(charter: &Chain) -> Vec<Contact> {
         charter.trustees.iter().flat_map(contacts_of).collect()
-    }
-
-    /// Like [`Self::charter_contacts`], without the trustees that the local policy blocks.
-    pub fn unblocked_contacts(membership: &MembershipView) -> Vec<Contact> {
-        let trustees = membership.charter.trustees.iter();
-        trustees
-            .filter(|trustee| !membership.is_blocked(&trustee.publisher()))
-            .flat_map(contacts_of)
-            .collect()
     }
 
     /// Returns the nodes of each member, including the disk space that they offer.

@@ -12,7 +12,7 @@ use kreisnetz_api::{
 use kreisnetz_daemon::doctor::{
     Target, adapt_hint, diagnose, reachability_check, report, send_test, slots_check,
 };
-use kreisnetz_home::{SECRET_MODE, require_absent, write_new};
+use kreisnetz_home::{Home, SECRET_MODE, require_absent, write_new};
 
 use super::status::check_line;
 use crate::client::Client;
@@ -98,10 +98,13 @@ async fn run_checks(session: &mut Session<'_>, args: &DoctorArgs) -> Result<Vec<
         .iter()
         .filter_map(|peer| peer.unreached.clone())
         .collect();
-    if args.targets.is_empty() {
+    if args.targets.is_empty() && node.client.is_some() {
+        targets.retain(|target| target.is_among(&peers));
         // Put the peers' addresses first, because only a few targets are tried and the addresses in
         // the charter may be outdated.
         targets.splice(..0, peer_addresses(peers)?);
+    } else if args.targets.is_empty() && !args.pre {
+        Target::apply_memory(&mut targets, &Home::new(session.home()))?;
     }
 
     let begins = session.say(msg!("doctor-begins"));

@@ -1,7 +1,10 @@
 //! Handles commands from the rest of the node.
 
+use std::time::Duration;
+
 use kreisnetz_address::Contact;
-use kreisnetz_protocol::{Input, SyncCommand};
+use kreisnetz_catalog::Membership;
+use kreisnetz_protocol::{Input, SyncCommand, View};
 use libp2p::PeerId;
 use libp2p::swarm::DialError;
 
@@ -9,9 +12,33 @@ use super::Driver;
 use super::files::Waiting;
 use crate::addresses::AddressSource;
 use crate::dial_failure::DialFailure;
+use crate::dialler::Dialler;
 use crate::handle::{Command, NetworkStatus, PeerReport, SyncReport};
 use crate::reputation::POINTS_MIN;
 use crate::swarm::DialRefused;
+
+/// Tells the dialler which peers are the nodes of members, and which no longer are.
+pub(super) fn set_members(
+    dialler: &mut Dialler,
+    view: &View<PeerId>,
+    now: Duration,
+    mut entropy: impl FnMut() -> u64,
+) {
+    // The charter goes on naming the peer id that a trustee had before its recovery.
+    for trustee in view.charter.iter().flat_map(|charter| &charter.trustees) {
+        let contacts = trustee
+            .addresses
+            .iter()
+            .flat_map(|address| Contact::parse(address));
+        dialler.remember_owners(contacts.map(|contact| (contact.peer(), trustee.publisher())));
+    }
+    dialler.set_owners(view.owners.first_owners(), &mut entropy);
+    dialler.find_former(
+        now,
+        |id| view.admission.membership(id) == Membership::Blocked,
+        entropy,
+    );
+}
 
 impl Driver {
     /// Executes a command. The reply is discarded if the caller has stopped waiting.
@@ -29,8 +56,13 @@ impl Driver {
                 self.swarm.behaviour_mut().set_members(members);
                 self.peers
                     .set_owners(&view.owners, self.clocks.waiting.now());
-                self.dialler
-                    .set_owners(view.owners.first_owners(), &mut self.entropy);
+                set_members(
+                    &mut self.dialler,
+                    &view,
+                    self.clocks.waiting.now(),
+                    &mut self.entropy,
+                );
+                self.refresh_anchors();
                 self.feed(Input::View(view));
                 let _ = done.send(());
             }

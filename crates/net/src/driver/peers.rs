@@ -175,6 +175,7 @@ impl PeerTable {
         let peers: BTreeSet<PeerId> = self
             .connected
             .keys()
+            .filter(|peer| !dialler.is_former(peer))
             .chain(dialler.known())
             .copied()
             .collect();

@@ -40,7 +40,10 @@ impl Node {
         let hidden = (reachable..149).map(numbered).chain([peer(UELZEN)]);
         let hidden = hidden.map(|peer| Contact::new(peer, Vec::new()));
         dialler.learn(AddressSource::Entry, hidden, || 0);
+        let mut owners = BTreeMap::new();
         for number in 0..reachable {
+            owners.insert(numbered(number), owner(numbered(number)));
+            dialler.set_owners(owners.clone(), || number);
             dialler.learn(AddressSource::Entry, [contact(number)], || number);
         }
         Self {
@@ -61,6 +64,18 @@ impl Node {
         self
     }
 
+    /// Applies a membership in which each pair is a listed peer and its county.
+    fn set_members(&mut self, listed: &[(u64, u64)], blocked: &[u64]) {
+        let county = |number: &u64| owner(numbered(*number));
+        let owners = listed
+            .iter()
+            .map(|(peer, member)| (numbered(*peer), county(member)));
+        self.dialler.set_owners(owners.collect(), || 0);
+        let blocked: Vec<_> = blocked.iter().map(county).collect();
+        self.dialler
+            .find_former(self.now, |id| blocked.contains(id), || 0);
+    }
+
     fn run(&mut self, seconds: u64) {
         for _ in 0..seconds {
             self.now += Duration::from_secs(1);
@@ -69,7 +84,7 @@ impl Node {
                 self.dialler
                     .failed(now, peer, DialOutcome::Failed(Vec::new()), || u64::MAX);
             }
-            for peer in self.dialler.surplus(now) {
+            for peer in [self.dialler.surplus(now), self.dialler.blocked(now)].concat() {
                 self.disconnect(peer);
             }
             while let Some(dial) = self.dialler.next(now, |_| false) {
@@ -245,4 +260,48 @@ fn few_reachable_nodes_are_retried_every_minute() {
     node.down.clear();
     node.run(HANDSHAKE_OUT_MAX.as_secs() + 60);
     assert_eq!(node.connected, peers(0..3));
+}
+
+#[test]
+fn only_members_are_anchors() {
+    let mut node = Node::among(3);
+    node.run(10);
+    node.set_members(&[(2, 2)], &[]);
+    assert_eq!(node.anchors(), peers([2]));
+}
+
+#[test]
+fn configured_peer_is_left_alone_while_it_is_blocked() {
+    let mut node = Node::among(2);
+    node.dialler
+        .learn(AddressSource::Settings, [contact(0)], || 0);
+    node.run(10);
+
+    node.set_members(&[(1, 1)], &[0]);
+    node.run(1);
+    assert_eq!(node.connected, peers([1]));
+    node.run(HOUR);
+    assert_eq!(node.reached.len(), 2);
+
+    // Its catalog has been deleted, so nothing lists the peer yet.
+    node.set_members(&[(1, 1)], &[]);
+    node.run(1);
+    assert_eq!(node.connected, peers([0, 1]));
+}
+
+#[test]
+fn new_peer_id_inherits_the_configured_address() {
+    let mut node = Node::among(1);
+    node.dialler
+        .learn(AddressSource::Settings, [contact(0)], || 0);
+    for successor in [50, 51] {
+        node.set_members(&[(successor, 0)], &[]);
+        node.run(HOUR);
+        assert_eq!(
+            node.dialler.addresses(&numbered(successor)),
+            contact(0).addresses()
+        );
+    }
+    assert_eq!(node.reached, [numbered(50), numbered(51)]);
+    assert!(node.dialler.known().all(|peer| *peer != numbered(0)));
 }

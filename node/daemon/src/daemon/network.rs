@@ -13,6 +13,7 @@ use kreisnetz_home::config::Config;
 use kreisnetz_home::entropy::Entropy;
 use kreisnetz_home::{Home, read_key};
 use kreisnetz_identity::{Delegation, KeyRole, NetworkId, SecretKey, Signed};
+use kreisnetz_lifecycle::connect::invited_contacts;
 use kreisnetz_net::addresses::AddressSource;
 use kreisnetz_net::driver::DriverSettings;
 use kreisnetz_net::gossip;
@@ -58,8 +59,8 @@ pub(super) fn driver_settings(
         network: network_settings(config, home, network, key)?,
         engine,
         view: network_view::read(book),
-        contacts: contacts(config, &membership, book)?,
-        memory: network_memory::read(store_view),
+        contacts: contacts(config, home, &membership, book)?,
+        memory: network_memory::read(&store_view.reader),
         wall: kreisnetz_net::clock::Clock::new(move || {
             Duration::from_secs(clock.now().as_seconds())
         }),
@@ -118,10 +119,11 @@ fn https_settings(config: &Config) -> Result<Option<HttpsSettings>, Failure> {
     }))
 }
 
-/// Collects peer addresses from the settings, the stored `node` entries and the charter, grouped by
-/// source.
+/// Collects peer addresses from the settings, the stored `node` entries, the charter and invitations,
+/// grouped by source.
 fn contacts(
     config: &Config,
+    home: &Home,
     membership: &MembershipView,
     book: &AddressBook,
 ) -> Result<BTreeMap<AddressSource, Vec<Contact>>, Failure> {
@@ -140,8 +142,9 @@ fn contacts(
         (AddressSource::Entry, book.contacts()),
         (
             AddressSource::Charter,
-            AddressBook::unblocked_contacts(membership),
+            AddressBook::charter_contacts(&membership.charter),
         ),
+        (AddressSource::Invitation, invited_contacts(home)?),
     ]))
 }
 

@@ -92,7 +92,7 @@ impl Node {
         let read = spawn_blocking(move || {
             let view = network_view::read(&book);
             let contacts = Contacts {
-                trustees: AddressBook::unblocked_contacts(&book.store_view().membership()),
+                trustees: AddressBook::charter_contacts(&book.store_view().membership().charter),
                 members: book.contacts(),
             };
             (view, contacts)

@@ -87,7 +87,7 @@ enum Reply {
 }
 
 impl Peers {
-    /// Collects peer addresses from the settings, the charter and the store, in that order.
+    /// Collects peer addresses from the settings, the charter, invitations and the store, in that order.
     pub(super) fn new(
         loaded: &LoadedConfig,
         charter: &Chain,
@@ -99,7 +99,10 @@ impl Peers {
         let contacts = if offline {
             Vec::new()
         } else {
-            choose_contacts(&settings.bootstrap, charter, own, stored)
+            let mut known =
+                crate::connect::invited_contacts(&kreisnetz_home::Home::new(loaded.home()))?;
+            known.extend_from_slice(stored);
+            choose_contacts(&settings.bootstrap, charter, own, &known)
         };
 
         let ranges = settings.private_ranges.iter();
