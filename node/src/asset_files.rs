@@ -40,7 +40,7 @@ pub(crate) async fn fetch(
     request: &FetchRequest,
 ) -> Result<FetchData, Failure> {
     let (progress, mut progress_rx) = watch::channel(FetchProgress::default());
-    let mut fetching = std::pin::pin!(client.fetch(request, &progress));
+    let mut fetching = std::pin::pin!(client.fetch(request, session.sync_time, &progress));
 
     // New files can take minutes to reach a node that this one can dial.
     let first_byte = async {
@@ -128,6 +128,7 @@ pub(crate) async fn export(
     let request = ManifestRequest {
         reference: fetched.reference.clone(),
         entry: fetched.entry.clone(),
+        manifest: fetched.manifest.clone(),
         despite_recall: fetched.recalled,
     };
     let Cbor(document) = client.call(&request).await?;
@@ -144,6 +145,7 @@ pub(crate) async fn export(
     let request = ContentRequest {
         reference: request.reference,
         entry: request.entry,
+        manifest: request.manifest,
         despite_recall: request.despite_recall,
     };
     let source = client.download(&request).await?;

@@ -7,8 +7,8 @@ use std::time::{Duration, Instant};
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{
-    ApiResponse, ApiResult, Document, HandoverData, HandoverRequest, PublishData, Publisher,
-    SyncData, Warning, terminal,
+    ApiResponse, ApiResult, Document, HandoverAsset, HandoverData, HandoverRequest, PublishData,
+    Publisher, SyncData, Warning, terminal,
 };
 use kreisnetz_home::{EmbeddedMark, Home, reader};
 use serde::Serialize;
@@ -51,7 +51,9 @@ pub(crate) async fn connect(session: &mut Session<'_>) -> Result<Node, Failure> 
 pub(crate) async fn connect_synced(session: &mut Session<'_>) -> Result<Node, Failure> {
     let node = node_or_embedded(session).await?;
     if is_temporary(session, &node) && !session.global.dry_run {
+        let started = Instant::now();
         catch_up(session, &node).await;
+        session.sync_time = started.elapsed();
     }
     Ok(node)
 }
@@ -214,13 +216,29 @@ fn total_bytes(data: &HandoverData) -> Option<u64> {
 fn patience(data: &HandoverData, stall_timeout: Duration) -> Duration {
     if data.seq == 0 || !data.is_member || data.connected == 0 {
         Duration::ZERO
-    } else if !is_complete(data) {
+    } else if data.held_by.is_empty() || data.assets.iter().any(is_awaited) {
         stall_timeout
-    } else if data.assets.iter().any(|asset| asset.waiting > 0) {
+    } else if !is_complete(data) || data.assets.iter().any(|asset| asset.waiting > 0) {
         STRAGGLER_TIMEOUT.min(stall_timeout)
     } else {
         Duration::ZERO
     }
+}
+
+/// Whether nobody has the files yet, but a keeper may still take them.
+fn is_awaited(asset: &HandoverAsset) -> bool {
+    asset.held_by.is_empty() && (asset.waiting > 0 || asset.without_room.is_empty())
+}
+
+/// Names the keepers that have refused files of which there is no other copy.
+fn no_room_warning(data: &HandoverData) -> Option<Warning> {
+    let mut refusals = Vec::new();
+    for asset in data.assets.iter().filter(|asset| asset.held_by.is_empty()) {
+        for keeper in &asset.without_room {
+            refusals.push((asset.slug.clone(), keeper.slug.clone()));
+        }
+    }
+    Warning::no_room(refusals)
 }
 
 fn is_complete(data: &HandoverData) -> bool {
@@ -305,6 +323,8 @@ impl Handover {
             msg!("warning-awaits_admission")
         } else if data.held_by.is_empty() {
             msg!("warning-not_handed_over")
+        } else if let Some(warning) = no_room_warning(data) {
+            return Some(warning);
         } else {
             let lacking = data.assets.iter().filter(|asset| asset.held_by.is_empty());
             let lacking: Vec<_> = lacking.map(|asset| asset.slug.as_str()).collect();

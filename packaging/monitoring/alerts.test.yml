@@ -7,9 +7,9 @@ tests:
       - { series: 'up{job="kreisnetz"}', values: 1x120 }
       - { series: 'kreisnetz_check{id="provider_behind"}', values: 1x120 }
       - { series: 'kreisnetz_check{id="files_damaged"}', values: 1x120 }
-      - { series: 'kreisnetz_check{id="last_copy"}', values: 1x120 }
+      - { series: 'kreisnetz_check{id="no_keeper"}', values: 1x120 }
       - { series: 'kreisnetz_check{id="copies_refused"}', values: 1x120 }
-      - { series: 'kreisnetz_check{id="few_copies"}', values: 1x10 0x110 }
+      - { series: 'kreisnetz_check{id="lag"}', values: 1x10 0x110 }
     promql_expr_test:
       - { expr: 'ALERTS{alertstate="firing"}', eval_time: 20m, exp_samples: [] }
       - expr: count by (alertname, id) (ALERTS{alertstate="firing"})
@@ -17,7 +17,7 @@ tests:
         exp_samples:
           - { labels: '{alertname="KreisnetzWarning", id="provider_behind"}', value: 1 }
           - { labels: '{alertname="KreisnetzWarning", id="files_damaged"}', value: 1 }
-          - { labels: '{alertname="KreisnetzWarning", id="last_copy"}', value: 1 }
+          - { labels: '{alertname="KreisnetzWarning", id="no_keeper"}', value: 1 }
           - { labels: '{alertname="KreisnetzWarning", id="copies_refused"}', value: 1 }
   - name: files without a copy
     interval: 1m

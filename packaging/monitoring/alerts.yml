@@ -49,7 +49,7 @@ groups:
         for: 1h
         labels: { severity: info }
         annotations:
-          summary: "kreisnetz{{ with $labels.node }}@{{ . }}{{ end }} on {{ $labels.instance }} knows no intact copy of some files"
+          summary: "kreisnetz{{ with $labels.node }}@{{ . }}{{ end }} on {{ $labels.instance }} cannot get some files that it should keep"
           description: "See: kreisnetz{{ with $labels.node }} --home @{{ . }}{{ end }} status"
       - alert: KreisnetzDiskDamage
         expr: increase(kreisnetz_repairs_total[1d]) > 0

@@ -40,6 +40,8 @@ pub enum TransferResponse {
     Have(Have),
     /// The peer does not have the manifest or the complete file.
     Absent,
+    /// The peer should keep the file set, but has no room for it. Answers `Manifest` and `Have`.
+    NoRoom,
     /// Ask again later. Ends the stream.
     Busy,
 }
@@ -60,6 +62,7 @@ mod kind {
     pub(super) const ABSENT: u64 = 3;
     pub(super) const BUSY: u64 = 4;
     pub(super) const DEFLATED: u64 = 5;
+    pub(super) const NO_ROOM: u64 = 6;
 }
 
 const NOTHING: [u64; 0] = [];
@@ -129,6 +132,7 @@ impl TransferResponse {
             Self::Deflated(bytes) => kreisnetz_cbor::encode(&(kind::DEFLATED, bytes)),
             Self::Have(have) => kreisnetz_cbor::encode(&(kind::HAVE, (have.files, have.bytes))),
             Self::Absent => kreisnetz_cbor::encode(&(kind::ABSENT, NOTHING)),
+            Self::NoRoom => kreisnetz_cbor::encode(&(kind::NO_ROOM, NOTHING)),
             Self::Busy => kreisnetz_cbor::encode(&(kind::BUSY, NOTHING)),
         }
     }
@@ -142,6 +146,7 @@ impl TransferResponse {
                 body(bytes, limit).map(|(files, bytes)| Self::Have(Have { files, bytes }))
             }
             kind::ABSENT => body::<[u64; 0]>(bytes, limit).map(|_| Self::Absent),
+            kind::NO_ROOM => body::<[u64; 0]>(bytes, limit).map(|_| Self::NoRoom),
             kind::BUSY => body::<[u64; 0]>(bytes, limit).map(|_| Self::Busy),
             unknown => Err(MessageError::UnknownType(unknown)),
         }
@@ -181,6 +186,7 @@ mod tests {
             TransferResponse::Deflated(2 << 20),
             TransferResponse::Have(Have { files: 3, bytes: 9 }),
             TransferResponse::Absent,
+            TransferResponse::NoRoom,
             TransferResponse::Busy,
         ] {
             assert_eq!(TransferResponse::decode(&response.encode()), Ok(response));

@@ -207,7 +207,7 @@ fn measure(
 
 /// Counts the requests of the node behind the proxy while no node receives files.
 ///
-/// Stewards go on copying files for minutes after a publication, with pauses in between. A period in
+/// Keepers go on copying files for minutes after a publication, with pauses in between. A period in
 /// which they did is not idle, however many requests it had.
 fn idle_requests_per_minute(terminal: Terminal, scenario: &Scenario) -> Result<u64, Failure> {
     propagation::sleep_with_progress(terminal, "Settling", SETTLE_TIME)?;
@@ -224,7 +224,7 @@ fn idle_requests_per_minute(terminal: Terminal, scenario: &Scenario) -> Result<u
         }
         if Instant::now() >= deadline {
             return Err(Failure::StepsFailed(
-                "the stewards never become idle".to_owned(),
+                "the keepers never become idle".to_owned(),
             ));
         }
     }

@@ -52,7 +52,7 @@ pub use scan::{Progress, ScannedFile, list, open_beneath, scan};
 pub use scan_error::ScanError;
 pub use store::{
     Audience, BlobStore, FileSet, ImportError, Kept, Limits, Purpose, ReadError, RequestStamp,
-    Retention, RoomError, SliceError, claimed_bytes, read_all, read_complete, read_manifest,
-    read_record, stored_path,
+    Retention, RoomError, SliceError, read_all, read_complete, read_manifest, read_record,
+    stored_path,
 };
 pub use write_error::WriteError;

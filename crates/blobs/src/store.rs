@@ -10,13 +10,13 @@ mod checksum;
 mod record;
 mod repair;
 mod retention;
+mod room;
 
 pub use checksum::ReadError;
 pub use record::{
-    Audience, FileSet, Kept, Purpose, RequestStamp, Retention, claimed_bytes, read_all,
-    read_manifest, read_record,
+    Audience, FileSet, Kept, Purpose, RequestStamp, Retention, read_all, read_manifest, read_record,
 };
-pub use retention::{Limits, RoomError};
+pub use room::{Limits, RoomError};
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -45,6 +45,7 @@ pub struct BlobStore {
     folder: PathBuf,
     limits: Limits,
     kept: Mutex<BTreeMap<Digest, Kept>>,
+    intake: Mutex<room::Intake>,
     /// State of the partial files opened since startup.
     partials: Mutex<BTreeMap<Blob, Arc<SharedState>>>,
     checksums: checksum::Cache,
@@ -110,6 +111,7 @@ impl BlobStore {
             limits,
             lost: Mutex::new(repair::LostRecords::find(folder, &kept)?),
             kept: Mutex::new(kept),
+            intake: Mutex::default(),
             partials: Mutex::default(),
             checksums: checksum::Cache::default(),
             rename_lock: Mutex::default(),

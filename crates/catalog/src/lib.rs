@@ -17,13 +17,13 @@ mod conflict;
 mod delta;
 mod frontier;
 mod head;
+mod keepers;
 mod leaf;
 mod leaf_tree;
 mod limits;
 mod merge;
 mod merkle;
 mod revision;
-mod stewards;
 
 pub use admission::{Admission, Membership};
 pub use charter::{
@@ -36,13 +36,13 @@ pub use head::{
     HEAD_BYTES_MAX, Head, HeadError, HeadVerifyError, Position, Rank, Ranked, parse_head,
     verify_head,
 };
+pub use keepers::{Keeper, keepers};
 pub use leaf::{BLOCKED_REASON, Content, LEAF_BYTES_MAX, Leaf, is_erasure};
 pub use leaf_tree::LeafTree;
 pub use limits::CatalogLimits;
 pub use merge::{Merge, is_fork};
 pub use merkle::merkle_root;
 pub use revision::{Change, Revision, RevisionError};
-pub use stewards::{Candidate, SHORTLIST_LEN, STEWARD_WEIGHT_MAX, STEWARDS, shortlist, stewards};
 
 /// Maximum number of live entries in a catalog.
 pub const ENTRIES_MAX: usize = 5_000;
@@ -50,8 +50,6 @@ pub const ENTRIES_MAX: usize = 5_000;
 pub const CATALOG_BYTES_MAX: u64 = 8 << 20;
 /// Maximum number of leaves in a catalog.
 pub const LEAVES_MAX: usize = CatalogLimits::MAX.leaves();
-/// Maximum total size of the files that a node keeps for another publisher.
-pub const FILE_QUOTA_BYTES: u64 = 2 << 30;
 /// Time without a new signature after which a publisher counts as inactive (30 days).
 pub const SILENT_AFTER_SECONDS: u64 = 30 * 24 * 60 * 60;
 /// Lifetime of a tombstone that is not an [erasure](Leaf::is_erased): 180 days.

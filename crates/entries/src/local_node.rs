@@ -21,6 +21,8 @@ pub struct LocalNode {
     pub proof: Option<Signature>,
     /// URL of the publisher's public page.
     pub page: Option<String>,
+    /// Whether the node runs as a service, and is willing to keep other publishers' files.
+    pub keeps_copies: bool,
 }
 
 impl LocalNode {
@@ -41,6 +43,7 @@ impl LocalNode {
             peer_id: first.peer_id()?.to_owned(),
             addresses,
             proof: first.proof(),
+            keeps_copies: first.keeps_copies(),
             page: view.page().map(str::to_owned),
         })
     }
@@ -69,7 +72,7 @@ impl LocalNode {
         Entry::parse(&Tree::Map(root).encode()).ok()
     }
 
-    /// Writes this node's peer id, proof, addresses and page into the body of a `node` entry.
+    /// Writes this node's details into the body of a `node` entry.
     ///
     /// Updates the item in `nodes` that has this peer id, or else the first item.
     pub(crate) fn write_to(&self, body: &mut TreeMap) {
@@ -94,6 +97,11 @@ impl LocalNode {
             Some(proof) => node.insert("proof", Tree::Bytes(proof.as_bytes().to_vec())),
             None => node.remove("proof"),
         };
+        if self.keeps_copies {
+            node.insert("keeps_copies", Tree::Bool(true));
+        } else {
+            node.remove("keeps_copies");
+        }
         if self.addresses.is_empty() {
             node.remove("addresses");
         } else {

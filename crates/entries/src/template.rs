@@ -88,6 +88,7 @@ fn placeholder(shape: &Shape) -> String {
             let pairs: Vec<_> = fields
                 .iter()
                 .enumerate()
+                .filter(|(_, field)| field.set_by != SetBy::Publish)
                 .filter(is_shown)
                 .map(|(_, field)| format!("{} = {}", field.name, placeholder(&field.shape)))
                 .collect();

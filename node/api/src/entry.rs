@@ -109,15 +109,6 @@ pub struct FileCounts {
     pub held_bytes: u64,
 }
 
-/// Number of members that store an asset's files, as of the last check.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
-pub struct Copies {
-    /// Number of members with a verified copy of the files, including this node's publisher.
-    pub confirmed: u64,
-    /// Time of the check.
-    pub checked: Moment,
-}
-
 /// Summary of an entry, as used in lists.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Entry {

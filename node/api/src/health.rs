@@ -95,13 +95,11 @@ checks! {
     Behind "behind" Notice;
     /// The same for ten minutes, and this county uses something of that publisher.
     ProviderBehind "provider_behind" Warning;
-    /// Own, adopted or backed-up files are damaged, and not repaired yet.
+    /// Own or adopted files are damaged, and not repaired yet.
     FilesDamaged "files_damaged" Warning;
-    /// This node has the only confirmed copy of another publisher's files, and no backup of it.
-    LastCopy "last_copy" Warning;
-    /// No intact copy is known of files that this node should keep.
+    /// Nobody supplies some files that this node should keep.
     NoCopy "no_copy" Notice;
-    /// This node has no room for files that no other steward holds.
+    /// This node has no room for files whose first keeper it is.
     CopiesRefused "copies_refused" Warning;
     /// The copies for other publishers have reached `assets.total`, or the disk's reserve.
     CopiesFull "copies_full" Notice;
@@ -123,9 +121,8 @@ checks! {
     SiteOutdated "site_outdated" Warning;
     /// Adopted files are hidden because their entry was erased or blocked, and await deletion.
     FilesToDelete "files_to_delete" Warning;
-    /// The files of a local or adopted asset are known to have fewer than three copies, or no other
-    /// member has confirmed one.
-    FewCopies "few_copies" Warning;
+    /// None of the keepers that this node has visited has some of its own files.
+    NoKeeper "no_keeper" Warning;
     /// Support for an adopted entry is ending, and the notice about it is still unread.
     SupportEnding "support_ending" Warning;
 }
@@ -144,9 +141,8 @@ impl CheckId {
                 | Self::Disputed
                 | Self::EntryBlocked
                 | Self::FilesToDelete
-                | Self::FewCopies
+                | Self::NoKeeper
                 | Self::ProviderBehind
-                | Self::LastCopy
                 | Self::SupportEnding
         )
     }

@@ -37,8 +37,8 @@ mod untrusted;
 mod uri;
 
 pub use entry::{
-    Admission, AdoptionCounts, Copies, DISPUTED_INFIX, Entry, File, FileCounts, Freshness, Mirror,
-    Product, Publisher, PublisherKind,
+    Admission, AdoptionCounts, DISPUTED_INFIX, Entry, File, FileCounts, Freshness, Mirror, Product,
+    Publisher, PublisherKind,
 };
 pub use problem::{Problem, ProblemKind, ProblemLevel};
 pub use request::*;

@@ -411,6 +411,9 @@ pub struct ManifestRequest {
     /// SHA-256 of an earlier version of the entry. If set, the file list is read from that version,
     /// which this county must have adopted.
     pub entry: Option<String>,
+    /// The `manifest` that the fetch has returned. If the entry has other files by now, the request
+    /// fails with `expectation_failed`.
+    pub manifest: Option<String>,
     /// Whether to ignore a recall, an erasure, a block or an open warning. Only the control socket
     /// accepts this.
     pub despite_recall: bool,
@@ -425,6 +428,9 @@ pub struct ContentRequest {
     /// SHA-256 of an earlier version of the entry. If set, the files are read from that version,
     /// which this county must have adopted.
     pub entry: Option<String>,
+    /// The `manifest` that the fetch has returned. If the entry has other files by now, the request
+    /// fails with `expectation_failed`.
+    pub manifest: Option<String>,
     /// Whether to ignore a recall, an erasure, a block or an open warning. Only the control socket
     /// accepts this.
     pub despite_recall: bool,
@@ -439,6 +445,9 @@ pub struct FileRequest {
     /// SHA-256 of an earlier version of the entry. If set, the file is read from that version,
     /// which this county must have adopted.
     pub entry: Option<String>,
+    /// The `manifest` that the fetch has returned. If the entry has other files by now, the request
+    /// fails with `expectation_failed`.
+    pub manifest: Option<String>,
     /// Whether to ignore a recall, an erasure, a block or an open warning. Only the control socket
     /// accepts this.
     pub despite_recall: bool,

@@ -94,6 +94,8 @@ pub enum WarningKind {
     Recalled,
     /// The user has not yet answered a warning about a saved version.
     Unresolved,
+    /// No other node has the published files, and a keeper has refused them.
+    NoRoom,
     /// A kind that a later version has added.
     #[serde(other)]
     Other,

@@ -215,6 +215,7 @@ mod tests {
             reference: "uelzen/kuubu@2".to_owned(),
             path: "docs/a b%2F?.md".to_owned(),
             entry: None,
+            manifest: None,
         };
         assert_eq!(
             request.to_uri(),

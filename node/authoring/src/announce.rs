@@ -1,7 +1,7 @@
 //! Interface between authoring and the network: announces new heads and tracks their replication.
 
 use kreisnetz_catalog::Head;
-use kreisnetz_identity::{Digest, PublisherId, Verified};
+use kreisnetz_identity::{PublisherId, Verified};
 use kreisnetz_replica::storage::PublishedHead;
 
 /// Announces new versions of our catalog to the network.
@@ -14,9 +14,6 @@ pub trait Announce: Clone + Send + Sync + 'static {
 
     /// Returns the connected publishers that have this head or a newer one.
     fn held_by(&self, head: &Verified<Head>) -> Vec<PublisherId>;
-
-    /// Returns how many other publishers have the files listed in `manifest`.
-    fn files_held_by(&self, manifest: &Digest) -> u64;
 
     /// Whether any peer is connected.
     fn is_connected(&self) -> impl Future<Output = bool> + Send;
@@ -35,10 +32,6 @@ impl Announce for NoNetwork {
 
     fn held_by(&self, _head: &Verified<Head>) -> Vec<PublisherId> {
         Vec::new()
-    }
-
-    fn files_held_by(&self, _manifest: &Digest) -> u64 {
-        0
     }
 
     async fn is_connected(&self) -> bool {

@@ -319,7 +319,7 @@ fn stable(own: PublisherId, tree: &Tree) -> Tree {
         Tree::Map(map) => {
             let is_own = EntryRef::from_map(map).is_some_and(|to| to.publisher() == own);
             let kept = map.iter().filter(|(key, _)| match *key {
-                "issued" | "modified" | "addresses" | "proof" => false,
+                "issued" | "modified" | "addresses" | "proof" | "keeps_copies" => false,
                 "seq" | "digest" => !is_own,
                 _ => true,
             });

@@ -510,10 +510,6 @@ impl<'a> Planner<'a> {
         if has_errors(&self.set.problems) {
             return Err(invalid(self.set.problems));
         }
-        if !self.set.files.is_empty() {
-            let warning = releases::beyond_quota(&self)?;
-            self.set.problems.extend(warning);
-        }
         Plan::new(self.sources, self.view, self.next, self.set)
     }
 }

@@ -1,14 +1,18 @@
 //! `publish`: plans the changes and signs one head for all of them.
 
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
-use kreisnetz_api::{ApiResponse, Operation, PublishData, PublishRequest, Publisher};
+use kreisnetz_api::{ApiResponse, Operation, PublishData, PublishRequest, Publisher, Warning};
+use kreisnetz_blobs::FileSet;
 use kreisnetz_catalog::{Head, Position, SILENT_AFTER_SECONDS};
+use kreisnetz_entries::Slug;
 use kreisnetz_identity::Verified;
+use kreisnetz_replica::derived::visits::{self, Visit};
 use kreisnetz_replica::storage::{PublishCommand, PublishedHead};
 
 use crate::plan::{Origin, Plan};
@@ -19,6 +23,8 @@ use crate::{Announce, Authoring, PLAN_ATTEMPTS_MAX, PlanSources, blocking, start
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// Default time to wait for the first peer to store a publication.
 const FIRST_HOLDER_TIMEOUT: Duration = Duration::from_millis(2_500);
+/// Time to wait for the keepers of new files. It is enough to learn that they have no room.
+const KEEPERS_TIMEOUT: Duration = Duration::from_secs(5);
 /// Maximum time to wait for peers to store a publication.
 const WAIT_MAX: Duration = Duration::from_secs(60);
 
@@ -134,12 +140,26 @@ impl<N: Announce> Authoring<N> {
         };
 
         let mut changes = plan.describe(&self.sources)?;
+        let mut no_room = None;
         if head.is_some() {
+            // The keepers can answer only if the head has reached somebody.
+            let limit = if held_by.is_empty() {
+                Duration::ZERO
+            } else {
+                KEEPERS_TIMEOUT
+            };
+            let visits = self.wait_for_keepers(&plan, limit).await;
             for (change, planned) in changes.iter_mut().zip(&plan.set.changes) {
-                let files = plan.set.files.get(planned.slug());
-                change.files_held_by =
-                    files.map(|(manifest, _)| self.network.files_held_by(&manifest.digest()));
+                let visit = visits.get(planned.slug());
+                // After a refusal, the warning says more than a count of zero.
+                if plan.set.files.contains_key(planned.slug())
+                    && !visit.is_some_and(Visit::is_refused)
+                {
+                    change.files_held_by =
+                        Some(visit.map_or(0, |visit| visit.holders.len() as u64));
+                }
             }
+            no_room = no_room_warning(&plan, &visits);
         }
 
         let before = plan.view.derived.head(&plan.view.own());
@@ -175,7 +195,33 @@ impl<N: Announce> Authoring<N> {
             held_by,
         });
         response.warnings = plan.set.warnings;
+        response.warnings.extend(no_room);
         Ok(response)
+    }
+
+    /// Waits up to `limit` until a keeper has each of the plan's file sets. Returns the answers so far.
+    async fn wait_for_keepers(&self, plan: &Plan, limit: Duration) -> BTreeMap<Slug, Visit> {
+        let deadline = tokio::time::Instant::now() + limit;
+        loop {
+            let mut all = visits::read(&self.sources.store_view.reader);
+            let mut visits = BTreeMap::new();
+            for (slug, (manifest, _)) in &plan.set.files {
+                let set = FileSet {
+                    publisher: plan.view.own(),
+                    slug: slug.clone(),
+                    manifest: manifest.digest(),
+                };
+                if let Some(visit) = all.remove(&set.id()) {
+                    visits.insert(set.slug, visit);
+                }
+            }
+
+            let held = visits.values().filter(|visit| !visit.holders.is_empty());
+            if held.count() == plan.set.files.len() || tokio::time::Instant::now() >= deadline {
+                return visits;
+            }
+            tokio::time::sleep(POLL_INTERVAL).await;
+        }
     }
 
     /// Waits until `wait` other publishers have stored `head`, and returns them. If `wait` is 0, a
@@ -231,6 +277,17 @@ impl<N: Announce> Authoring<N> {
             }
         }
     }
+}
+
+/// Names the keepers that have refused files of which there is no other copy.
+fn no_room_warning(plan: &Plan, visits: &BTreeMap<Slug, Visit>) -> Option<Warning> {
+    let mut refusals = Vec::new();
+    for (slug, visit) in visits.iter().filter(|(_, visit)| visit.is_refused()) {
+        for keeper in &visit.without_room {
+            refusals.push((slug.to_string(), plan.view.derived.slug_of(keeper)));
+        }
+    }
+    Warning::no_room(refusals)
 }
 
 /// Fails if the user has confirmed another plan.

@@ -116,6 +116,7 @@ fn open_with(
     fs::create_dir_all(folder.path().join("drafts")).unwrap();
     let peer_id = "12D3KooWDpJ7As7BWAwRMfu1VU2WCqNjvq387JEYKDBj4kx6nXTN".to_owned();
     let node = watch::channel(LocalNode {
+        keeps_copies: false,
         page: None,
         peer_id,
         addresses: Vec::new(),

@@ -1,16 +1,16 @@
 //! Content-addressed storage, serving and fetching of asset files.
 //!
-//! The catalogs determine the holders of an asset: its publisher, its stewards and its adopters.
+//! The catalogs determine the holders of an asset: its publisher, its keepers and its adopters.
 //! `fetch.rs` asks them in turn. `kreisnetz-blobs` verifies each chunk group before writing it.
 
 mod api;
 mod archive;
-mod copies;
 mod download;
 mod fetch;
 mod handover;
 mod holders;
 mod housekeeping;
+mod keepers;
 mod manifest;
 pub(crate) mod pictures;
 mod recent_manifests;
@@ -18,16 +18,15 @@ mod retention;
 mod scrub;
 mod serving;
 mod session;
-mod stewardship;
 
 pub(crate) use archive::Archive;
-pub(crate) use fetch::{FetchCause, FileSelection};
+pub(crate) use fetch::{FileSelection, entry_changed};
 pub(crate) use handover::Uploads;
 pub(crate) use serving::FileServer;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::AtomicU64;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex};
 use std::time::Instant;
 
 use kreisnetz_blobs::{BlobStore, FileSet};
@@ -53,8 +52,8 @@ pub(crate) struct Assets {
     pub(crate) storage: StorageHandle,
     pub(crate) clock: Clock,
     pub(crate) timing: Timing,
-    stewardship: Arc<Mutex<stewardship::Stewardship>>,
-    /// Notified when a failing steward is replaced, a file is damaged, or an audit finds a new holder.
+    ranks: Arc<Mutex<keepers::OwnRanks>>,
+    /// Notified when a file is damaged, or a fetch may have displaced or repaired something.
     needs_round: Arc<Notify>,
     /// Set once it is decided which files are served.
     is_serving: tokio::sync::watch::Sender<bool>,
@@ -62,8 +61,8 @@ pub(crate) struct Assets {
     erased: Arc<Notify>,
     /// The assets that [`Self::tidy`] has read.
     cache: Arc<Mutex<retention::AssetCache>>,
-    /// The copies that did not fit into `assets.total` or on the disk.
-    refused: tokio::sync::watch::Sender<BTreeMap<Digest, FileSet>>,
+    /// The file sets that this node should keep, and has failed to fetch.
+    lacking: tokio::sync::watch::Sender<BTreeMap<Digest, housekeeping::Lacking>>,
     /// The file sets that were complete, and now lack something.
     damaged: tokio::sync::watch::Sender<BTreeSet<Digest>>,
     /// Number of file sets that were repaired since the start.
@@ -74,41 +73,43 @@ pub(crate) struct Assets {
     pub(crate) picture_error: tokio::sync::watch::Sender<Option<String>>,
     /// Whether this node keeps all freely licensed files, to offer them in public.
     pub(crate) offers_files: bool,
+    /// Whether this node is willing to be a keeper.
+    pub(crate) keeps_copies: bool,
     /// Start time of the node.
     started: Instant,
 }
 
 impl Assets {
     pub(crate) fn new(
-        store: Arc<BlobStore>,
+        server: FileServer,
         net: NetworkHandle,
         book: AddressBook,
         storage: StorageHandle,
-        is_serving: tokio::sync::watch::Sender<bool>,
         clock: Clock,
         timing: Timing,
     ) -> Self {
         let store_view = book.store_view().clone();
         Self {
-            store,
+            store: server.store,
             net,
             store_view,
             book,
             storage,
             clock,
             timing,
-            stewardship: Arc::default(),
+            ranks: Arc::default(),
             needs_round: Arc::default(),
-            is_serving,
+            is_serving: server.is_serving,
             erased: Arc::default(),
             cache: Arc::default(),
             damaged: tokio::sync::watch::Sender::default(),
             repairs: Arc::default(),
-            refused: tokio::sync::watch::Sender::default(),
+            lacking: server.lacking,
             serves_pages: tokio::sync::watch::Sender::default(),
             manifests: Arc::default(),
             picture_error: tokio::sync::watch::Sender::default(),
             offers_files: false,
+            keeps_copies: false,
             started: Instant::now(),
         }
     }
@@ -125,28 +126,22 @@ impl Assets {
             set.slug
         )
     }
-
-    fn stewardship(&self) -> MutexGuard<'_, stewardship::Stewardship> {
-        self.stewardship
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
-    }
 }
 
-/// Downloads the assets that this node replicates and audits the replicas on other nodes. Runs
+/// Fetches the files that this node should keep, and visits the keepers of its own files. Runs
 /// until `stop` is cancelled.
-pub(crate) async fn run(assets: Assets, is_steward: bool, stop: CancellationToken) {
+pub(crate) async fn run(assets: Assets, stop: CancellationToken) {
     tokio::select! {
-        () = copies::run(assets.clone()) => {}
+        () = handover::run(assets.clone()) => {}
         () = scrub::run(assets.clone()) => {}
         () = retention::hide_removed(assets.clone()) => {}
-        () = housekeeping::run(assets, is_steward, stop) => {}
+        () = housekeeping::run(assets, stop) => {}
     }
 }
 
 /// Serves the stored files without downloading or checking any replicas.
-pub(crate) async fn serve_only(assets: Assets, is_steward: bool) {
+pub(crate) async fn serve_only(assets: Assets) {
     // Files are withheld until the first round.
-    assets.tidy(is_steward).await;
+    assets.tidy().await;
     retention::hide_removed(assets).await;
 }

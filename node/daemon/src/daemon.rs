@@ -182,11 +182,8 @@ fn spawn_service_tasks(
     notifier: &Notifier,
 ) {
     let tasks = &node.supervisor;
-    let is_steward = node.is_steward();
 
-    tasks.spawn_restartable(Component::Files, &node.assets, move |assets, stop| {
-        assets::run(assets, is_steward, stop)
-    });
+    tasks.spawn_restartable(Component::Files, &node.assets, assets::run);
     tasks.spawn_restartable(Component::PeerMemory, node, |node, stop| {
         network_memory::save_periodically(
             node.net.clone(),

@@ -237,11 +237,6 @@ impl Node {
         )
     }
 
-    /// Whether the node keeps copies of files for other publishers.
-    pub(crate) fn is_steward(&self) -> bool {
-        self.settings.config.assets.steward && !self.store_view.membership().is_reader()
-    }
-
     /// Verifies and stores a publisher's hex-encoded inception.
     async fn add_identity(&self, inception: &str) -> Result<(), Failure> {
         let network = self.store_view.membership().charter.network();

@@ -19,16 +19,16 @@ pub struct Timing {
     pub settle_time: Duration,
     /// Minimum time between two rewrites of the store file. Any member can cause one by an erasure.
     pub rewrite_pause: Duration,
-    /// Minimum pause between two rounds of housekeeping, or of auditing the copies on other nodes.
+    /// Minimum pause between two rounds of housekeeping.
     pub round_pause: Duration,
-    /// Delay before the first audit, to let the node connect and catch up.
-    pub audit_delay: Duration,
+    /// Delay before the stored files are first checked, to let the node connect and catch up.
+    pub scrub_delay: Duration,
     /// How long a node must be without peers before it asks them whether its catalog has forked.
     pub isolation_delay: Duration,
     /// A fetch fails if its rounds over all holders yield no verified byte for this long, and no
     /// holder is still receiving the files.
     pub fetch_timeout: Duration,
-    /// How long after a publication its files may need to reach a steward. Until then, a command
+    /// How long after a publication its files may need to reach a keeper. Until then, a command
     /// waits for files that nobody offers.
     pub spread_time: Duration,
     /// Timeout for dialling a holder and opening a stream.
@@ -44,7 +44,7 @@ impl Timing {
         settle_time: Duration::from_secs(20),
         rewrite_pause: Duration::from_hours(6),
         round_pause: Duration::from_secs(3),
-        audit_delay: Duration::from_secs(15),
+        scrub_delay: Duration::from_secs(15),
         isolation_delay: Duration::from_secs(30),
         fetch_timeout: Duration::from_secs(20),
         spread_time: Duration::from_mins(3),

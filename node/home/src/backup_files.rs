@@ -1,14 +1,12 @@
-//! File names of backups, and the record of what the latest one holds.
+//! File names of backups.
 
-use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{BackupItem, Moment};
-use kreisnetz_identity::Digest;
 
-use crate::{Home, SECRET_MODE, io_failure, read_file, replace};
+use crate::io_failure;
 
 /// Prefix of backup file names.
 const PREFIX: &str = "kreisnetz-";
@@ -16,31 +14,6 @@ const PREFIX: &str = "kreisnetz-";
 const SUFFIX: &str = ".tar";
 /// Pattern of the timestamp in a file name; `0` matches any digit.
 const TIMESTAMP_PATTERN: &str = "00000000T000000Z";
-
-/// The file in the home that lists the file sets of other publishers in the latest backup.
-const SAVED_SETS: &str = "backed-up";
-const SAVED_SETS_BYTES_MAX: u64 = 8 * 1024 * 1024;
-
-/// Returns the ids of other publishers' file sets in the latest backup. Empty if that is unknown.
-pub fn saved_sets(home: &Home) -> BTreeSet<Digest> {
-    let bytes = read_file(&home.root().join(SAVED_SETS), SAVED_SETS_BYTES_MAX).unwrap_or_default();
-    String::from_utf8_lossy(&bytes)
-        .lines()
-        .filter_map(|line| line.parse().ok())
-        .collect()
-}
-
-pub fn record_saved_sets(home: &Home, sets: &BTreeSet<Digest>) -> Result<(), Failure> {
-    if *sets == saved_sets(home) {
-        return Ok(());
-    }
-    let lines: Vec<String> = sets.iter().map(Digest::to_string).collect();
-    replace(
-        &home.root().join(SAVED_SETS),
-        SECRET_MODE,
-        lines.join("\n").as_bytes(),
-    )
-}
 
 /// Returns the file name for a backup taken at `now`. A county's file names sort chronologically.
 pub fn file_name(slug: &str, now: Moment) -> String {

@@ -165,7 +165,7 @@ pub fn run(
         is_blocked,
     )?;
 
-    // Stewards fetch the last files from the node that the catalog names.
+    // Keepers fetch the last files from the node that the catalog names.
     let kept_transport = if request.leave {
         read_key(&home.transport_key(), KeyRole::Transport).ok()
     } else {

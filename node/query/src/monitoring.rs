@@ -1,6 +1,5 @@
 //! The status of a node, and its health checks.
 
-pub(crate) mod copies;
 pub(crate) mod health;
 pub(crate) mod kept_files;
 pub(crate) mod site_record;

@@ -21,8 +21,8 @@ pub const NODE_SLUG: &str = "node";
 #[derive(Clone, Debug)]
 pub struct MemberNode {
     pub contact: Contact,
-    /// Disk space that the node offers for other publishers' files, in GiB.
-    pub storage_gib: Option<u64>,
+    /// Whether the node is willing to keep other publishers' files.
+    pub keeps_copies: bool,
 }
 
 /// Cache of all members' node addresses. Clones share the cache.
@@ -83,7 +83,7 @@ impl AddressBook {
         charter.trustees.iter().flat_map(contacts_of).collect()
     }
 
-    /// Returns the nodes of each member, including the disk space that they offer.
+    /// Returns the nodes of each member.
     pub fn member_nodes(&self) -> BTreeMap<PublisherId, Vec<MemberNode>> {
         self.refresh(&self.store_view.membership())
             .iter()
@@ -212,7 +212,7 @@ impl AddressBook {
                 });
             is_proven.then(|| MemberNode {
                 contact,
-                storage_gib: node.storage_gib(),
+                keeps_copies: node.keeps_copies(),
             })
         };
         view.nodes().filter_map(proven_node).collect()

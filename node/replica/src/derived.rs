@@ -10,7 +10,6 @@
 mod admission;
 mod adoptions;
 pub(crate) mod cache;
-pub mod copies;
 mod entry_map;
 pub mod erasure;
 mod holdings;
@@ -36,6 +35,7 @@ mod suggestions;
 mod tests;
 pub mod update;
 mod version_names;
+pub mod visits;
 mod vouches;
 
 pub use adoptions::{Adoption, Amounts, VersionInUse};

@@ -122,6 +122,9 @@ pub fn room_failure(error: &RoomError) -> Failure {
         RoomError::Quota { limit } => {
             Failure::new(ErrorCode::Quota, msg!("error-quota-publisher", %limit))
         }
+        RoomError::Daily { limit } => {
+            Failure::new(ErrorCode::Quota, msg!("error-quota-daily", %limit))
+        }
         RoomError::Total { limit } => {
             Failure::new(ErrorCode::Quota, msg!("error-quota-total", %limit))
         }

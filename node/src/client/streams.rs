@@ -1,10 +1,11 @@
 //! The requests that stream their body or response. For a streamed response, `--timeout` limits
-//! the wait for each piece.
+//! the wait for each piece. It limits a fetch as a whole.
 
 use std::fs::File;
 use std::io::{self, Read};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Duration;
 
 use futures::stream;
 use http_body_util::{BodyExt, StreamBody};
@@ -26,6 +27,8 @@ use super::{Client, Patience, http_request, malformed_response, read_body};
 const UPLOAD_CHUNK_BYTES: usize = 128 * 1024;
 /// Maximum length of a line in a streamed response. Enough to list 10,000 files with their digests.
 const LINE_BYTES_MAX: usize = 16 * 1024 * 1024;
+/// Lets a node answer from its own disk after a sync has taken the whole `--timeout`.
+const FETCH_TIME_MIN: Duration = Duration::from_secs(1);
 
 /// Streaming requests. These methods return the same errors as [`Client::call`].
 #[allow(clippy::missing_errors_doc)]
@@ -87,40 +90,23 @@ impl Client {
         Ok(ChunkReader::new(chunks))
     }
 
-    /// Asks the node to fetch an asset's files, and reports to `progress`.
+    /// Asks the node to fetch an asset's files, and reports to `progress`. `spent` is the part of
+    /// `--timeout` that the command has used up.
     pub async fn fetch(
         &self,
         request: &FetchRequest,
+        spent: Duration,
         progress: &watch::Sender<FetchProgress>,
     ) -> Result<FetchData, Failure> {
-        tokio::select! {
-            biased;
-            fetched = self.read_fetch(request, progress) => fetched,
-            failure = self.give_up_on_holders(progress) => Err(failure),
+        let fetching = self.read_fetch(request, progress);
+        let Patience::Fixed(limit) = self.patience else {
+            return fetching.await;
+        };
+        let left = limit.saturating_sub(spent).max(FETCH_TIME_MIN);
+        match tokio::time::timeout(left, fetching).await {
+            Ok(fetched) => fetched,
+            Err(_) => Err(unfinished(&progress.borrow(), limit)),
         }
-    }
-
-    /// Completes if no transfer has started within `--timeout`. The node keeps sending its progress
-    /// while it waits for the holders, so the timeout for each line does not cover that.
-    async fn give_up_on_holders(&self, progress: &watch::Sender<FetchProgress>) -> Failure {
-        if !matches!(self.patience, Patience::Fixed(_)) {
-            return std::future::pending().await;
-        }
-        let failure = self.give_up().await;
-
-        let FetchProgress { total, asked, .. } = progress.borrow().clone();
-        if total > 0 {
-            return std::future::pending().await;
-        }
-        if asked.is_empty() {
-            return failure;
-        }
-        let message = msg!(
-            "failure-asked",
-            summary = failure.message(),
-            asked = Value::list(asked)
-        );
-        Failure::new(ErrorCode::Timeout, message)
     }
 
     async fn read_fetch(
@@ -172,6 +158,17 @@ impl Client {
         });
         receiver
     }
+}
+
+/// Returns the failure of a fetch that has only got as far as `progress` within `limit`.
+fn unfinished(progress: &FetchProgress, limit: Duration) -> Failure {
+    let seconds = limit.as_secs();
+    let summary = if progress.done > 0 {
+        msg!("error-timeout-download", %seconds, held = Value::size(progress.done), total = Value::size(progress.total))
+    } else {
+        msg!("error-timeout-seconds", %seconds)
+    };
+    progress.failure(ErrorCode::Timeout, summary)
 }
 
 fn read_frame(file: &mut File, sent: &AtomicU64) -> io::Result<Option<Frame<Bytes>>> {

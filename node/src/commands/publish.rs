@@ -8,7 +8,9 @@ use std::path::PathBuf;
 use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, msg};
-use kreisnetz_api::{ApiResponse, ProblemLevel, PublishData, PublishRequest, terminal};
+use kreisnetz_api::{
+    ApiResponse, ProblemLevel, PublishData, PublishRequest, WarningKind, terminal,
+};
 use kreisnetz_authoring::share::Share;
 use kreisnetz_entries::path::{SafePath, SafePathError};
 use kreisnetz_home::Home;
@@ -76,12 +78,15 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
 
     let mut note = closing_note(&args, &response.data, session.screen);
     note += &start_hint(session, &node, &response.data);
+    let is_refused = response
+        .warnings
+        .iter()
+        .any(|warning| warning.kind == Some(WarningKind::NoRoom));
     let handover = finish(session, node, response, &note).await?;
 
     // Scripts rely on the exit code to decide whether it is safe to shut down the machine.
-    let is_incomplete = handover.is_some_and(|handover| !handover.is_complete())
-        && args.wait.is_some_and(|wait| wait > 0);
-    if is_incomplete {
+    let is_incomplete = is_refused || handover.is_some_and(|handover| !handover.is_complete());
+    if is_incomplete && args.wait.is_some_and(|wait| wait > 0) {
         Ok(ErrorCode::Partial.exit())
     } else {
         Ok(0)
@@ -342,8 +347,7 @@ fn render_replicas(data: &PublishData, screen: &Screen) -> String {
             .filter_map(|reference| reference.rsplit('/').next())
             .collect();
         let held = screen.say(msg!("publish-files-held", count, slug = slugs.join(", ")));
-        let more = screen.say(msg!("show-command", ref = references[0]));
-        out.push_str(&hanging(screen, "", 0, &held, Some(&more)));
+        out.push_str(&hanging(screen, "", 0, &held, None));
     }
     out
 }

@@ -347,14 +347,6 @@ pub fn render_files(data: &ShowData, screen: &Screen) -> String {
     let Some(summary) = wording::entry::files(screen.language, data) else {
         return text + &message_line(screen, msg!("show-no-files"));
     };
-    let summary = wording::Fact {
-        text: format!(
-            "{}, {}",
-            summary.text,
-            wording::entry::copies(screen.language, data)
-        ),
-        ..summary
-    };
     let text = text + &render_facts(screen, &[summary]);
     if data.files.is_empty() {
         return text + &message_line(screen, msg!("show-files-not-listed"));

@@ -460,7 +460,6 @@ fn kept_files(files: &kreisnetz_api::KeptFiles, screen: &Screen) -> Option<Fact>
     let counts = msg!(
         "status-files-count",
         sets = files.sets,
-        few = files.few_copies,
         none = files.no_copy,
         damaged = files.damaged
     );

@@ -25,18 +25,6 @@ pub fn warnings(language: Language, data: &ShowData) -> Vec<String> {
         warnings.push(language.say(msg!("view-not-admitted", name = publisher.name)));
     }
     warnings.extend(age_warnings(language, &data.entry));
-    if let Some(copies) = data.copies
-        && copies.confirmed == 0
-        && data
-            .entry
-            .files
-            .is_some_and(|files| files.held_bytes < files.bytes)
-    {
-        warnings.push(language.say(msg!(
-            "show-no-copy",
-            day = utc_day(language, copies.checked)
-        )));
-    }
     if is_altered(data) {
         warnings.push(language.say(msg!("show-altered")));
     }
@@ -70,17 +58,6 @@ pub fn age_notes(language: Language, entries: &[kreisnetz_api::Entry]) -> Vec<St
             format!("{}: {note}", terminal::line(&entry.reference))
         })
         .collect()
-}
-
-/// Formats the number of confirmed copies of the entry's files.
-pub fn copies(language: Language, data: &ShowData) -> String {
-    data.copies.map_or_else(
-        || language.say(msg!("show-copies-unknown")),
-        |copies| {
-            let day = utc_day(language, copies.checked);
-            language.say(msg!("show-copies", count = copies.confirmed, day))
-        },
-    )
 }
 
 /// Describes an entry's files: their number and their total size.

@@ -48,7 +48,7 @@ fn run_once(given: &Software, folder: &Path) -> anyhow::Result<()> {
         Ok(port)
     })?;
     // Otherwise the adopter would begin to fetch before the clock starts.
-    adopter.call(&["config", "set", "assets.steward", "false"])?;
+    adopter.call(&["config", "set", "assets.keep_copies", "false"])?;
     publisher.start()?;
     adopter.start()?;
     for node in [&publisher, &adopter] {

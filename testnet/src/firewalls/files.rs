@@ -1,5 +1,5 @@
 //! Transfers large assets between firewalled counties. Neither can dial the other, so the files
-//! pass through stewards.
+//! pass through keepers.
 
 use std::thread;
 use std::time::{Duration, Instant};

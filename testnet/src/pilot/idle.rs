@@ -85,7 +85,7 @@ pub(super) fn measure(
 
 /// Returns each node's usage per minute, in a period in which no node receives a file.
 ///
-/// Stewards go on copying for minutes after a publication, with pauses in between. If they have not
+/// Keepers go on copying for minutes after a publication, with pauses in between. If they have not
 /// finished after [`STALL_MAX`], their work counts as idle.
 fn idle_rates(scenario: &Scenario, duration: Duration) -> Result<Vec<Usage>, Failure> {
     let sample = || (0..scenario.roles.count()).map(|node| Usage::so_far(scenario, node));

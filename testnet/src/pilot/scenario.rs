@@ -127,7 +127,7 @@ impl Scenario {
         Ok(())
     }
 
-    /// Lets the last nodes publish a file each, so that stewards have something to keep and audit.
+    /// Lets the last nodes publish a file each, so that keepers have something to keep.
     pub(super) fn publish_files(&self) -> Result<(), Failure> {
         let authors = self.roles.unreachable().rev().take(FILES);
         self.log(&format!(

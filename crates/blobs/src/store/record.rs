@@ -16,6 +16,8 @@ use serde_bytes::ByteBuf;
 use crate::{Blob, WriteError};
 
 const RECORD_BYTES_MAX: usize = MANIFEST_BYTES_MAX + FILES_MAX + 1_024;
+/// The least that a file counts against its publisher's quota, in bytes.
+pub(super) const FILE_CLAIM_MIN: u64 = 16 << 10;
 
 /// The files of one version of an entry. Files are held, requested and served by file set, so an
 /// entry that names the manifest of another gains nothing.
@@ -50,9 +52,9 @@ pub enum Purpose {
     Spare {
         is_publisher_silent: bool,
     },
-    /// A copy kept as a steward. `position` is 0 for the first steward.
-    Stewarded {
-        position: u8,
+    /// This node is one of the keepers. `rank` is 0 for the first.
+    Keeper {
+        rank: u16,
     },
     /// The set came with a user's request, and the node has found no other reason to keep it.
     Unassigned,
@@ -65,18 +67,18 @@ impl Purpose {
     pub const fn is_copy(self) -> bool {
         matches!(
             self,
-            Self::Retired { .. } | Self::Spare { .. } | Self::Stewarded { .. }
+            Self::Retired { .. } | Self::Spare { .. } | Self::Keeper { .. }
         )
     }
 
-    /// A file set evicts only copies of a lower priority.
-    pub(super) fn priority(self) -> (u8, u64) {
+    /// A full node drops the copies with the lowest priority first.
+    pub fn priority(self) -> (u8, u64) {
         match self {
             Self::Retired { since } => (0, since),
             Self::Spare {
                 is_publisher_silent,
             } => (1, is_publisher_silent.into()),
-            Self::Stewarded { position } => (2, (u8::MAX - position).into()),
+            Self::Keeper { rank } => (2, (u16::MAX - rank).into()),
             Self::Unassigned | Self::Adopted | Self::Own => (3, 0),
         }
     }
@@ -142,8 +144,10 @@ impl Kept {
 
 /// Returns what a manifest counts against its publisher's quota. The minimums limit the number of
 /// files and records.
-pub fn claimed_bytes(bytes: u64, files: u64) -> u64 {
-    bytes.max(files.saturating_mul(16 << 10)).max(256 << 10)
+pub(super) fn claimed_bytes(bytes: u64, files: u64) -> u64 {
+    bytes
+        .max(files.saturating_mul(FILE_CLAIM_MIN))
+        .max(256 << 10)
 }
 
 #[derive(Deserialize, Serialize)]
@@ -280,7 +284,7 @@ impl Kept {
 }
 
 /// Identifies a file within this process in 8 bytes instead of 40, since one publisher may have
-/// 131,072 files. The key is random, so a peer cannot search for a collision.
+/// a million files. The key is random, so a peer cannot search for a collision.
 pub(super) fn fingerprint(blob: &Blob) -> u64 {
     static KEY: LazyLock<RandomState> = LazyLock::new(RandomState::new);
     KEY.hash_one(blob)

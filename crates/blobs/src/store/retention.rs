@@ -1,7 +1,4 @@
-//! Which file sets are kept, the quotas on copies, and garbage collection.
-//!
-//! A publisher's quota counts the sizes that its manifests claim, since a false claim then displaces
-//! only its own files. The total and the disk count the bytes that have arrived.
+//! Which file sets are kept, which files they hold, and garbage collection.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -12,7 +9,6 @@ use std::sync::Arc;
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_identity::{Digest, PublisherId};
-use rustix::fs::statvfs;
 
 use super::record::{
     self, Audience, FileSet, Kept, Purpose, RequestStamp, Retention, claimed_bytes, fingerprint,
@@ -20,65 +16,11 @@ use super::record::{
 use super::{BlobStore, lock, sync_folder};
 use crate::ReceiveError;
 use crate::gaps::Gaps;
-use crate::{Blob, ManifestSummary, WriteError};
+use crate::{Blob, RoomError, WriteError};
 
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub struct Limits {
-    /// Maximum bytes of all copies kept for others.
-    pub total: u64,
-    /// Bytes to keep free on the disk. Only our own files may use them.
-    pub free_min: u64,
-}
-
-impl Default for Limits {
-    fn default() -> Self {
-        Self {
-            total: 64 << 30,
-            free_min: 1 << 30,
-        }
-    }
-}
-
-/// Why there is no room for files.
-#[derive(Debug, thiserror::Error)]
-pub enum RoomError {
-    #[error("publisher quota of {limit} bytes exceeded")]
-    Quota { limit: u64 },
-    #[error("total quota of {limit} bytes exceeded")]
-    Total { limit: u64 },
-    #[error(transparent)]
-    Write(#[from] WriteError),
-}
-
-type Records = BTreeMap<Digest, Kept>;
+pub(super) type Records = BTreeMap<Digest, Kept>;
 
 impl BlobStore {
-    /// Checks that a new copy is within its publisher's `quota`, and evicts that publisher's copies
-    /// of a lower priority if necessary.
-    pub fn admit_copy(
-        &self,
-        publisher: PublisherId,
-        summary: &ManifestSummary,
-        purpose: Purpose,
-        quota: u64,
-    ) -> Result<(), RoomError> {
-        let mut records = lock(&self.kept);
-        let claimed = |kept: &Kept| {
-            if kept.set.publisher == publisher {
-                kept.claimed
-            } else {
-                0
-            }
-        };
-        let needed = claimed_bytes(summary.bytes, summary.files);
-        let excess = needed
-            .saturating_add(sum_of_copies(&records, claimed))
-            .saturating_sub(quota);
-        let victims = victims(&records, purpose, excess, claimed);
-        let victims = victims.ok_or(RoomError::Quota { limit: quota })?;
-        Ok(self.evict(&mut records, &victims)?)
-    }
-
     /// Starts to keep a file set. The files that are held for other versions of the entry are held
     /// for this one too. An existing record keeps its purpose, and is rewritten if it is damaged.
     pub fn keep(
@@ -94,6 +36,7 @@ impl BlobStore {
             Some(kept) => kept.clone(),
             None => new_record(&records, set, manifest, purpose),
         };
+        self.count_intake(&kept, kept.manifest_bytes);
         self.save_with_orphans(&mut records, kept, manifest)
     }
 
@@ -231,34 +174,6 @@ impl BlobStore {
         record::read_manifest(&self.folder, id)
     }
 
-    /// Fails with [`WriteError::DiskFull`] if writing `bytes` would touch the disk's reserve.
-    pub fn require_free_space(&self, bytes: u64) -> Result<(), WriteError> {
-        match self.disk_shortage(bytes, self.limits.free_min)? {
-            0 => Ok(()),
-            _ => Err(WriteError::DiskFull),
-        }
-    }
-
-    /// Checks that [`Self::make_room`] could succeed, without evicting anything.
-    pub fn check_room(&self, purpose: Purpose, bytes: u64) -> Result<(), RoomError> {
-        self.displaced(&lock(&self.kept), purpose, bytes).map(drop)
-    }
-
-    /// Evicts copies of a lower priority than `purpose` until `bytes` fit.
-    ///
-    /// A full steward thus gives up the fifth copy of one asset to keep the first of another.
-    /// Otherwise new files would get no copies once all stewards are full.
-    pub fn make_room(&self, purpose: Purpose, bytes: u64) -> Result<(), RoomError> {
-        let mut records = lock(&self.kept);
-        // A victim frees less than expected if it shares files with another set.
-        loop {
-            match &self.displaced(&records, purpose, bytes)?[..] {
-                [] => return Ok(()),
-                victims => self.evict(&mut records, victims)?,
-            }
-        }
-    }
-
     /// Verifies and writes groups that have arrived for a file set, and charges them to it. Returns
     /// whether they are valid. Only valid groups evict anything.
     pub fn receive(
@@ -281,17 +196,11 @@ impl BlobStore {
         }
 
         let bytes = blob.offset(groups.end) - blob.offset(groups.start);
-        let purpose = lock(&self.kept).get_mut(id).map(|kept| {
+        if let Some(kept) = lock(&self.kept).get_mut(id) {
             kept.received = kept.claimed.min(kept.received + bytes);
-            // A user's download is not limited by the total, even if the set is also a copy.
-            match kept.retention.requested {
-                Some(_) => Purpose::Unassigned,
-                None => kept.retention.purpose,
-            }
-        });
-        if let Some(purpose) = purpose {
-            self.make_room(purpose, 0)?;
+            self.count_intake(kept, bytes.max(record::FILE_CLAIM_MIN));
         }
+        self.fit(id)?;
         Ok(true)
     }
 
@@ -341,41 +250,11 @@ impl BlobStore {
         Ok(files + partials)
     }
 
-    fn disk_shortage(&self, bytes: u64, reserve: u64) -> Result<u64, WriteError> {
-        let disk = statvfs(&self.folder).map_err(|error| WriteError::at(&self.folder, error))?;
-        let free = disk.f_bavail.saturating_mul(disk.f_frsize);
-        Ok(bytes.saturating_add(reserve).saturating_sub(free))
-    }
-
-    /// Returns the copies to evict so that `bytes` fit into the total and on the disk.
-    fn displaced(
+    pub(super) fn evict(
         &self,
-        records: &Records,
-        purpose: Purpose,
-        bytes: u64,
-    ) -> Result<Vec<Digest>, RoomError> {
-        let limit = self.limits.total;
-        let used = sum_of_copies(records, Kept::size).saturating_add(bytes);
-        let over_total = if purpose.is_copy() {
-            used.saturating_sub(limit)
-        } else {
-            0
-        };
-        let reserve = if purpose == Purpose::Own {
-            0
-        } else {
-            self.limits.free_min
-        };
-        let over_disk = self.disk_shortage(bytes, reserve)?;
-
-        match victims(records, purpose, over_total.max(over_disk), Kept::size) {
-            Some(victims) => Ok(victims),
-            None if over_total > over_disk => Err(RoomError::Total { limit }),
-            None => Err(WriteError::DiskFull.into()),
-        }
-    }
-
-    fn evict(&self, records: &mut Records, victims: &[Digest]) -> Result<(), WriteError> {
+        records: &mut Records,
+        victims: &[Digest],
+    ) -> Result<(), WriteError> {
         if !victims.is_empty() {
             victims.iter().try_for_each(|id| self.forget(records, id))?;
             self.collect(records)?;
@@ -448,40 +327,6 @@ fn new_record(records: &Records, set: &FileSet, manifest: &Manifest, purpose: Pu
         versions.iter().any(|other| other.holds(blob))
     });
     kept
-}
-
-fn sum_of_copies(records: &Records, size: impl Fn(&Kept) -> u64) -> u64 {
-    let copies = records
-        .values()
-        .filter(|kept| kept.retention.is_evictable());
-    copies.map(size).sum()
-}
-
-/// Returns the least important copies below `purpose` whose sizes add up to `excess`, if there are
-/// enough.
-fn victims(
-    records: &Records,
-    purpose: Purpose,
-    mut excess: u64,
-    size: impl Fn(&Kept) -> u64,
-) -> Option<Vec<Digest>> {
-    let priority = |kept: &Kept| kept.retention.purpose.priority();
-    let is_candidate =
-        |kept: &Kept| excess > 0 && priority(kept) < purpose.priority() && size(kept) > 0;
-    let mut candidates: Vec<_> = records
-        .iter()
-        .filter(|(_, kept)| kept.retention.is_evictable() && is_candidate(kept))
-        .collect();
-    candidates.sort_by_key(|(_, kept)| priority(kept));
-
-    let mut candidates = candidates.into_iter();
-    let mut victims = Vec::new();
-    while excess > 0 {
-        let (id, kept) = candidates.next()?;
-        excess = excess.saturating_sub(size(kept));
-        victims.push(*id);
-    }
-    Some(victims)
 }
 
 /// Deletes the files in `folder` that are not in `names`, and returns their number.

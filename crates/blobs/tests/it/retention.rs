@@ -6,8 +6,8 @@ use kreisnetz_identity::{Digest, PublisherId};
 
 use crate::support::{LIMITS, TestStore, blob, content, manifest};
 
-const FIRST: Purpose = Purpose::Stewarded { position: 0 };
-const FIFTH: Purpose = Purpose::Stewarded { position: 4 };
+const FIRST: Purpose = Purpose::Keeper { rank: 0 };
+const FIFTH: Purpose = Purpose::Keeper { rank: 4 };
 /// Two files of this size fit into the total.
 const LARGE: usize = 8_000_000;
 
@@ -38,6 +38,24 @@ fn receive(store: &BlobStore, entry: (u8, &str), bytes: &[u8], purpose: Purpose)
     store.hold(&id, &[file]).unwrap();
     store.finish(&[file]).unwrap();
     id
+}
+
+fn admit(store: &BlobStore, publisher: u8, bytes: u64, purpose: Purpose) -> Result<(), RoomError> {
+    let digest = Digest::of(b"new");
+    let set = FileSet {
+        publisher: PublisherId::from_bytes([publisher; 32]),
+        slug: "new".parse().unwrap(),
+        manifest: digest,
+    };
+    store.admit_copy(
+        &set,
+        &ManifestSummary {
+            digest,
+            bytes,
+            files: 1,
+        },
+        purpose,
+    )
 }
 
 fn request(store: &BlobStore, id: &Digest) {
@@ -145,8 +163,9 @@ fn full_store_gives_up_a_fifth_copy_for_a_first() {
     let store = &fixture.store;
     let fifth = receive(store, (1, "a"), &content(1, LARGE), FIFTH);
     let first = receive(store, (2, "a"), &content(2, LARGE), FIRST);
+    let last = Purpose::Keeper { rank: 5 };
     assert!(matches!(
-        store.check_room(FIFTH, LARGE as u64),
+        admit(store, 5, 5_000_000, last),
         Err(RoomError::Total { .. })
     ));
 
@@ -168,22 +187,45 @@ fn quota_displaces_only_old_files_of_its_publisher() {
         ((1, "live"), FIRST),
         ((2, "old"), retired),
     ]
-    .map(|(entry, purpose)| receive(store, entry, &content(1, 400_000), purpose));
-    let admit = |bytes| {
-        let summary = ManifestSummary {
-            digest: Digest::of(b"new"),
-            bytes,
-            files: 1,
-        };
-        store.admit_copy(PublisherId::from_bytes([1; 32]), &summary, FIRST, 1_000_000)
-    };
-    assert!(matches!(admit(700_000), Err(RoomError::Quota { .. })));
-    assert!(
-        store.get(&ids[0]).is_some(),
-        "evicting would not have been enough"
-    );
-    admit(500_000).unwrap();
+    .map(|(entry, purpose)| receive(store, entry, &content(1, 2_000_000), purpose));
+
+    // A restart ends the day.
+    let fixture = fixture.reopened();
+    let store = &fixture.store;
+    assert!(matches!(
+        admit(store, 1, 3_000_001, FIRST),
+        Err(RoomError::Quota { .. })
+    ));
+    admit(store, 1, 3_000_000, FIRST).unwrap();
+    assert!(store.get(&ids[0]).is_some(), "nothing has arrived yet");
+
+    receive(store, (1, "new"), &content(2, 3_000_000), FIRST);
     assert_eq!(ids.map(|id| store.get(&id).is_some()), [false, true, true]);
+}
+
+#[test]
+fn publisher_gets_its_quota_only_once_a_day() {
+    let fixture = TestStore::empty();
+    let store = &fixture.store;
+    let id = receive(store, (1, "a"), &content(1, 3_000_000), FIRST);
+    discard(store, &id);
+    assert!(matches!(
+        admit(store, 1, 3_000_000, FIRST),
+        Err(RoomError::Daily { .. })
+    ));
+    admit(store, 2, 3_000_000, FIRST).unwrap();
+}
+
+#[test]
+fn reserve_of_the_disk_shrinks_the_quota() {
+    let fixture = TestStore::empty();
+    assert_eq!(fixture.store.quota().unwrap(), LIMITS.total / 4);
+    let limits = kreisnetz_blobs::Limits {
+        free_min: u64::MAX,
+        ..LIMITS
+    };
+    let store = BlobStore::open(fixture.folder.path(), limits).unwrap();
+    assert_eq!(store.quota().unwrap(), 0);
 }
 
 #[test]
@@ -206,7 +248,7 @@ fn request_protects_a_copy_and_leaves_its_purpose() {
         &fixture.store,
         (2, "a"),
         &content(2, 100),
-        Purpose::Stewarded { position: 1 },
+        Purpose::Keeper { rank: 1 },
     );
     request(&fixture.store, &id);
 

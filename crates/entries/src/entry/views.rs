@@ -169,8 +169,11 @@ impl<'a> PeerView<'a> {
         peer_id: text;
         /// Returns the node's addresses. Empty if the node only makes outbound connections.
         addresses: texts;
-        /// Returns how much storage the node offers for other publishers' files, in GiB.
-        storage_gib: uint;
+    }
+
+    /// Whether the node runs as a service, and is willing to keep other publishers' files.
+    pub fn keeps_copies(&self) -> bool {
+        self.0.get("keeps_copies").and_then(Tree::as_bool) == Some(true)
     }
 }
 

@@ -1,4 +1,4 @@
-//! `node`: addresses and storage pledges of the publisher's nodes.
+//! `node`: the peer ids and addresses of the publisher's nodes.
 
 use super::check::Check;
 use super::{Field, Label, Listing, Origin, Path, Schema, Shape, slug};
@@ -46,14 +46,12 @@ const PEER: Shape = Shape::Table(&[
     )
     .set_on_publish(),
     Field::optional(
-        "storage_gib",
-        Shape::Uint {
-            min: 0,
-            max: 65_536,
-        },
-        "GiB für Dateien anderer",
-        "GiB for other publishers' files",
-    ),
+        "keeps_copies",
+        Shape::Bool,
+        "bewahrt Dateien anderer auf",
+        "keeps copies of other publishers' files",
+    )
+    .set_on_publish(),
 ]);
 
 fn rules(check: &mut Check<'_>) {

@@ -13,6 +13,7 @@ const SECOND: &str = "12D3KooWDpJ7As7BWAwRMfu1VU2WCqNjvq387JEYKDBj4kx6nXTN";
 fn moved_node() -> LocalNode {
     LocalNode {
         page: None,
+        keeps_copies: true,
         peer_id: "12D3KooWEyoppNCUx8Yx66oV9fJnriXwCcXwDDUA2kj6vnc6iDEp".to_owned(),
         addresses: vec!["/ip4/84.200.69.80/tcp/443".to_owned()],
         proof: Some(Signature::from_bytes([7; 64])),
@@ -26,7 +27,7 @@ fn coesfeld(node: &LocalNode) -> Author {
     }
 }
 
-fn nodes(entry: &Entry) -> Vec<(String, Vec<String>, Option<u64>)> {
+fn nodes(entry: &Entry) -> Vec<(String, Vec<String>, bool)> {
     let view = entry.node().unwrap();
     let texts = |addresses: Vec<&str>| addresses.into_iter().map(str::to_owned).collect();
     view.nodes()
@@ -34,7 +35,7 @@ fn nodes(entry: &Entry) -> Vec<(String, Vec<String>, Option<u64>)> {
             (
                 node.peer_id().unwrap().to_owned(),
                 texts(node.addresses()),
-                node.storage_gib(),
+                node.keeps_copies(),
             )
         })
         .collect()
@@ -48,22 +49,19 @@ fn publishing_fills_in_local_peer_id_and_addresses() {
         .clone();
     assert_eq!(
         nodes(&entry),
-        [(moved_node().peer_id, moved_node().addresses, None)]
+        [(moved_node().peer_id, moved_node().addresses, true)]
     );
     assert_eq!(LocalNode::from_entry(&entry), Some(moved_node()));
 }
 
 #[test]
 fn local_addresses_override_those_in_the_draft() {
-    let draft = format!("{NODE}storage_gib = 100\n[[nodes]]\npeer_id = \"{SECOND}\"\n");
+    let draft = format!("{NODE}[[nodes]]\npeer_id = \"{SECOND}\"\n");
     let resolved = coesfeld(&moved_node()).publish("node", &draft);
-    let second = (SECOND.to_owned(), Vec::new(), None);
+    let second = (SECOND.to_owned(), Vec::new(), false);
     assert_eq!(
         nodes(resolved.entry()),
-        [
-            (moved_node().peer_id, moved_node().addresses, Some(100)),
-            second
-        ]
+        [(moved_node().peer_id, moved_node().addresses, true), second]
     );
     let warnings: Vec<_> = resolved
         .warnings()
@@ -82,7 +80,7 @@ fn local_addresses_override_those_in_the_draft() {
     };
     assert_eq!(
         nodes(coesfeld(&hidden).publish("node", &draft).entry())[0],
-        (moved_node().peer_id, Vec::new(), Some(100))
+        (moved_node().peer_id, Vec::new(), true)
     );
 }
 
@@ -96,7 +94,7 @@ fn updating_a_node_entry_preserves_title() {
     let corrected = moved_node().update_entry(&entry, before.today).unwrap();
     assert_eq!(
         nodes(&corrected),
-        [(moved_node().peer_id, moved_node().addresses, None)]
+        [(moved_node().peer_id, moved_node().addresses, true)]
     );
     assert_eq!(corrected.title(), entry.title());
     assert_eq!(

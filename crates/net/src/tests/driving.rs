@@ -133,6 +133,8 @@ async fn node_reconnects_to_its_peers_after_restart() {
     let uelzen = County::start("Uelzen", Vec::new());
     let mut coesfeld = County::start("Coesfeld", vec![uelzen.contact().await]);
     coesfeld.connected().await;
+    let member = (uelzen.contact().await.peer(), uelzen.publisher());
+    coesfeld.set_owners([member].into_iter().collect()).await;
     let memory = coesfeld.stop().await;
     assert_eq!(memory.anchors.len(), 1);
     let kept = serde_json::to_string(&memory).unwrap();
@@ -190,6 +192,8 @@ async fn sync_starts_after_both_sides_dial() {
     .await;
 
     // Only a connection that takes an outbound slot can be an anchor.
+    let member = (dialled.id(), crate::test_peers::owner(dialled.id()));
+    coesfeld.set_owners([member].into_iter().collect()).await;
     assert_eq!(coesfeld.stop().await.anchors().len(), 1);
 }
 

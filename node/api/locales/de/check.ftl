@@ -23,9 +23,9 @@ check-copies_full =
         [0] {""}
        *[other] ; am meisten belegen { $names }
     }
-check-copies_full-hint = um mehr aufzubewahren, erhöhen Sie assets.total oder schaffen Sie Platz auf der Platte
-check-copies_refused = kein Platz für Dateien, die allenfalls ihr Herausgeber hat: { $names }
-check-copies_refused-hint = erhöhen Sie assets.total oder schaffen Sie Platz auf der Platte
+check-copies_full-hint = um mehr aufzubewahren, erhöhen Sie assets.total oder schaffen Sie Platz auf der Platte; ein Herausgeber erhält ein Viertel des Platzes ({ $quota }), und mehr wird für ihn auch an einem Tag nicht geholt
+check-copies_refused = kein Platz für Dateien, für die dieser Knoten an erster Stelle zuständig ist: { $names }
+check-copies_refused-hint = erhöhen Sie assets.total mindestens auf das Vierfache dessen, was die Dateien dieses Herausgebers belegen; so viel Platz muss auch die Platte bieten
 check-disk_full = der Datenträger ist voll; Sie können weder veröffentlichen noch zurückziehen
 check-disk_full-hint = Platz auf dem Datenträger schaffen; der Knoten arbeitet dann von selbst weiter
 check-disk_low = auf dem Datenträger sind nur noch { $free } frei, { $wanted } sind vorgesehen
@@ -38,8 +38,6 @@ check-entry_blocked-hint = fragen Sie einen Treuhänder nach dem Grund. Ist die 
 check-erasure_overdue = gesperrte oder zu löschende Einträge konnten noch nicht vom Datenträger entfernt werden
 check-erasure_overdue-hint = so viel Platz schaffen, wie store.redb belegt; der Knoten arbeitet dann von selbst weiter
 check-failed = Die Prüfung { $name } ist fehlgeschlagen.
-check-few_copies = weniger als drei bestätigte Kopien der Dateien von { $names } (Einträge insgesamt: { $count })
-check-few_copies-hint = diesen Knoten laufen lassen, bis andere die Dateien kopiert haben; { $kreisnetz } doctor zeigt, ob er sie erreicht, { $kreisnetz } zeige { $first } die Kopien
 check-files_damaged = Dateien auf dieser Platte sind beschädigt, und noch kein anderer Knoten hat Ersatz geliefert: { $names }
 check-files_damaged-hint = prüfen Sie die Platte; bleibt es dabei, halten Sie den Knoten an und führen Sie { $kreisnetz } backup restore DATEI --files-only aus
 check-files_lost = der Knoten läuft, aber diese Dateien liegen nicht mehr an ihrem Platz oder wurden ausgetauscht: { $files }; er arbeitet nur noch zum Teil, und der nächste Start scheitert
@@ -64,8 +62,6 @@ check-key_missing-left = Ihr Kreis ist ausgetreten, die Schlüssel sind vernicht
 check-lag = die Kataloge wurden zuletzt { $ago } mit einem anderen Knoten abgeglichen
 check-lag-hint = { $kreisnetz } peers
 check-lag-never = seit dem Start wurden die Kataloge mit keinem anderen Knoten abgeglichen
-check-last_copy = dieser Knoten hat die letzte bekannte Kopie der Dateien von { $names }
-check-last_copy-hint = führen Sie { $kreisnetz } backup create aus und lassen Sie den Knoten laufen, damit andere sie holen können
 check-mail =
     { $problem }{ $waiting ->
         [0] {""}
@@ -104,8 +100,10 @@ check-memory_short = der Arbeitsspeicher ist knapp, Gäste werden abgewiesen; di
 check-memory_short-hint = missbraucht einer davon das Netz, melden Sie es einem Treuhänder oder sperren Sie ihn hier: { $kreisnetz } trust KREIS --block
 check-moved = der Kreis ist auf einen anderen Rechner umgezogen; dieser signiert nichts mehr
 check-moved-hint = diesen Knoten abschalten; soll der Kreis hierher zurück, den Knoten anhalten, dann: { $kreisnetz } recover
-check-no_copy = von den Dateien von { $names } ist keine unversehrte Kopie bekannt
+check-no_copy = niemand liefert die Dateien von { $names }
 check-no_copy-hint = benachrichtigen Sie den Herausgeber oder einen Kreis, der sie nutzt: { $kreisnetz } show { $first }
+check-no_keeper = kein anderes Mitglied hat eine Kopie der Dateien von { $names } bestätigt
+check-no_keeper-hint = lassen Sie diesen Knoten laufen oder führen Sie { $kreisnetz } abgleichen aus; bleibt es dabei, bitten Sie ein Mitglied mit erreichbarem Knoten, assets.keep_copies einzuschalten
 check-no_peers =
     kein anderes Mitglied ist verbunden{ $tried ->
         [0] {""}

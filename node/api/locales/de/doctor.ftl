@@ -17,7 +17,6 @@ doctor-clock-off =
        *[other] { $minutes } Minuten
     } auseinander
 doctor-clock-right = die Uhr dieses Rechners stimmt mit der von { $address } überein
-doctor-few_copies-hint = diesen Knoten laufen lassen, bis andere die Dateien kopiert haben; die Prüfungen oben zeigen, ob er sie erreicht
 doctor-https-closed = über HTTPS ist kein anderer Kreis zu erreichen ({ $tries })
 doctor-https-closed-hint = { $first_step } das Rechenzentrum bitten, diesem Rechner HTTPS zu { $address } zu erlauben
 doctor-https-full-hint = später erneut versuchen: Anfragen erreichen den anderen Knoten, er nimmt aber keine Verbindung an und ist vermutlich ausgelastet

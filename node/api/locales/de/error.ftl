@@ -78,11 +78,12 @@ error-expectation_failed = Der Katalog hat sich inzwischen geändert
 error-expectation_failed-alarm = Die Liste der Stände, die dieser Rechner nicht signiert hat, hat sich geändert; es wurde nichts bestätigt
 error-expectation_failed-charter_changed = Die Satzung dieses Knotens wurde inzwischen geändert
 error-expectation_failed-charter_outdated = Der Vorschlag beruht auf einer überholten Fassung und würde das Netz spalten
+error-expectation_failed-download = { $ref } wurde während des Herunterladens geändert oder zurückgezogen
+
 error-expectation_failed-expected = Der Katalog hat den Stand { $actual }, nicht { $expected }
 error-expectation_failed-preview = Der Vorschlag oder der Eintrag hat sich seit Ihrer Vorschau geändert. Es wurde nichts veröffentlicht. Bitte prüfen Sie die neue Vorschau.
 error-expectation_failed-recover = Der neue Katalog wurde nicht signiert: { $why }
 error-expectation_failed-shown = Der Inhalt hat sich seit der Vorschau geändert; es wurde nichts signiert
-
 error-files_incomplete = Die Dateien sind noch nicht vollständig geladen
 error-files_incomplete-adoption = { $why }. Es wurde nichts signiert
 error-files_incomplete-held = Erst { $held } von { $total } sind geladen; sie bleiben gespeichert
@@ -262,9 +263,10 @@ error-permission_denied-proposal = Diesen Vorschlag kann nur öffnen, wer ihn er
 error-permission_denied-socket = Keine Berechtigung: { $socket }
 
 error-quota = Das Kontingent ist erschöpft
-error-quota-publisher = Von den Dateien eines Herausgebers verwahrt ein Knoten höchstens { $limit } Bytes
-error-quota-total = Die für andere verwahrten Dateien belegen bereits { $limit } Bytes (assets.total)
+error-quota-daily = Für einen Herausgeber holt ein Knoten täglich höchstens { $limit } Bytes
 
+error-quota-publisher = Von den Dateien eines Herausgebers verwahrt ein Knoten höchstens { $limit } Bytes
+error-quota-total = Für die Dateien anderer stehen nur { $limit } Bytes zur Verfügung (assets.total und assets.free_min)
 error-recalled = Der Eintrag wurde vom Herausgeber zurückgerufen
 error-recalled-proposal = Der Herausgeber hat diese Lösung zurückgerufen. Bitte lesen Sie den Rückruf und bestätigen Sie im Formular, dass Sie die Lösung dennoch nutzen.
 
@@ -297,6 +299,8 @@ error-store_incompatible-path = Die Datenbank { $path } stammt von einer anderen
 error-terminated = Vom System beendet
 
 error-timeout = Die Antwort kam nicht rechtzeitig
+error-timeout-download = Das Herunterladen war nach { $seconds } s nicht abgeschlossen; { $held } von { $total } sind angekommen und bleiben erhalten
+
 error-timeout-held_by = Der Stand ist signiert und gespeichert; bisher haben ihn { $held_by } von { $wait } Knoten
 error-timeout-invitation = Kein Knoten aus der Einladung war erreichbar; nichts wurde gespeichert
 error-timeout-leave = Kein anderes Mitglied hat bestätigt, dass ihm Ihr letzter Katalog samt Dateien vorliegt. Die Schlüssel wurden deshalb nicht vernichtet
@@ -306,7 +310,6 @@ error-timeout-stuck = Der Knoten kommt nicht mehr voran
 error-timeout-sync = Kein anderer Knoten war erreichbar
 error-timeout-sync_incomplete = Andere Knoten haben neuere Daten angekündigt, aber nicht vollständig geliefert (fehlende Kataloge: { $missing })
 error-timeout-unreachable = Kein anderer Knoten hat geantwortet ({ $asked } angefragt), daher ist Ihr neuester Katalog unbekannt; nichts wurde geändert
-
 error-too_large = Die zulässige Größe ist überschritten
 error-too_large-catalog = Der Katalog hätte mehr als { $limit } Einträge oder { $kib } KiB. Ziehen Sie Einträge zurück, die Sie nicht mehr brauchen
 error-too_large-entry = { $slug } hat { $actual } Bytes, mehr als ein Eintrag haben darf ({ $limit })

@@ -69,9 +69,10 @@ hint-exists-yes = mit --yes ersetzen
 
 hint-expectation_failed = { $kreisnetz } veröffentlichen --dry-run
 hint-expectation_failed-charter_outdated = den Vorschlag neu erstellen: { $kreisnetz } satzung vorschlagen
+hint-expectation_failed-download = sehen Sie nach, was jetzt angeboten wird, und wiederholen Sie dann den Befehl: { $kreisnetz } zeige { $ref }
+
 hint-expectation_failed-recover = wiederholt sich der Fehler, besitzt möglicherweise jemand anderes Ihren Wiederherstellungsschlüssel: kreisnetz hilfe recovery
 hint-expectation_failed-shown = rufen Sie den Befehl noch einmal auf und sehen Sie sich die Änderungen an
-
 hint-files_incomplete = später wiederholen, wenn mehr Knoten erreichbar sind
 hint-files_incomplete-adoption =
     später wiederholen, wenn mehr Knoten erreichbar sind
@@ -173,7 +174,7 @@ hint-network_mismatch-invitation =
     für einen Wechsel ein Mitglied jenes Netzes um eine Einladung bitten, dann: { $kreisnetz } verbinden EINLADUNG
     um beide Netze zu lesen, mit --home einen anderen Datenordner wählen
 hint-no_holder = später wiederholen, wenn mehr Knoten erreichbar sind
-hint-no_holder-no_copy = es ist keine Kopie bekannt, Warten hilft also womöglich nicht; bitten Sie den Herausgeber oder einen Kreis, der die Lösung nutzt, seinen Knoten zu starten oder die Dateien aus einer Sicherung zurückzuspielen
+hint-no_holder-no_room = bei { $names } fehlt der Platz für diese Dateien; bitten Sie die dortige IT, assets.total zu erhöhen (ein Herausgeber erhält davon ein Viertel) oder Speicherplatz freizugeben
 hint-no_holder-site = später wiederholen oder die Dateien von der Seite des Eintrags laden: { $url }
 hint-node_busy = in einigen Sekunden wiederholen
 

@@ -14,7 +14,11 @@ phrase-effort_days =
     }
 phrase-maintenance-by = durch { $value }
 phrase-nodes-addresses = erreichbar unter { $value }
-phrase-nodes-storage_gib = mit { $value } GiB für Dateien anderer
+phrase-nodes-keeps_copies =
+    { $raw ->
+        [true] bewahrt Dateien anderer auf
+       *[other] bewahrt keine Dateien anderer auf
+    }
 phrase-own_share = { $value }{"\u00A0"}%
 phrase-participants =
     { $value } { $raw ->

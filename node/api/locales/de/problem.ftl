@@ -111,7 +111,6 @@ problem-file_unreadable = { $path } ist nicht lesbar: { $detail }
 problem-file_windows = Den Namen { $path } lässt Windows nicht zu; bitte benennen Sie die Datei ohne ? " < > | und ohne Punkt oder Leerzeichen am Ende
 problem-files_allowed = enthalten möglicherweise Zugangsdaten und werden mit Ihrer Zustimmung öffentlich: { $names }
 problem-files_attributes = .gitattributes wird nicht beachtet ({ $names }): Alle Dateien werden so veröffentlicht, wie sie eingecheckt sind. Veröffentlichen Sie andernfalls das Ergebnis von git archive
-problem-files_beyond_quota = Ihre Dateien belegen zusammen { $actual } MB, andere bewahren für Sie aber höchstens { $limit } MB auf. Was darüber hinausgeht, ist nur abrufbar, solange Ihr eigener Server läuft und erreichbar ist
 problem-files_contacts = enthalten Kontaktdaten, die mit der Datei öffentlich werden; bitte prüfen Sie, ob persönliche darunter sind: { $names }
 problem-files_despite_git = Diese Dateien werden veröffentlicht, obwohl Git sie ignoriert: { $names }
 problem-files_hidden = auch diese versteckten Dateien und Ordner werden öffentlich: { $names }

@@ -6,14 +6,6 @@ show-basis-none = nicht aufgenommen
 show-basis-trustee = laut Satzung Treuhänder
 show-basis-vouches = genügend Mitglieder bürgen
 show-charter-value = Fassung { $version }, Prüfziffern { $digits }
-show-command = { $kreisnetz } zeige { $ref }
-show-copies =
-    { $count ->
-        [0] keine bestätigte Kopie
-        [one] 1 bestätigte Kopie
-       *[other] { $count } bestätigte Kopien
-    } ({ $day })
-show-copies-unknown = Kopien von hier aus nicht geprüft
 show-diff =
     Geändert seit der nachgenutzten Version: { $count ->
         [one] 1 Feld
@@ -31,7 +23,6 @@ show-files-not-listed = Die Dateiliste liegt hier nicht vor. Ein laufender Knote
 show-key = Schlüssel
 show-key-value = { $key }…, beglaubigt von der Identität mit den Prüfziffern { $digits }
 show-member = Mitglied
-show-no-copy = Von den Dateien ist keine Kopie bekannt: Am { $day } hatte sie keiner der erreichbaren Kreise.
 show-no-files = Dieser Eintrag hat keine Dateien.
 show-signature = { $name }, Katalogstand { $seq } vom { $day }
 show-signed = Signiert

@@ -20,7 +20,7 @@ status-files-count =
     { $sets ->
         [one] 1 Satz
        *[other] { $sets } Sätze
-    } aufbewahrt, { $damaged } beschädigt, { $few } mit zu wenigen Kopien, { $none } ohne Kopie
+    } aufbewahrt, { $damaged } beschädigt, { $none } nicht erhältlich
 status-fine =
     { $count ->
         [one] 1 Prüfung ist in Ordnung

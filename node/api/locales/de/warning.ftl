@@ -34,6 +34,7 @@ warning-leave_alone = Ihr Netz hat kein weiteres Mitglied, das Ihre Einträge au
 warning-mirror_delisted = Diese Software wird bei { $where } nicht mehr geführt.
 warning-mirrored = Aus einer öffentlichen Liste übernommen, ungeprüft. Quelle: { $where }
 warning-newer_version = { $where }: benötigt eine neuere Version von kreisnetz und fehlt deshalb in der Suche
+warning-no_room = Bei { $keepers } fehlt der Platz für die Dateien von { $where }; andere können sie deshalb womöglich nicht herunterladen. Bitten Sie die dortige IT, assets.total zu erhöhen (ein Herausgeber erhält davon ein Viertel) oder Speicherplatz freizugeben.
 warning-not_handed_over = Auf diesem Rechner gespeichert, aber noch kein anderer Knoten hat Ihre letzte Änderung bestätigt. Übergeben Sie sie später: { $kreisnetz } abgleichen
 warning-not_taken_over = Nicht übernommen, weil sie in Ihrem Katalog ungültig wären oder ihr Name vergeben ist: { $where }
 warning-objection = Diese Version von { $where } wurde ZURÜCKGERUFEN, gelöscht oder gesperrt; bitte fragen Sie vor der Nutzung beim Herausgeber nach

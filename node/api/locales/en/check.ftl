@@ -23,9 +23,9 @@ check-copies_full =
         [0] {""}
        *[other] ; most is taken by { $names }
     }
-check-copies_full-hint = to keep more, raise assets.total or free space on the disk
-check-copies_refused = no room for files that at most their publisher has: { $names }
-check-copies_refused-hint = raise assets.total, or free space on the disk
+check-copies_full-hint = to keep more, raise assets.total or free space on the disk; one publisher gets a quarter of the room ({ $quota }), and that much is fetched for it in a day
+check-copies_refused = no room for files that this node is the first to keep: { $names }
+check-copies_refused-hint = raise assets.total to at least four times the size of that publisher's files, and make sure that the disk has that much space
 check-disk_full = the disk is full; nothing can be published or withdrawn
 check-disk_full-hint = free some disk space; the node resumes automatically
 check-disk_low = only { $free } are free on the disk, { $wanted } are wanted
@@ -38,8 +38,6 @@ check-entry_blocked-hint = ask a trustee for the reason. If the block is justifi
 check-erasure_overdue = blocked or erased entries could not be removed from the disk yet
 check-erasure_overdue-hint = free as much space as store.redb takes; the node then continues by itself
 check-failed = The check { $name } has failed.
-check-few_copies = fewer than three confirmed copies of the files of { $names } (entries in total: { $count })
-check-few_copies-hint = keep this node running until others have copied the files; { $kreisnetz } doctor shows whether it reaches them, { $kreisnetz } show { $first } the copies
 check-files_damaged = files are damaged on this disk, and no other node has supplied them yet: { $names }
 check-files_damaged-hint = check the disk; if this lasts, stop the node and run { $kreisnetz } backup restore FILE --files-only
 check-files_lost = the node runs, but these files were removed or replaced: { $files }; parts of it do not work, and the next start will fail
@@ -64,8 +62,6 @@ check-key_missing-left = your county has left the network, and its keys are dest
 check-lag = the catalogs were last compared with another node's { $ago }
 check-lag-hint = { $kreisnetz } peers
 check-lag-never = the catalogs were not compared with another node's since the start
-check-last_copy = this node has the last known copy of the files of { $names }
-check-last_copy-hint = run { $kreisnetz } backup create, and keep the node running so that others can fetch them
 check-mail =
     { $problem }{ $waiting ->
         [0] {""}
@@ -104,8 +100,10 @@ check-memory_short = memory is short, so guests are refused; the largest catalog
 check-memory_short-hint = if one of them abuses the network, tell a trustee or block it here: { $kreisnetz } trust COUNTY --block
 check-moved = the county has moved to another machine; this one signs nothing
 check-moved-hint = shut this node down; to move the county back here, stop the node and run: { $kreisnetz } recover
-check-no_copy = no intact copy is known of the files of { $names }
+check-no_copy = nobody supplies the files of { $names }
 check-no_copy-hint = tell the publisher or a county that uses them: { $kreisnetz } show { $first }
+check-no_keeper = no other member has confirmed a copy of the files of { $names }
+check-no_keeper-hint = keep this node running, or run { $kreisnetz } sync; if this lasts, ask a member whose node can be reached to switch on assets.keep_copies
 check-no_peers =
     no other member is connected{ $tried ->
         [0] {""}

@@ -17,7 +17,6 @@ doctor-clock-off =
        *[other] { $minutes } minutes
     } apart
 doctor-clock-right = this machine's clock agrees with that of { $address }
-doctor-few_copies-hint = keep this node running until others have copied the files; the tests above show whether it reaches them
 doctor-https-closed = no other county is reachable over HTTPS ({ $tries })
 doctor-https-closed-hint = { $first_step } ask the data centre to allow this machine HTTPS to { $address }
 doctor-https-full-hint = try again later: requests reach the other node, but it accepts no connection and is probably full

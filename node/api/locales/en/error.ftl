@@ -78,11 +78,12 @@ error-expectation_failed = the catalog has changed meanwhile
 error-expectation_failed-alarm = the list of heads that this machine did not sign has changed; nothing was acknowledged
 error-expectation_failed-charter_changed = the charter of this node has changed meanwhile
 error-expectation_failed-charter_outdated = this proposal succeeds an earlier version than the one in force, and would split the network
+error-expectation_failed-download = { $ref } was changed or withdrawn during the download
+
 error-expectation_failed-expected = the catalog is at revision { $actual }, not { $expected }
 error-expectation_failed-preview = The proposal or the entry has changed since your preview. Nothing was published. Please check the new preview.
 error-expectation_failed-recover = the new catalog was not signed: { $why }
 error-expectation_failed-shown = what would be signed is no longer what was shown; nothing was signed
-
 error-files_incomplete = not all files are here
 error-files_incomplete-adoption = { $why }; nothing was signed
 error-files_incomplete-held = { $held } of { $total } are here and are kept
@@ -262,9 +263,10 @@ error-permission_denied-proposal = This proposal is open only to its author and 
 error-permission_denied-socket = not permitted: { $socket }
 
 error-quota = the quota is used up
-error-quota-publisher = a node keeps at most { $limit } bytes of the files of one publisher
-error-quota-total = the copies for others have reached { $limit } bytes (assets.total)
+error-quota-daily = a node fetches at most { $limit } bytes a day for one publisher
 
+error-quota-publisher = a node keeps at most { $limit } bytes of the files of one publisher
+error-quota-total = the room for copies is limited to { $limit } bytes (assets.total and assets.free_min)
 error-recalled = the entry was recalled by its publisher
 error-recalled-proposal = The publisher has recalled this solution. Please read the recall, and confirm in the form that you use it nevertheless.
 
@@ -297,6 +299,8 @@ error-store_incompatible-path = the store { $path } was written by another versi
 error-terminated = ended by the system
 
 error-timeout = the answer did not come in time
+error-timeout-download = the download did not finish within { $seconds } s; { $held } of { $total } are here and are kept
+
 error-timeout-held_by = it is published: the head is signed and kept; { $held_by } of { $wait } nodes hold it so far
 error-timeout-invitation = no node of the invitation was reached; nothing was stored
 error-timeout-leave = no other member has confirmed that it holds your last catalog and its files, so the keys were kept
@@ -306,7 +310,6 @@ error-timeout-stuck = the node has stopped making progress
 error-timeout-sync = no other node could be reached
 error-timeout-sync_incomplete = other nodes announced newer data but did not deliver all of it (catalogs missing: { $missing })
 error-timeout-unreachable = no other node answered ({ $asked } tried), so your newest catalog is unknown; nothing was changed
-
 error-too_large = it is over its limit
 error-too_large-catalog = the catalog would have more than { $limit } entries or { $kib } KiB; withdraw entries that are no longer needed
 error-too_large-entry = { $slug } has { $actual } bytes, more than an entry may have ({ $limit })

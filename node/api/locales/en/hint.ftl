@@ -69,9 +69,10 @@ hint-exists-yes = replace it with --yes
 
 hint-expectation_failed = { $kreisnetz } publish --dry-run
 hint-expectation_failed-charter_outdated = make it again: { $kreisnetz } charter propose
+hint-expectation_failed-download = see what is on offer now, and then repeat the command: { $kreisnetz } show { $ref }
+
 hint-expectation_failed-recover = if this happens again, somebody else may have your recovery key: kreisnetz help recovery
 hint-expectation_failed-shown = run the command again and look at the changes
-
 hint-files_incomplete = run it again when more nodes are online
 hint-files_incomplete-adoption =
     run it again when more nodes are online
@@ -173,7 +174,7 @@ hint-network_mismatch-invitation =
     to change to that network, ask one of its members for an invitation, then: { $kreisnetz } connect INVITATION
     to read both networks, choose another folder with --home
 hint-no_holder = run it again when more nodes are online
-hint-no_holder-no_copy = no copy is known, so waiting may not help; ask the publisher, or a county that uses it, to start its node or to restore the files from a backup
+hint-no_holder-no_room = there is no room for these files at { $names }; ask the administrators there to raise assets.total (one publisher gets a quarter of it), or to free disk space
 hint-no_holder-site = try again later, or get the files from the entry's page: { $url }
 hint-node_busy = try again in a few seconds
 

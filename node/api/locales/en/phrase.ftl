@@ -14,7 +14,11 @@ phrase-effort_days =
     }
 phrase-maintenance-by = by { $value }
 phrase-nodes-addresses = reachable at { $value }
-phrase-nodes-storage_gib = with { $value } GiB for others' files
+phrase-nodes-keeps_copies =
+    { $raw ->
+        [true] keeps copies for others
+       *[other] keeps no copies for others
+    }
 phrase-own_share = { $value }%
 phrase-participants =
     { $value } { $raw ->

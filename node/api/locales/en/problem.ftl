@@ -106,7 +106,6 @@ problem-file_unreadable = { $path } cannot be read: { $detail }
 problem-file_windows = Windows refuses the name { $path }; please rename it without ? " < > | and without a final dot or space
 problem-files_allowed = these look like secrets, and become public as you have allowed: { $names }
 problem-files_attributes = .gitattributes is ignored ({ $names }): every file is published as it is committed. To apply it, publish the result of git archive
-problem-files_beyond_quota = your files take { $actual } MB together, but others keep at most { $limit } MB for you. What does not fit is available only while your own node runs and can be reached
 problem-files_contacts = these contain contact details that become public with the file; check that they are not a person's: { $names }
 problem-files_despite_git = git ignores these, but they become public: { $names }
 problem-files_hidden = these hidden files and folders become public too: { $names }

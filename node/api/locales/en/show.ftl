@@ -6,14 +6,6 @@ show-basis-none = not admitted
 show-basis-trustee = the charter names it as a trustee
 show-basis-vouches = enough members vouch for it
 show-charter-value = version { $version }, check digits { $digits }
-show-command = { $kreisnetz } show { $ref }
-show-copies =
-    { $count ->
-        [0] no confirmed copy
-        [one] 1 confirmed copy
-       *[other] { $count } confirmed copies
-    } ({ $day })
-show-copies-unknown = copies not checked by this node
 show-diff =
     Changed since the version that was adopted: { $count ->
         [one] 1 field
@@ -31,7 +23,6 @@ show-files-not-listed = The list of files is not available here. A running node 
 show-key = Signing key
 show-key-value = { $key }…, authorised by the identity with the check digits { $digits }
 show-member = Member
-show-no-copy = No copy of the files is known: on { $day }, no county that answered had them.
 show-no-files = This entry has no files.
 show-signature = { $name }, catalog revision { $seq } of { $day }
 show-signed = Signed

@@ -20,7 +20,7 @@ status-files-count =
     { $sets ->
         [one] 1 set
        *[other] { $sets } sets
-    } kept, { $damaged } damaged, { $few } with too few copies, { $none } with none
+    } kept, { $damaged } damaged, { $none } unavailable
 status-fine =
     { $count ->
         [one] 1 check is fine

@@ -34,6 +34,7 @@ warning-leave_alone = Your network has no other member that could keep your entr
 warning-mirror_delisted = { $where } no longer lists this software.
 warning-mirrored = Copied from a public list, unverified. Source: { $where }
 warning-newer_version = { $where }: needs a newer version of kreisnetz, and is left out of searches
+warning-no_room = There is no room at { $keepers } for the files of { $where }, so others may be unable to download them. Ask the administrators there to raise assets.total (one publisher gets a quarter of it), or to free disk space.
 warning-not_handed_over = Saved on this machine, but no other node has confirmed your latest change. Hand it over later: { $kreisnetz } sync
 warning-not_taken_over = not taken over, because they would be invalid in your catalog or their name is taken: { $where }
 warning-objection = this version of { $where } was RECALLED, erased or blocked; do not use it until you have asked the publisher

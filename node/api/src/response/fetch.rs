@@ -4,7 +4,8 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
-use crate::failure::Failure;
+use crate::failure::{Cause, ErrorCode, Failure};
+use crate::i18n::{Message, Value, msg};
 use crate::{File, Publisher, UntrustedText};
 
 /// Result of fetching an asset's files.
@@ -73,6 +74,28 @@ pub struct FetchProgress {
     /// Total size in bytes, or 0 until the transfer starts.
     pub total: u64,
     /// Slugs of the members that are asked for the files. A long list ends with "…".
-    #[serde(default)]
     pub asked: Vec<String>,
+    /// Those of them that should keep a copy, and have answered that they have no room.
+    pub without_room: Vec<String>,
+}
+
+impl FetchProgress {
+    /// Returns the failure of a fetch that ends here. It names the members after its `summary`.
+    pub fn failure(&self, code: ErrorCode, summary: Message) -> Failure {
+        if self.asked.is_empty() {
+            return Failure::new(code, summary);
+        }
+        let asked = self.asked.clone();
+        let message = msg!("failure-asked", summary, asked = Value::list(&asked));
+        let failure = Failure::new(code, message).with_cause(Cause::Undelivered { asked });
+
+        // Once somebody has supplied data, the lack of room elsewhere explains nothing.
+        if self.without_room.is_empty() || self.done > 0 {
+            return failure;
+        }
+        failure.hint(msg!(
+            "hint-no_holder-no_room",
+            names = Value::list(&self.without_room)
+        ))
+    }
 }

@@ -34,8 +34,6 @@ pub struct ShowData {
     /// The path that the entry lists as its first documentation, or the only one that it lists.
     #[serde(default)]
     pub first_file: Option<UntrustedText>,
-    /// Number of members that store the files; `null` unless this node has checked in 30 days.
-    pub copies: Option<crate::Copies>,
     /// The counties that use the entry.
     pub adopters_list: Vec<Adopter>,
     /// Sorted names of the counties that have it in operation.

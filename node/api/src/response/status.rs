@@ -197,15 +197,13 @@ pub struct SilentMember {
 pub struct KeptFiles {
     /// Number of sets, without retired and hidden ones.
     pub sets: u64,
-    /// Number of sets with some confirmed copies, but fewer than three or than the network allows.
-    pub few_copies: u64,
-    /// Number of sets without a confirmed copy, here or elsewhere.
+    /// Number of sets that this node should keep, and that nobody supplies.
     pub no_copy: u64,
     /// Number of sets that are damaged on this disk.
     pub damaged: u64,
     /// Number of sets that were repaired since startup.
     pub repairs: u64,
-    /// Ids of other publishers' sets that a backup takes: last copies, and superseded adopted versions.
+    /// Ids of the adopted sets that are no longer on offer. A backup takes their files.
     pub irreplaceable: Vec<String>,
     /// Ids of the adopted sets. A backup lists them, so that a restored node fetches them again.
     pub adopted: Vec<String>,

@@ -1,12 +1,7 @@
 //! The rules for a new release of an asset. They apply however it was written.
 
-use std::collections::BTreeMap;
-
-use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{Problem, ProblemKind, ProblemLevel};
-use kreisnetz_blobs::claimed_bytes;
-use kreisnetz_catalog::FILE_QUOTA_BYTES;
 use kreisnetz_entries::draft::Draft;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
@@ -132,46 +127,5 @@ impl Candidate<'_> {
     fn problem(&self, level: ProblemLevel, message: Message) -> Problem {
         let problem = Problem::new(level, "", message);
         located(self.draft, &Path::from_key("version"), problem)
-    }
-}
-
-/// Returns a warning if, with the planned changes, our files exceed what others keep for one publisher.
-pub(super) fn beyond_quota(planner: &Planner<'_>) -> Result<Option<Problem>, Failure> {
-    let mut entries = BTreeMap::new();
-    for kind in Kind::ALL.iter() {
-        for entry in planner.sources.all_published(*kind)? {
-            entries.insert(entry.slug().clone(), entry);
-        }
-    }
-    entries.extend(planner.accepted.clone());
-
-    let manifests = entries.values().filter_map(Entry::manifest);
-    let total: u64 = manifests
-        .map(|files| claimed_bytes(files.bytes(), files.files()))
-        .sum();
-    Ok(quota_warning(planner.own.slug(), total))
-}
-
-fn quota_warning(publisher: String, total_bytes: u64) -> Option<Problem> {
-    if total_bytes <= FILE_QUOTA_BYTES {
-        return None;
-    }
-    let actual = total_bytes.div_ceil(1_000_000).to_string();
-    let limit = (FILE_QUOTA_BYTES / 1_000_000).to_string();
-    Some(Problem::new(
-        ProblemLevel::Warning,
-        publisher,
-        msg!("problem-files_beyond_quota", actual, limit),
-    ))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn warns_about_files_beyond_the_quota() {
-        assert!(quota_warning("uelzen".into(), FILE_QUOTA_BYTES).is_none());
-        assert!(quota_warning("uelzen".into(), FILE_QUOTA_BYTES + 1).is_some());
     }
 }

@@ -2,7 +2,7 @@
 
 use futures::FutureExt;
 use kreisnetz_catalog::Head;
-use kreisnetz_identity::{Digest, Verified};
+use kreisnetz_identity::Verified;
 use tokio::sync::mpsc;
 
 use super::*;
@@ -22,10 +22,6 @@ impl Announce for Recorder {
 
     fn held_by(&self, _: &Verified<Head>) -> Vec<PublisherId> {
         Vec::new()
-    }
-
-    fn files_held_by(&self, _: &Digest) -> u64 {
-        0
     }
 
     async fn is_connected(&self) -> bool {

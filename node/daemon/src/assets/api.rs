@@ -17,7 +17,6 @@ use tokio::sync::watch;
 
 use super::Assets;
 use super::fetch::{FetchOutcome, FileSelection, distinct_bytes};
-use super::holders::Asked;
 use kreisnetz_replica::files::{AssetFiles, NamedAsset, checksum_mismatch, write_failure};
 
 impl Assets {
@@ -51,9 +50,6 @@ impl Assets {
             });
         };
 
-        if asset.origin == FileOrigin::Entry {
-            self.report_holders(files, progress).await;
-        }
         let FetchOutcome {
             manifest,
             fetched,
@@ -64,7 +60,14 @@ impl Assets {
         } else if dry_run {
             self.predict_fetch(files, &selection).await?
         } else {
-            self.fetch_patiently(files, &selection, progress).await?
+            let fetching = self.fetch_patiently(files, &selection, progress);
+            let set = files.set();
+            // An adopted version may have been replaced long ago.
+            if asset.entry.is_some() && !self.is_still_current(&set).await? {
+                fetching.await?
+            } else {
+                self.unless_changed(&set, fetching).await?
+            }
         };
 
         let mut listed = self.describe_files(files.id(), &manifest).await?;
@@ -93,15 +96,6 @@ impl Assets {
             holders: self.describe_holders(&holders),
             to: None,
         })
-    }
-
-    /// Tells the client who is asked, since it may stop waiting before the fetch fails.
-    async fn report_holders(&self, files: &AssetFiles, progress: &watch::Sender<FetchProgress>) {
-        let holders = self.all_holders(files).await;
-        let mut asked = Asked::default();
-        asked.add(&holders);
-        let names = asked.names(&self.store_view.derived());
-        progress.send_modify(|progress| progress.asked = names);
     }
 
     /// Returns the outcome for files that are no longer on offer. No peer is asked for them.

@@ -3,12 +3,10 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use kreisnetz_address::Contact;
 use kreisnetz_api::FetchProgress;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Value, msg};
-use kreisnetz_blobs::{Blob, BlobStore, FileSet, Purpose, RoomError, WriteError};
-use kreisnetz_catalog::FILE_QUOTA_BYTES;
+use kreisnetz_blobs::{Blob, BlobStore, FileSet, Purpose, WriteError};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_identity::Digest;
@@ -18,10 +16,10 @@ use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 
 use super::download::{Download, Missing};
-use super::holders::{Asked, first_answer};
+use super::holders::{Dials, Holder, Search, first_answer};
 use super::session::PeerError;
 use super::{Assets, session};
-use kreisnetz_replica::derived::{Derived, KnownPublisher, copies};
+use kreisnetz_replica::derived::KnownPublisher;
 use kreisnetz_replica::files::{AssetFiles, room_failure, write_failure};
 
 /// Minimum number of fruitless rounds before a fetch fails. Hostile holders can stretch one round
@@ -60,7 +58,7 @@ impl FileSelection {
 
 /// Why files are fetched. Neither cause changes the purpose of a set that is kept already.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum FetchCause {
+pub(super) enum FetchCause {
     /// A user has asked for the files, so the set gets a stamp.
     Request,
     Keep(Purpose),
@@ -100,7 +98,6 @@ pub(crate) struct FetchPlan {
 /// What the holders have sent during one download.
 #[derive(Debug, Default)]
 struct Senders {
-    asked: Asked,
     /// The members whose nodes sent valid data.
     valid: BTreeSet<PublisherId>,
     /// The nodes that sent corrupt data. They are not asked again.
@@ -110,25 +107,35 @@ struct Senders {
 }
 
 impl Senders {
-    /// Returns the failure of a download that gives up with `held` of `total` bytes.
-    fn stall_failure(&self, held: u64, total: u64, derived: &Derived) -> Failure {
+    /// Returns the failure of a download that gives up.
+    fn stall_failure(&self, search: &Search<'_>) -> Failure {
+        let progress = search.progress.borrow().clone();
         if !self.corrupt.is_empty() {
-            let summary = msg!("error-hash_mismatch");
-            return self
-                .asked
-                .failure(ErrorCode::HashMismatch, summary, derived);
+            progress.failure(ErrorCode::HashMismatch, msg!("error-hash_mismatch"))
+        } else if progress.done == 0 {
+            search.no_holder()
+        } else {
+            incomplete(&progress)
         }
-        if held == 0 {
-            return self.asked.no_holder(derived);
-        }
-        let summary = msg!(
-            "error-files_incomplete-held",
-            held = Value::size(held),
-            total = Value::size(total)
-        );
-        self.asked
-            .failure(ErrorCode::FilesIncomplete, summary, derived)
     }
+}
+
+fn incomplete(progress: &FetchProgress) -> Failure {
+    let summary = msg!(
+        "error-files_incomplete-held",
+        held = Value::size(progress.done),
+        total = Value::size(progress.total)
+    );
+    progress.failure(ErrorCode::FilesIncomplete, summary)
+}
+
+/// Returns the failure of a download whose entry no longer names the files.
+pub(crate) fn entry_changed(reference: &str) -> Failure {
+    Failure::new(
+        ErrorCode::ExpectationFailed,
+        msg!("error-expectation_failed-download", ref = reference),
+    )
+    .hint(msg!("hint-expectation_failed-download", ref = reference))
 }
 
 impl Assets {
@@ -138,7 +145,7 @@ impl Assets {
         asset: &AssetFiles,
         selection: &FileSelection,
     ) -> Result<FetchPlan, Failure> {
-        let (manifest, holders) = self.locate(asset).await?;
+        let (manifest, holders) = self.locate(asset, Dials::All).await?;
         let store = self.store.clone();
         let files = manifest.clone();
         let wanted = selection.clone();
@@ -157,9 +164,9 @@ impl Assets {
         })
     }
 
-    /// Like [`Self::fetch`], but keeps asking while the files may be on their way to a steward. If
+    /// Like [`Self::fetch`], but keeps asking while the files may be on their way to a keeper. If
     /// their publisher accepts no connections, they cannot be had before they arrive there.
-    pub(super) async fn fetch_patiently(
+    pub(crate) async fn fetch_patiently(
         &self,
         asset: &AssetFiles,
         selection: &FileSelection,
@@ -172,43 +179,63 @@ impl Assets {
             FetchCause::Request
         };
 
+        let mut search = Search::new(self, asset, Dials::All);
+        search.progress = progress.clone();
+
         let deadline = Instant::now() + self.spread_time_left(&asset.subject.0);
         let mut pause = RETRY_INTERVAL;
         loop {
-            let result = self.fetch(asset, selection, cause, progress).await;
+            let result = self.fetch(&search, selection, cause).await;
             let has_no_holder = result
                 .as_ref()
                 .is_err_and(|failure| failure.code() == ErrorCode::NoHolder);
-            if !has_no_holder {
+            if !has_no_holder || Instant::now() >= deadline || search.is_refused() {
                 return result;
             }
-            if Instant::now() >= deadline {
-                return result.map_err(|failure| self.explain_no_holder(asset, failure));
-            }
-            // Without a connection, there is no steward to wait for.
+            // Without a connection, there is no keeper to wait for.
             if self.connected_nodes().await.is_empty() {
                 return result;
             }
 
             let slug = &asset.subject.1;
-            tracing::info!(event = "files_awaited", %slug, "no steward has the new files yet; will ask again");
+            tracing::info!(event = "files_awaited", %slug, "no keeper has the new files yet; will ask again");
             sleep(pause).await;
             pause = RETRY_INTERVAL_MAX.min(pause * 2);
         }
     }
 
-    /// Replaces the advice to wait if the last audit found no copy either.
-    fn explain_no_holder(&self, asset: &AssetFiles, failure: Failure) -> Failure {
-        let (publisher, digest) = asset.key();
-        let audit = copies::read(&self.store_view.reader, &publisher).remove(&digest);
-        if audit.is_some_and(|audit| audit.holders.is_empty()) {
-            failure.hint(msg!("hint-no_holder-no_copy"))
-        } else {
-            failure
+    /// Runs `fetching`, but fails as soon as the entry no longer names `set`. The holders then stop
+    /// serving it.
+    pub(super) async fn unless_changed<T>(
+        &self,
+        set: &FileSet,
+        fetching: impl Future<Output = Result<T, Failure>>,
+    ) -> Result<T, Failure> {
+        let mut changes = self.store_view.changes();
+        let changed = async {
+            while self.is_still_current(set).await? {
+                changes.changed().await.map_err(Failure::internal)?;
+            }
+            let name = self.name(set);
+            let subject = (set.publisher, set.slug.clone());
+            self.store_view
+                .membership()
+                .require_unblocked(&subject, &name)?;
+            Err(entry_changed(&name))
+        };
+        tokio::select! {
+            fetched = fetching => fetched,
+            failed = changed => failed,
         }
     }
 
-    /// Returns how much longer the files of a publisher's latest change may need to reach a steward.
+    pub(super) async fn is_still_current(&self, set: &FileSet) -> Result<bool, Failure> {
+        let set = set.clone();
+        self.run_blocking(move |assets| Ok(assets.is_current(&set)))
+            .await
+    }
+
+    /// Returns how much longer the files of a publisher's latest change may need to reach a keeper.
     fn spread_time_left(&self, publisher: &PublisherId) -> Duration {
         let derived = self.store_view.derived();
         let known = derived.publisher(publisher);
@@ -220,28 +247,27 @@ impl Assets {
     }
 
     /// Downloads and verifies the missing parts of an asset. A retry resumes the download.
-    pub(crate) async fn fetch(
+    pub(super) async fn fetch(
         &self,
-        asset: &AssetFiles,
+        search: &Search<'_>,
         selection: &FileSelection,
         cause: FetchCause,
-        progress: &watch::Sender<FetchProgress>,
     ) -> Result<FetchOutcome, Failure> {
+        let Search {
+            asset, progress, ..
+        } = search;
         let id = asset.id();
         let publisher = asset.subject.0;
-        let purpose = cause.purpose();
-        if purpose.is_copy() && self.store.get(&id).is_none() {
-            let asset = asset.clone();
-            self.run_blocking(move |assets| assets.admit_copy(&asset, purpose))
-                .await?;
-        }
-        let (manifest, _) = self.find_manifest(asset).await?;
+        let owned = AssetFiles::clone(asset);
+        self.run_blocking(move |assets| assets.admit(&owned, cause, 0))
+            .await?;
+        let (manifest, _) = self.find_manifest(search).await?;
 
-        let set = asset.set();
+        let owned = AssetFiles::clone(asset);
         let files = manifest.clone();
         let wanted = selection.clone();
         let (missing, missing_bytes) = self
-            .run_blocking(move |assets| assets.prepare(id, &set, &files, &wanted, cause))
+            .run_blocking(move |assets| assets.prepare(&owned, &files, &wanted, cause))
             .await?;
 
         let total = distinct_bytes(&manifest, selection);
@@ -252,7 +278,7 @@ impl Assets {
         });
         let mut download = Download::new(self.store.clone(), id, missing, progress);
         let holders = tokio::select! {
-            holders = self.download(asset, &mut download, total) => holders?,
+            holders = self.download(search, &mut download) => holders?,
             () = self.wait_blocked(&publisher), if missing_bytes > 0 => return Err(ErrorCode::Blocked.into()),
         };
 
@@ -261,6 +287,10 @@ impl Assets {
         self.run_blocking(move |assets| assets.verify_checksums(&id, &files, &wanted))
             .await?;
 
+        if *selection == FileSelection::All {
+            self.lacking
+                .send_if_modified(|lacking| lacking.remove(&id).is_some());
+        }
         Ok(FetchOutcome {
             fetched: missing_bytes,
             resumed,
@@ -270,7 +300,7 @@ impl Assets {
     }
 
     /// Runs `work` on a blocking thread.
-    async fn run_blocking<T: Send + 'static>(
+    pub(super) async fn run_blocking<T: Send + 'static>(
         &self,
         work: impl FnOnce(&Self) -> Result<T, Failure> + Send + 'static,
     ) -> Result<T, Failure> {
@@ -284,25 +314,19 @@ impl Assets {
     /// the number of bytes to download. Blocking.
     fn prepare(
         &self,
-        id: Digest,
-        set: &FileSet,
+        asset: &AssetFiles,
         manifest: &Manifest,
         selection: &FileSelection,
         cause: FetchCause,
     ) -> Result<(Vec<Missing>, u64), Failure> {
-        let purpose = cause.purpose();
+        let id = asset.id();
+        let set = &asset.set();
         let store = &self.store;
         let failed = |error: WriteError| write_failure(&error);
 
-        // The manifest must also respect the reserve of the disk.
-        if store.get(&id).is_none() {
-            store
-                .make_room(purpose, 0)
-                .map_err(|error| self.no_room(set, &error))?;
-        }
         match cause {
             FetchCause::Request => store.request(set, manifest).map_err(failed)?,
-            FetchCause::Keep(_) => store.keep(set, manifest, purpose).map_err(failed)?,
+            FetchCause::Keep(purpose) => store.keep(set, manifest, purpose).map_err(failed)?,
         }
         let missing = missing(store, &id, manifest, selection).map_err(failed)?;
 
@@ -319,40 +343,42 @@ impl Assets {
 
         let bytes: u64 = missing.iter().map(Missing::bytes).sum();
         if bytes > 0 {
-            store
-                .check_room(purpose, bytes)
-                .map_err(|error| self.no_room(set, &error))?;
+            self.admit(asset, cause, bytes)?;
+        } else if cause.purpose().is_copy() {
+            // An earlier release has supplied all files, so no arriving byte will evict anything.
+            store.fit(&id).map_err(|error| room_failure(&error))?;
         }
         Ok((missing, bytes))
     }
 
-    /// Checks the quotas for a new copy, before its manifest is requested.
-    fn admit_copy(&self, asset: &AssetFiles, purpose: Purpose) -> Result<(), Failure> {
-        let publisher = asset.subject.0;
-        self.store
-            .admit_copy(publisher, &asset.summary, purpose, FILE_QUOTA_BYTES)
-            .and_then(|()| self.store.check_room(purpose, asset.summary.bytes))
-            .map_err(|error| self.no_room(&asset.set(), &error))
-    }
+    /// Checks that there is room for a set, of which `bytes` are known to be missing. Blocking.
+    fn admit(&self, asset: &AssetFiles, cause: FetchCause, bytes: u64) -> Result<(), Failure> {
+        let purpose = cause.purpose();
+        let id = asset.id();
+        let admitted = match self.store.get(&id) {
+            // A repair takes no more room than the copy has already.
+            Some(kept) if purpose.is_copy() && kept.valid.is_some() => Ok(()),
+            _ if purpose.is_copy() => self.store.admit_copy(&asset.set(), &asset.summary, purpose),
+            // What is stored can be read even on a full disk.
+            Some(_) if bytes == 0 => Ok(()),
+            _ => self.store.check_room(purpose, bytes),
+        };
+        admitted.map_err(|error| room_failure(&error))?;
 
-    fn no_room(&self, set: &FileSet, error: &RoomError) -> Failure {
-        if matches!(
-            error,
-            RoomError::Total { .. } | RoomError::Write(WriteError::DiskFull)
-        ) {
-            self.refused
-                .send_if_modified(|refused| refused.insert(set.id(), set.clone()).is_none());
+        // Peers must no longer be told that there is no room.
+        if purpose.is_copy() {
+            self.lacking.send_modify(|lacking| {
+                lacking.entry(id).and_modify(|set| set.has_no_room = false);
+            });
         }
-        room_failure(error)
+        Ok(())
     }
 
-    /// Gives the holders their turns until no byte of `total` is missing. Returns those that sent
-    /// valid data.
+    /// Gives the holders their turns until no byte is missing. Returns those that sent valid data.
     async fn download(
         &self,
-        asset: &AssetFiles,
+        search: &Search<'_>,
         download: &mut Download<'_>,
-        total: u64,
     ) -> Result<BTreeSet<PublisherId>, Failure> {
         let mut senders = Senders::default();
         let mut missing = download.missing_bytes();
@@ -362,7 +388,7 @@ impl Assets {
 
         while missing > 0 {
             let before = missing;
-            self.download_round(asset, download, &mut senders).await?;
+            self.download_round(search, download, &mut senders).await?;
             missing = download.missing_bytes();
             download.is_stalled = missing == before;
             if missing < before {
@@ -371,7 +397,7 @@ impl Assets {
                 continue;
             }
 
-            // A steward serves only complete files, so a large one takes a while to appear there.
+            // A keeper serves only complete files, so a large one takes a while to appear there.
             if senders.reported_bytes >= reported_before + REPORTED_STEP_BYTES {
                 reported_before = senders.reported_bytes;
                 last_progress = Instant::now();
@@ -381,8 +407,7 @@ impl Assets {
             if stalled_rounds >= STALLED_ROUNDS_MIN
                 && last_progress.elapsed() >= self.timing.fetch_timeout
             {
-                let derived = self.store_view.derived();
-                return Err(senders.stall_failure(total - missing, total, &derived));
+                return Err(senders.stall_failure(search));
             }
             sleep(RETRY_INTERVAL).await;
         }
@@ -392,19 +417,19 @@ impl Assets {
     /// Gives each holder at most one turn, and syncs what has arrived.
     async fn download_round(
         &self,
-        asset: &AssetFiles,
+        search: &Search<'_>,
         download: &mut Download<'_>,
         senders: &mut Senders,
     ) -> Result<(), Failure> {
-        let ask = |contact: Contact| async move {
-            let mut stream = session::open(self, &contact).await?;
-            let have = session::have(&mut stream, asset.id()).await?;
-            (have.files > 0 || have.bytes > 0).then_some((stream, have))
+        let asset = search.asset;
+        let ask = |holder: Holder| async move {
+            let mut stream = session::open(self, &holder.contact).await?;
+            let answer = session::have(&mut stream, asset.id()).await?;
+            Some((stream, search.record(&holder, answer)?))
         };
 
-        let mut holders = self.all_holders(asset).await;
+        let mut holders = search.all_holders().await;
         holders.retain(|holder| !senders.corrupt.contains(&holder.contact.peer()));
-        senders.asked.add(&holders);
 
         let mut missing = download.missing_bytes();
         while missing > 0
@@ -500,11 +525,15 @@ pub(super) fn distinct_bytes(manifest: &Manifest, selection: &FileSelection) -> 
 
 #[cfg(test)]
 mod tests {
-    use super::{Derived, Senders};
+    use super::{FetchProgress, incomplete};
 
     #[test]
     fn stalled_download_states_readable_sizes() {
-        let failure = Senders::default().stall_failure(5_309_191, 15_312_182, &Derived::default());
+        let failure = incomplete(&FetchProgress {
+            done: 5_309_191,
+            total: 15_312_182,
+            ..FetchProgress::default()
+        });
         assert_eq!(failure.to_string(), "5.4 MB of 16 MB are here and are kept");
     }
 }

@@ -1,23 +1,28 @@
-//! Follows the stewards while they fetch our own files.
+//! Visits the keepers of our own files, after a publication and once a day.
 //!
-//! A publisher without a server cannot be dialled and is online only briefly. It connects to the
-//! stewards itself, which makes them fetch (see `housekeeping`), and stays until they pass an audit.
+//! A publisher behind a firewall cannot be dialled. It connects to the keepers itself, which makes
+//! them fetch (see `housekeeping`). A keeper proves that it has the files by sending a random piece.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::hash::{BuildHasher, RandomState};
+use std::ops::Range;
 use std::time::Duration;
 
 use futures::future::join_all;
-use kreisnetz_address::Contact;
 use kreisnetz_api::HandoverAsset;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_entries::manifest::Manifest;
-use kreisnetz_home::blocking::spawn_blocking;
-use kreisnetz_identity::PublisherId;
-use kreisnetz_replica::derived::copies::{self, Audit};
+use kreisnetz_blobs::Blob;
+use kreisnetz_catalog::{Keeper, Ranked};
+use kreisnetz_entries::manifest::{Manifest, group_count};
+use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_replica::derived::Derived;
+use kreisnetz_replica::derived::visits::{self, Visit};
 use kreisnetz_replica::files::AssetFiles;
-use tokio::time::timeout;
+use tokio::time::{Instant, sleep, timeout};
 
-use super::copies::{Sample, challenge};
+use super::holders::Holder;
+use super::keepers::{FIRST_KEEPERS, keepers_of};
+use super::session::{Answer, FileStream};
 use super::{Assets, session};
 
 /// Maximum number of assets whose upload progress is queried per round. The limit keeps us within
@@ -25,204 +30,313 @@ use super::{Assets, session};
 const ROUND_ASSETS_MAX: usize = 16;
 /// Timeout for one node's progress report.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
-/// Maximum age, in seconds, of a confirmation that another member has a copy.
-const CONFIRMED_SECONDS_MAX: u64 = 7 * 24 * 60 * 60;
+/// Age in seconds at which a keeper's proof is renewed.
+const PROOF_SECONDS: u64 = 24 * 60 * 60;
+/// How often a service looks for proofs that have become too old.
+const REVIEW_INTERVAL: Duration = Duration::from_hours(1);
+/// A service pauses for this long after its first round, and twice as long after each further one.
+const PAUSE_MIN: Duration = Duration::from_millis(250);
+const PAUSE_MAX: Duration = Duration::from_mins(2);
 
-/// Our own assets that still have to be replicated.
+/// Our own assets for which no keeper has recently given a proof.
 #[derive(Debug)]
 pub(crate) struct Uploads {
     assets: Vec<Upload>,
-    /// Index of the asset at which the next round starts.
-    next: usize,
+    /// The ids of all our file sets.
+    published: BTreeSet<Digest>,
 }
 
 #[derive(Debug)]
 struct Upload {
     asset: AssetFiles,
-    manifest: Manifest,
+    /// The file and the group to ask for. `None` if all files are empty.
+    piece: Option<(Blob, Range<u64>)>,
+    asked_at: Option<Instant>,
     sent_bytes: u64,
     holders: BTreeSet<PublisherId>,
+    without_room: BTreeSet<PublisherId>,
 }
 
-/// A member's report on how much of one asset it has stored.
-struct Probe {
-    /// Index into [`Uploads::assets`].
-    index: usize,
-    member: PublisherId,
-    bytes: u64,
-    is_confirmed: bool,
+/// What a keeper has of one asset.
+enum Held {
+    Bytes(u64),
+    Proven,
+    NoRoom,
 }
 
-impl Uploads {
-    /// Applies the members' reports. Returns whether an asset has a new holder.
-    fn record(&mut self, probes: impl IntoIterator<Item = Probe>) -> bool {
-        let mut has_new_holder = false;
-        for probe in probes {
-            let upload = &mut self.assets[probe.index];
-            upload.sent_bytes = upload.sent_bytes.max(probe.bytes);
-            if probe.is_confirmed {
-                has_new_holder |= upload.holders.insert(probe.member);
+impl Upload {
+    /// Returns the keepers to visit that have not given a proof yet.
+    fn unproven(
+        &self,
+        candidates: &[Keeper],
+        connected: &BTreeSet<PublisherId>,
+    ) -> BTreeSet<PublisherId> {
+        let keepers = keepers_of(&self.asset, candidates);
+        let first = keepers
+            .iter()
+            .filter(|keeper| keeper.has_address)
+            .take(FIRST_KEEPERS);
+        // Our proxy may bar all of those, or this node may be the only one with an address.
+        let neighbours = keepers
+            .iter()
+            .filter(|keeper| connected.contains(&keeper.member))
+            .take(FIRST_KEEPERS);
+        let members = first.chain(neighbours).map(|keeper| keeper.member);
+        members
+            .filter(|member| !self.holders.contains(member))
+            .collect()
+    }
+
+    fn record(&mut self, keeper: PublisherId, held: &Held) {
+        self.without_room.remove(&keeper);
+        match held {
+            Held::Bytes(bytes) => self.sent_bytes = self.sent_bytes.max(*bytes),
+            Held::Proven => {
+                self.sent_bytes = self.asset.summary.bytes;
+                self.holders.insert(keeper);
+            }
+            Held::NoRoom => {
+                self.without_room.insert(keeper);
             }
         }
-        has_new_holder
+    }
+
+    /// Asks a keeper about the asset. Returns `None` if the stream fails.
+    async fn ask(&self, stream: &mut FileStream) -> Option<Held> {
+        let set = self.asset.id();
+        let summary = self.asset.summary;
+        match session::have(stream, set).await? {
+            Answer::Has(have) if have.files == summary.files => {}
+            Answer::Has(have) => return Some(Held::Bytes(have.bytes.min(summary.bytes))),
+            Answer::Lacks => return Some(Held::Bytes(0)),
+            Answer::NoRoom => return Some(Held::NoRoom),
+        }
+
+        if let Some((blob, groups)) = &self.piece {
+            session::request_slice(stream, set, blob, groups)
+                .await
+                .ok()?;
+            let slice = session::read_slice(stream, blob, groups, session::IDLE_TIMEOUT)
+                .await
+                .ok()?;
+            if !slice.is_some_and(|slice| blob.is_valid_slice(groups, &slice)) {
+                return Some(Held::Bytes(0));
+            }
+        }
+        Some(Held::Proven)
+    }
+}
+
+/// Visits the keepers whenever that is due. Runs until the node stops.
+pub(super) async fn run(assets: Assets) {
+    let own = assets.store_view.membership().own;
+    let own_head = |derived: &Derived| derived.head(&own).map(Ranked::rank);
+    let mut changes = assets.store_view.changes();
+    loop {
+        let head = own_head(&changes.borrow_and_update());
+        let published = async { changes.wait_for(|now| own_head(now) != head).await.is_ok() };
+        let visiting = async {
+            while let Err(failure) = assets.visit_keepers().await {
+                tracing::warn!(event = "keepers_not_visited", %failure, "failed to check who keeps our files");
+                sleep(PAUSE_MAX).await;
+            }
+            std::future::pending().await
+        };
+        tokio::select! {
+            () = visiting, if head.is_some() => {}
+            () = sleep(REVIEW_INTERVAL) => {}
+            is_running = published => if !is_running { return },
+        }
     }
 }
 
 impl Assets {
-    /// Returns our own assets that have no recently confirmed replica.
-    pub(crate) async fn uploads(&self) -> Result<Uploads, Failure> {
-        let this = self.clone();
-        let assets = spawn_blocking(move || this.read_uploads()).await;
-        let assets = assets
-            .map_err(Failure::internal)?
-            .ok_or_else(|| Failure::internal("the own assets could not be read"))?;
-        Ok(Uploads { assets, next: 0 })
+    /// Repeats [`Self::hand_over`] until each set has a holder, from which the other keepers fetch it.
+    async fn visit_keepers(&self) -> Result<(), Failure> {
+        let mut uploads = self.uploads().await?;
+        let mut pause = PAUSE_MIN;
+        while !uploads.assets.is_empty() {
+            while self.connected_nodes().await.is_empty() {
+                sleep(self.timing.poll_interval).await;
+                pause = PAUSE_MIN;
+            }
+            sleep(pause).await;
+            self.hand_over(&mut uploads).await?;
+
+            let before = uploads.assets.len();
+            uploads.assets.retain(|upload| upload.holders.is_empty());
+            if uploads.assets.len() == before {
+                pause = PAUSE_MAX.min(2 * pause);
+            }
+        }
+        Ok(())
     }
 
-    /// Lists the stored own assets that need a replica, or `None` if they are unreadable. Blocking.
-    fn read_uploads(&self) -> Option<Vec<Upload>> {
+    pub(crate) async fn uploads(&self) -> Result<Uploads, Failure> {
+        self.run_blocking(Self::read_uploads).await
+    }
+
+    fn read_uploads(&self) -> Result<Uploads, Failure> {
         let own = self.store_view.membership().own;
-        let now = self.clock.now();
-        let audits = copies::read(&self.store_view.reader, &own);
-        let is_confirmed = |audit: &Audit| {
-            audit.age(now) <= CONFIRMED_SECONDS_MAX && audit.holders.iter().any(|id| *id != own)
+        let all = self
+            .assets_of(&own)
+            .ok_or_else(|| Failure::internal("the own assets could not be read"))?;
+        let published = all.iter().map(AssetFiles::id).collect();
+
+        let now = self.clock.now().as_seconds();
+        let visits = visits::read(&self.store_view.reader);
+        let is_proven = |visit: &Visit| {
+            !visit.holders.is_empty() && now.abs_diff(visit.at.as_seconds()) < PROOF_SECONDS
         };
 
-        let mut uploads = Vec::new();
-        for asset in self.assets_of(&own)? {
-            let has_replica = audits.get(&asset.summary.digest).is_some_and(is_confirmed);
-            if has_replica || !self.is_stored(&asset.id()) {
+        let mut assets = Vec::new();
+        for asset in all {
+            let id = asset.id();
+            if visits.get(&id).is_some_and(is_proven) || !self.is_stored(&id) {
                 continue;
             }
-            if let Ok(Some(manifest)) = self.store.manifest(&asset.id()) {
-                uploads.push(Upload {
+            if let Ok(Some(manifest)) = self.store.manifest(&id) {
+                // The keys of `RandomState` come from the operating system, so peers cannot predict this.
+                let random = RandomState::new().hash_one(id);
+                assets.push(Upload {
                     asset,
-                    manifest,
+                    piece: random_group(&manifest, random),
+                    asked_at: None,
                     sent_bytes: 0,
                     holders: BTreeSet::new(),
+                    without_room: BTreeSet::new(),
                 });
             }
         }
-        Some(uploads)
+        Ok(Uploads { assets, published })
     }
 
-    /// Prompts the stewards to download our files. Returns the progress of each asset.
+    /// Connects to the keepers, and asks the connected ones how far they are. Returns the progress
+    /// of each asset.
     pub(crate) async fn hand_over(
         &self,
         uploads: &mut Uploads,
     ) -> Result<Vec<HandoverAsset>, Failure> {
-        self.update_candidates();
-        let nodes = self.nodes();
+        let candidates = self.candidates();
+        let nodes = self.reachable_nodes().await;
         let connected = self.connected_members().await;
-        let due = self.next_uploads(uploads);
+
+        // The assets take turns.
+        let mut indices: Vec<usize> = (0..uploads.assets.len()).collect();
+        indices.sort_by_key(|index| uploads.assets[*index].asked_at);
+        let mut due: BTreeMap<PublisherId, Vec<usize>> = BTreeMap::new();
+        for index in indices.into_iter().take(ROUND_ASSETS_MAX) {
+            let upload = &mut uploads.assets[index];
+            upload.asked_at = Some(Instant::now());
+            for keeper in upload.unproven(&candidates, &connected) {
+                due.entry(keeper).or_default().push(index);
+            }
+        }
 
         let mut probes = Vec::new();
-        for (member, indices) in &due {
-            for node in nodes.get(member).into_iter().flatten() {
+        for (keeper, indices) in &due {
+            for node in nodes.get(keeper).into_iter().flatten() {
                 // This also keeps an existing connection open.
                 let _ = self.net.connect(node.contact.clone()).await;
-                if connected.contains(member) {
-                    probes.push(self.probe(*member, &node.contact, &uploads.assets, indices));
+                if node.is_connected {
+                    probes.push(self.probe(node, &uploads.assets, indices));
                 }
             }
         }
-        let probes = join_all(probes).await;
-
-        let has_new_holder = uploads.record(probes.into_iter().flatten());
-        if has_new_holder {
-            self.record_holders(&uploads.assets).await?;
+        for (index, keeper, held) in join_all(probes).await.into_iter().flatten() {
+            uploads.assets[index].record(keeper, &held);
+        }
+        // A node that is offline has learned nothing about the keepers.
+        if !connected.is_empty() {
+            self.save_visits(uploads).await?;
         }
 
         let report = |upload: &Upload| {
-            let mut waiting = self.lacking_stewards(upload);
-            waiting.retain(|id| connected.contains(id));
+            let mut waiting = upload.unproven(&candidates, &connected);
+            waiting.retain(|id| connected.contains(id) && !upload.without_room.contains(id));
             HandoverAsset {
                 slug: upload.asset.subject.1.to_string(),
-                total_bytes: upload.manifest.bytes(),
+                total_bytes: upload.asset.summary.bytes,
                 sent_bytes: upload.sent_bytes,
                 held_by: self.describe_holders(&upload.holders),
+                without_room: self.describe_holders(&upload.without_room),
                 waiting: waiting.len() as u64,
             }
         };
         Ok(uploads.assets.iter().map(report).collect())
     }
 
-    /// Chooses the assets of the next round, round-robin. Returns their indices for each steward
-    /// that lacks them.
-    fn next_uploads(&self, uploads: &mut Uploads) -> BTreeMap<PublisherId, Vec<usize>> {
-        let start = uploads.next;
-        let open: Vec<_> = (start..uploads.assets.len())
-            .chain(0..start)
-            .map(|index| (index, self.lacking_stewards(&uploads.assets[index])))
-            .filter(|(_, stewards)| !stewards.is_empty())
-            .take(ROUND_ASSETS_MAX)
-            .collect();
-
-        let mut due: BTreeMap<PublisherId, Vec<usize>> = BTreeMap::new();
-        for (index, stewards) in open {
-            uploads.next = index + 1;
-            for steward in stewards {
-                due.entry(steward).or_default().push(index);
-            }
-        }
-        due
-    }
-
-    /// Returns the stewards of an asset that have not confirmed a copy yet.
-    fn lacking_stewards(&self, upload: &Upload) -> Vec<PublisherId> {
-        let mut stewards = self.stewardship().stewards(&upload.asset);
-        stewards.retain(|id| !upload.holders.contains(id));
-        stewards
-    }
-
-    /// Asks a node how much of each asset it has stored, and spot-checks complete copies.
+    /// Asks a keeper's node about the uploads at `indices`. Returns each index with the answer.
     async fn probe(
         &self,
-        member: PublisherId,
-        node: &Contact,
+        node: &Holder,
         uploads: &[Upload],
         indices: &[usize],
-    ) -> Vec<Probe> {
-        let mut probes = Vec::new();
+    ) -> Vec<(usize, PublisherId, Held)> {
+        let peer = node.contact.peer();
+        let mut answers = Vec::new();
         let exchange = async {
-            let stream = self.net.open_files(node.peer()).await.ok()?.ok()?;
-            let mut stream = session::FileStream::new(stream, node.peer());
+            let stream = self.net.open_files(peer).await.ok()?.ok()?;
+            let mut stream = FileStream::new(stream, peer);
             for &index in indices {
-                let manifest = &uploads[index].manifest;
-                let set = uploads[index].asset.id();
-                let have = session::have(&mut stream, set).await?;
-                let bytes = have.bytes.min(manifest.bytes());
-                let is_confirmed = bytes == manifest.bytes()
-                    && challenge(&mut stream, &Sample::new(set, Some(manifest))).await?;
-                probes.push(Probe {
+                answers.push((
                     index,
-                    member,
-                    bytes,
-                    is_confirmed,
-                });
+                    node.publisher,
+                    uploads[index].ask(&mut stream).await?,
+                ));
             }
             Some(())
         };
 
         // Results collected before a timeout are kept.
         let _ = timeout(PROBE_TIMEOUT, exchange).await;
-        probes
+        answers
     }
 
-    async fn record_holders(&self, uploads: &[Upload]) -> Result<(), Failure> {
-        let own = self.store_view.membership().own;
-        let mut audits = copies::read(&self.store_view.reader, &own);
-        for upload in uploads.iter().filter(|upload| !upload.holders.is_empty()) {
-            let digest = upload.asset.summary.digest;
-            let holders = upload.holders.iter().copied().chain([own]).collect();
-            let mut audit = Audit::new(audits.get(&digest), holders, self.clock.now());
-            // The other stewards can fetch from these holders after this node has gone.
-            audit.unknown.extend(self.lacking_stewards(upload));
-            audits.insert(digest, audit);
+    async fn save_visits(&self, uploads: &Uploads) -> Result<(), Failure> {
+        let before = visits::read(&self.store_view.reader);
+        let mut visits = before.clone();
+        visits.retain(|id, _| uploads.published.contains(id));
+        for upload in uploads
+            .assets
+            .iter()
+            .filter(|upload| upload.asked_at.is_some())
+        {
+            let id = upload.asset.id();
+            let at = match before.get(&id) {
+                Some(last) if last.holders.is_empty() && upload.holders.is_empty() => last.at,
+                _ => self.clock.now(),
+            };
+            let visit = Visit {
+                at,
+                holders: upload.holders.clone(),
+                without_room: upload.without_room.clone(),
+            };
+            visits.insert(id, visit);
         }
 
-        let key = copies::key(&own);
-        let bytes = copies::encode(&audits);
-        self.storage.put_record(&key, bytes).await
+        if visits == before {
+            return Ok(());
+        }
+        self.storage
+            .put_record(visits::STORE_KEY, visits::encode(&visits))
+            .await
     }
+}
+
+/// Picks a chunk group uniformly at random from all files.
+fn random_group(manifest: &Manifest, random: u64) -> Option<(Blob, Range<u64>)> {
+    let blobs = manifest.files().iter().map(Blob::from);
+    let blobs = blobs.filter(|blob| blob.size() > 0);
+    let total: u64 = blobs.clone().map(|blob| group_count(blob.size())).sum();
+
+    let mut group = random.checked_rem(total)?;
+    for blob in blobs {
+        let count = group_count(blob.size());
+        if group < count {
+            return Some((blob, group..group + 1));
+        }
+        group -= count;
+    }
+    None
 }

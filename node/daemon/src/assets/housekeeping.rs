@@ -3,24 +3,25 @@
 //! A round runs after changes, but at most once every few seconds, and less often if it is slow. It
 //! begins by deciding what is kept (see `retention`).
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use kreisnetz_api::FetchProgress;
-use kreisnetz_api::failure::ErrorCode;
-use kreisnetz_blobs::Purpose;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_blobs::{FileSet, Purpose};
 use kreisnetz_catalog::{Rank, Ranked};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_net::handle::{Link, NetworkEvent};
 use kreisnetz_net::translate::Direction;
+use tokio::sync::broadcast;
 use tokio::sync::broadcast::error::RecvError;
-use tokio::sync::{broadcast, watch};
 use tokio::time::{Instant, sleep, timeout};
 use tokio_util::sync::CancellationToken;
 
 use super::Assets;
 use super::fetch::{FetchCause, FileSelection};
+use super::holders::{Dials, Search};
 use kreisnetz_replica::derived::{Derived, MembershipView};
 use kreisnetz_replica::files::AssetFiles;
 use kreisnetz_replica::storage::throttle;
@@ -35,6 +36,28 @@ const IDLE_BACKOFF_MAX: u64 = 8;
 const GC_EVERY_ROUNDS: u64 = 30;
 /// Maximum time per round for one publisher.
 const TURN_TIMEOUT: Duration = Duration::from_secs(120);
+/// New files usually reach a neighbour within this time, so their absence is no reason to dial.
+const SPREAD_TIME: Duration = Duration::from_secs(60);
+/// Minimum time between two searches for one set that dial other nodes.
+const DIAL_PAUSE: Duration = Duration::from_hours(1);
+
+/// A file set that this node should keep, and has failed to fetch.
+#[derive(Clone, Debug)]
+pub(super) struct Lacking {
+    pub(super) set: FileSet,
+    pub(super) purpose: Purpose,
+    /// Otherwise nobody has supplied the files.
+    pub(super) has_no_room: bool,
+    since: Instant,
+    /// Until then, only the neighbours are asked.
+    dials_from: Instant,
+}
+
+impl Lacking {
+    pub(super) fn is_new(&self) -> bool {
+        self.since.elapsed() < SPREAD_TIME
+    }
+}
 
 /// The members with an inbound connection to this node, and their heads.
 ///
@@ -78,7 +101,7 @@ impl Retries {
 }
 
 /// Runs housekeeping until `stop` is cancelled.
-pub(super) async fn run(assets: Assets, is_steward: bool, stop: CancellationToken) {
+pub(super) async fn run(assets: Assets, stop: CancellationToken) {
     let mut changes = assets.store_view.changes();
     let mut fork_changes = assets.store_view.fork_changes();
     let mut retries = Retries::default();
@@ -95,7 +118,7 @@ pub(super) async fn run(assets: Assets, is_steward: bool, stop: CancellationToke
         let callers = assets.callers().await;
 
         let start = Instant::now();
-        let planned = assets.plan_round(is_steward, round_number.is_multiple_of(GC_EVERY_ROUNDS));
+        let planned = assets.plan_round(round_number.is_multiple_of(GC_EVERY_ROUNDS));
         let missing = planned.await.unwrap_or_else(|failure| {
             tracing::error!(event = "files_not_settled", %failure, "failed to decide which files are kept");
             Vec::new()
@@ -105,12 +128,13 @@ pub(super) async fn run(assets: Assets, is_steward: bool, stop: CancellationToke
         let due = retries.due(&missing);
         let round = async {
             if assets.fetch_all(due, &mut turns, &callers).await {
+                let retry_pause = assets.retry_pause();
                 tokio::select! {
                     () = inbound_connection(&mut events), if !missing.is_empty() => {}
                     () = assets.needs_round.notified() => {}
                     Ok(()) = changes.changed() => {}
                     Ok(()) = fork_changes.changed() => {}
-                    () = sleep(ROUND_INTERVAL_MAX) => retries.is_idle = true,
+                    () = sleep(retry_pause) => retries.is_idle = retry_pause == ROUND_INTERVAL_MAX,
                 }
             }
             sleep(pause).await;
@@ -223,6 +247,16 @@ async fn inbound_connection(events: &mut broadcast::Receiver<NetworkEvent>) {
 }
 
 impl Assets {
+    /// Returns the time until the next round if nothing happens. Nobody tells this node when a
+    /// neighbour has got new files, so it asks again at intervals that double.
+    fn retry_pause(&self) -> Duration {
+        let lacking = self.lacking.borrow();
+        let awaited = lacking.values().filter(|lacking| !lacking.has_no_room);
+        awaited
+            .map(|lacking| lacking.since.elapsed())
+            .fold(ROUND_INTERVAL_MAX, Duration::min)
+    }
+
     async fn callers(&self) -> Callers {
         let reports = self.net.peers().await.unwrap_or_default();
         let inbound = reports.into_iter().filter_map(|report| match report.link {
@@ -252,16 +286,18 @@ impl Assets {
 
         let mut is_done = true;
         let started = Instant::now();
-        for (publisher, assets) in groups {
+        for (publisher, mut assets) in groups {
             if started.elapsed() > self.timing.round_pause && self.has_new_caller(callers).await {
                 return false;
             }
 
             // Rotate the order, so that a slow asset does not starve the rest.
             let turn = turns.begin(publisher, Instant::now());
-            let (back, front) = assets.split_at(turn % assets.len());
-            let rotated = front.iter().chain(back).copied();
-            is_done &= timeout(TURN_TIMEOUT, self.fetch_each(rotated))
+            let first = turn % assets.len();
+            assets.rotate_left(first);
+            // The publisher's daily limit goes to the sets that this node would drop last.
+            assets.sort_by_key(|(_, purpose)| Reverse(purpose.priority()));
+            is_done &= timeout(TURN_TIMEOUT, self.fetch_each(&assets))
                 .await
                 .is_ok();
         }
@@ -291,29 +327,57 @@ impl Assets {
         callers.iter().any(|(id, rank)| known.get(id) != Some(rank))
     }
 
-    async fn fetch_each(&self, assets: impl Iterator<Item = &(AssetFiles, Purpose)>) {
+    async fn fetch_each(&self, assets: &[&(AssetFiles, Purpose)]) {
         for (asset, purpose) in assets {
-            let (progress, _) = watch::channel(FetchProgress::default());
-            let entry = self.name(&asset.set());
-            let cause = FetchCause::Keep(*purpose);
-            match self
-                .fetch(asset, &FileSelection::All, cause, &progress)
-                .await
-            {
-                Ok(_) if self.damaged.borrow().contains(&asset.id()) => {
-                    self.needs_round.notify_one()
-                }
+            let set = asset.set();
+            let dials = match self.lacking.borrow().get(&set.id()) {
+                Some(lacking) if lacking.dials_from <= Instant::now() => Dials::Few,
+                _ => Dials::Nobody,
+            };
+
+            let search = Search::new(self, asset, dials);
+            let fetching = self.fetch(&search, &FileSelection::All, FetchCause::Keep(*purpose));
+            match self.unless_changed(&set, fetching).await {
                 Ok(fetched) => {
-                    tracing::info!(event = "files_kept", %entry, ?purpose, bytes = fetched.fetched, "fetched files to retain")
+                    tracing::info!(event = "files_kept", entry = %self.name(&set), ?purpose, bytes = fetched.fetched, "fetched files to retain");
+                    self.needs_round.notify_one();
                 }
-                Err(failure) if failure.code() == ErrorCode::NoHolder => {
-                    tracing::debug!(%entry, "no holder yet")
-                }
-                Err(failure) => {
-                    tracing::info!(event = "files_not_kept", %entry, ?purpose, %failure, "failed to fetch files; will retry")
-                }
+                Err(failure) => self.record_lacking(set, *purpose, dials, &failure),
             }
         }
+    }
+
+    fn record_lacking(&self, set: FileSet, purpose: Purpose, dials: Dials, failure: &Failure) {
+        let id = set.id();
+        let now = Instant::now();
+        let has_no_room = matches!(failure.code(), ErrorCode::Quota | ErrorCode::DiskFull);
+        let before = self.lacking.borrow().get(&id).cloned();
+
+        let entry = self.name(&set);
+        let is_still_refused =
+            has_no_room && before.as_ref().is_some_and(|before| before.has_no_room);
+        if is_still_refused || failure.code() == ErrorCode::NoHolder {
+            tracing::debug!(%entry, %failure, "the files are still missing");
+        } else {
+            tracing::info!(event = "files_not_kept", %entry, ?purpose, %failure, "failed to fetch files; will retry");
+        }
+
+        let (since, dials_from) = match before {
+            None => (now, now + SPREAD_TIME),
+            Some(before) if dials == Dials::Nobody || has_no_room => {
+                (before.since, before.dials_from)
+            }
+            Some(before) => (before.since, now + DIAL_PAUSE),
+        };
+        let lacking = Lacking {
+            set,
+            purpose,
+            has_no_room,
+            since,
+            dials_from,
+        };
+        self.lacking
+            .send_modify(|all| drop(all.insert(id, lacking)));
     }
 }
 

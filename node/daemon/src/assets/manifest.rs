@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use kreisnetz_address::Contact;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_blobs::{InvalidManifest, accept_manifest};
@@ -11,7 +10,7 @@ use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_protocol::{Offence, Reason};
 use tokio::time::timeout;
 
-use super::holders::{Asked, Holder, first_answer};
+use super::holders::{Dials, Holder, Search, first_answer};
 use super::{Assets, session};
 use kreisnetz_replica::files::{AssetFiles, checksum_mismatch, write_failure};
 
@@ -23,9 +22,10 @@ impl Assets {
     pub(super) async fn locate(
         &self,
         asset: &AssetFiles,
+        dials: Dials,
     ) -> Result<(Manifest, Vec<Holder>), Failure> {
-        let (manifest, sender) = self.find_manifest(asset).await?;
-        let mut holders = self.likely_holders(asset).await;
+        let (manifest, sender) = self.find_manifest(&Search::new(self, asset, dials)).await?;
+        let mut holders = Search::new(self, asset, Dials::Few).likely_holders().await;
         if let Some(sender) = sender {
             holders.retain(|holder| holder.contact.peer() != sender.contact.peer());
             holders.insert(0, sender);
@@ -36,34 +36,35 @@ impl Assets {
     /// Like [`Self::manifest`], but asks every node that may hold the asset.
     pub(super) async fn find_manifest(
         &self,
-        asset: &AssetFiles,
+        search: &Search<'_>,
     ) -> Result<(Manifest, Option<Holder>), Failure> {
-        let mut asked = Asked::default();
-        let holders = self.all_holders(asset).await;
-        asked.add(&holders);
-        if let Some(found) = self.manifest(asset, holders).await? {
+        let holders = search.all_holders().await;
+        let has_dials = holders.iter().any(|holder| !holder.is_connected);
+        if let Some(found) = self.manifest(search, holders).await? {
             return Ok(found);
+        }
+        if !has_dials {
+            return Err(search.no_holder());
         }
 
         // Dialling the others takes seconds. A connected node may have been busy or just
         // reconnecting when it was asked.
         let connected = self.connected_nodes().await;
-        asked.add(&connected);
-        let found = self.manifest(asset, connected).await?;
-        found.ok_or_else(|| asked.no_holder(&self.store_view.derived()))
+        let found = self.manifest(search, connected).await?;
+        found.ok_or_else(|| search.no_holder())
     }
 
     /// Loads an asset's manifest from the store or from one of `holders`. Also returns the sender,
     /// if any. Returns `None` if nobody has sent it.
     ///
     /// A received manifest is verified against the catalog entry.
-    pub(super) async fn manifest(
+    async fn manifest(
         &self,
-        asset: &AssetFiles,
+        search: &Search<'_>,
         mut holders: Vec<Holder>,
     ) -> Result<Option<(Manifest, Option<Holder>)>, Failure> {
         let store = self.store.clone();
-        let id = asset.id();
+        let id = search.asset.id();
         if store.is_valid(&id) == Some(false) {
             return Err(checksum_mismatch());
         }
@@ -75,7 +76,7 @@ impl Assets {
             return Ok(Some((manifest, None)));
         }
 
-        let ask = |contact: Contact| self.ask_for_manifest(contact, asset);
+        let ask = |holder| self.ask_for_manifest(holder, search);
         match first_answer(&mut holders, ask).await {
             Some((sender, Ok(manifest))) => Ok(Some((manifest, Some(sender)))),
             Some((_, Err(refused))) => Err(Failure::new(
@@ -90,25 +91,24 @@ impl Assets {
     /// send the document that the entry names.
     async fn ask_for_manifest(
         &self,
-        contact: Contact,
-        asset: &AssetFiles,
+        holder: Holder,
+        search: &Search<'_>,
     ) -> Option<Result<Manifest, InvalidManifest>> {
-        let request = timeout(REQUEST_TIMEOUT, self.request_manifest(&contact, asset));
-        let document = request.await.ok()??;
-        match accept_manifest(&document, &asset.summary) {
+        let request = async {
+            let mut stream = session::open(self, &holder.contact).await?;
+            session::manifest(&mut stream, search.asset.id()).await
+        };
+        let answer = timeout(REQUEST_TIMEOUT, request).await.ok()??;
+        let document = search.record(&holder, answer)?;
+        match accept_manifest(&document, &search.asset.summary) {
             // A digest mismatch is the sender's offence. Any other error is in signed data, so the
             // publisher caused it.
             Err(InvalidManifest::Digest) => {
                 let offence = Offence::of(Reason::WrongGroup);
-                let _ = self.net.offended(contact.peer(), offence).await;
+                let _ = self.net.offended(holder.contact.peer(), offence).await;
                 None
             }
             accepted => Some(accepted),
         }
-    }
-
-    async fn request_manifest(&self, contact: &Contact, asset: &AssetFiles) -> Option<Vec<u8>> {
-        let mut stream = session::open(self, contact).await?;
-        session::manifest(&mut stream, asset.id()).await
     }
 }

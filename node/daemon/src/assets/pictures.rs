@@ -29,7 +29,7 @@ use kreisnetz_replica::storage::throttle;
 use tokio::sync::{Mutex, watch};
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 
-use super::holders::Holder;
+use super::holders::{Dials, Holder};
 use super::{Assets, session};
 use crate::pictures::{Role, convert};
 
@@ -485,7 +485,7 @@ impl Assets {
         source: &PictureSource,
         received: &mut u64,
     ) -> Result<Converted, Failure> {
-        let (manifest, mut holders) = self.locate(&source.files).await?;
+        let (manifest, mut holders) = self.locate(&source.files, Dials::Few).await?;
 
         let mut converted = Converted::default();
         let mut logos_left = 1;

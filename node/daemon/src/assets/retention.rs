@@ -2,7 +2,7 @@
 //!
 //! | the entry is | a copy | adopted files | own files |
 //! |---|---|---|---|
-//! | live | kept by its stewards | kept | kept |
+//! | live | kept by its keepers | kept | kept |
 //! | withdrawn or replaced | kept for 30 days | kept | kept for 30 days |
 //! | a former member's | kept while its catalog is stored | kept | |
 //! | erased | deleted | hidden | deleted |
@@ -34,7 +34,7 @@ use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::{Digest, PublisherId, Timestamp};
 use kreisnetz_query::FilesStatus;
-use kreisnetz_replica::derived::{Derived, Subject, copies};
+use kreisnetz_replica::derived::{Derived, Subject};
 use kreisnetz_replica::files::AssetFiles;
 use kreisnetz_replica::storage::throttle;
 use tokio::time::{Instant, sleep};
@@ -49,8 +49,8 @@ const REQUESTED_SECONDS: u64 = 7 * DAY;
 const UNSIGNED_SECONDS: u64 = 60 * 60;
 /// Minimum time between two checks for erased entries.
 const PAUSE_MIN: Duration = Duration::from_millis(50);
-/// The purpose of a copy that this node keeps without being a steward. It ranks behind all stewards.
-const EXTRA_COPY: Purpose = Purpose::Stewarded { position: u8::MAX };
+/// The purpose of a copy that this node keeps without being a keeper. It ranks behind all keepers.
+const EXTRA_COPY: Purpose = Purpose::Keeper { rank: u16::MAX };
 
 /// Each member's assets, with the state of its catalog when they were read.
 pub(super) type AssetCache = BTreeMap<PublisherId, (CatalogState, Vec<AssetFiles>)>;
@@ -156,8 +156,8 @@ pub(super) async fn hide_removed(assets: Assets) {
 
 impl Assets {
     /// Deletes the files that are no longer needed.
-    pub(crate) async fn tidy(&self, is_steward: bool) {
-        if let Err(error) = self.plan_round(is_steward, true).await {
+    pub(crate) async fn tidy(&self) {
+        if let Err(error) = self.plan_round(true).await {
             tracing::error!(%error, "housekeeping failed");
         }
     }
@@ -171,22 +171,30 @@ impl Assets {
     /// Updates the retention of all file sets, and returns the assets to fetch.
     pub(super) async fn plan_round(
         &self,
-        is_steward: bool,
         is_gc_due: bool,
     ) -> Result<Vec<(AssetFiles, Purpose)>, Failure> {
         let assets = self.clone();
         let round = move || {
             let mut known = assets.cache.lock().unwrap_or_else(PoisonError::into_inner);
-            assets.settle(&mut known, is_steward, is_gc_due)
+            assets.settle(&mut known, is_gc_due)
         };
         spawn_blocking(round).await.map_err(Failure::internal)?
     }
 
     /// Returns the data for the checks on files.
     pub(crate) fn status(&self) -> FilesStatus {
+        let lacking = self.lacking.borrow().clone();
+        let refused = lacking.values().filter(|lacking| lacking.has_no_room);
+        let unsupplied = lacking
+            .values()
+            .filter(|lacking| !lacking.has_no_room && !lacking.is_new());
         FilesStatus {
             kept: self.store.kept(),
-            refused: self.refused.borrow().values().cloned().collect(),
+            refused: refused
+                .map(|lacking| (lacking.set.clone(), lacking.purpose))
+                .collect(),
+            unsupplied: unsupplied.map(|lacking| lacking.set.clone()).collect(),
+            quota: self.store.quota().unwrap_or_default(),
             damaged: self.damaged.borrow().clone(),
             repairs: self.repairs.load(Ordering::Relaxed),
         }
@@ -213,13 +221,12 @@ impl Assets {
     fn settle(
         &self,
         known: &mut AssetCache,
-        is_steward: bool,
         mut is_gc_due: bool,
     ) -> Result<Vec<(AssetFiles, Purpose)>, Failure> {
         // Read the records before the catalogs, so that no record is newer than they are.
         let kept = self.store.kept();
         self.refresh_cache(known);
-        let facts = self.facts(known, &kept, is_steward)?;
+        let facts = self.facts(known, &kept)?;
 
         for (id, kept) in &kept {
             let next = self.decide(id, kept, &facts);
@@ -249,8 +256,8 @@ impl Assets {
         self.update_damaged();
         let missing = self.missing_assets(known, &facts);
         let ids: BTreeSet<Digest> = missing.iter().map(|(asset, _)| asset.id()).collect();
-        self.refused
-            .send_modify(|refused| refused.retain(|id, _| ids.contains(id)));
+        self.lacking
+            .send_modify(|lacking| lacking.retain(|id, _| ids.contains(id)));
         Ok(missing)
     }
 
@@ -313,28 +320,17 @@ impl Assets {
             .collect()
     }
 
-    /// Whether the last audit found no copy at any other member.
-    fn is_last_copy(&self, set: &FileSet) -> bool {
-        let own = self.store_view.membership().own;
-        let audit = copies::read(&self.store_view.reader, &set.publisher).remove(&set.manifest);
-        audit.is_some_and(|audit| !audit.has_holder_besides(&own))
-    }
-
-    fn facts(
-        &self,
-        known: &AssetCache,
-        kept: &BTreeMap<Digest, Kept>,
-        is_steward: bool,
-    ) -> Result<Facts, Failure> {
+    fn facts(&self, known: &AssetCache, kept: &BTreeMap<Digest, Kept>) -> Result<Facts, Failure> {
         let derived = self.store_view.derived();
         let own = self.store_view.membership().own;
         // A foreign head is stored together with its alarm, so the alarm is read after the catalogs.
         let trusted = self.trusted_sets(own)?;
         let adoptions = self.own_adoptions(&derived, own, kept);
 
-        self.update_candidates();
+        let mut ranks = self.ranks.lock().unwrap_or_else(PoisonError::into_inner);
+        ranks.set_candidates(self.candidates());
         let accepts_new_duties = !self.is_ranking_incomplete();
-        let purpose = |asset: &AssetFiles| {
+        let mut purpose = |asset: &AssetFiles| {
             let id = asset.id();
             if asset.subject.0 == own {
                 // What another machine has signed may come from a thief, so the quota applies.
@@ -342,18 +338,18 @@ impl Assets {
                 return Some(if is_trusted {
                     Purpose::Own
                 } else {
-                    Purpose::Stewarded { position: 0 }
+                    Purpose::Keeper { rank: 0 }
                 });
             }
 
-            let may_be_steward = is_steward && (accepts_new_duties || kept.contains_key(&id));
-            if may_be_steward && let Some(position) = self.stewardship().position(asset, own) {
-                return Some(Purpose::Stewarded { position });
+            let is_willing = self.keeps_copies && (accepts_new_duties || kept.contains_key(&id));
+            if is_willing && let Some(rank) = ranks.of(asset, own) {
+                return Some(Purpose::Keeper { rank });
             }
 
             // A node that runs a private version also keeps the current one. Otherwise peers could
             // tell from its answers that it has not updated.
-            let hides_version = may_be_steward
+            let hides_version = is_willing
                 && adoptions.private.contains(&asset.subject)
                 && !adoptions.sets.contains_key(&id);
             let is_extra = hides_version || (self.offers_files && asset.is_free);
@@ -494,12 +490,7 @@ impl Assets {
             return standing.wanted;
         }
         if kept.retention.purpose == Purpose::Unassigned {
-            if standing.requested_since.is_some() {
-                return Some(Purpose::Unassigned);
-            }
-            if kept.valid != Some(true) || !self.is_last_copy(&kept.set) {
-                return None;
-            }
+            return standing.requested_since.map(|_| Purpose::Unassigned);
         }
         if !standing.is_live {
             return standing.retired_purpose(kept.retention.purpose);
@@ -560,7 +551,7 @@ impl Assets {
     }
 
     /// Whether the stored catalog of its publisher names the set.
-    fn is_current(&self, set: &FileSet) -> bool {
+    pub(super) fn is_current(&self, set: &FileSet) -> bool {
         let current = self
             .leaf_of(set)
             .and_then(|leaf| self.files_of(set.publisher, &leaf.entry()?.0));
@@ -583,7 +574,7 @@ impl Assets {
     }
 
     /// Updates `known` with the assets of the publishers whose catalog has changed.
-    pub(super) fn refresh_cache(&self, known: &mut AssetCache) {
+    fn refresh_cache(&self, known: &mut AssetCache) {
         let derived = self.store_view.derived();
         let membership = self.store_view.membership();
         known
@@ -632,7 +623,7 @@ impl Assets {
                 entry.manifest()?;
                 let SanitisedEntry { entry, status } = entry.read(&writer);
                 let files = AssetFiles::from_entry(*publisher, &entry)?;
-                // Stewards are chosen regardless of software version, so they also keep files of
+                // Keepers are chosen regardless of software version, so they also keep files of
                 // entries they cannot interpret.
                 let is_valid = is_own || !matches!(status, Status::Invalid(_));
                 is_valid.then_some(files)

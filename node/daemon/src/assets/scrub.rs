@@ -1,5 +1,5 @@
 //! Reads all files once in four weeks, a share each day, so that damage is found while other copies
-//! are intact. An audit samples only one group.
+//! are intact.
 
 use std::time::{Duration, Instant};
 
@@ -28,7 +28,7 @@ pub(super) async fn run(assets: Assets) {
     let mut last_day = stored
         .and_then(|bytes| serde_json::from_slice(&bytes).ok())
         .unwrap_or(0);
-    sleep(assets.timing.audit_delay).await;
+    sleep(assets.timing.scrub_delay).await;
 
     loop {
         let today = assets.clock.now().as_seconds() / DAY_SECONDS;

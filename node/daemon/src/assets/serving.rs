@@ -28,6 +28,7 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::{Instant, sleep_until, timeout_at};
 use tracing::Instrument;
 
+use super::housekeeping::Lacking;
 use super::session::idle_deadline;
 
 /// Size of one write. The peer must accept each write within the idle timeout.
@@ -36,8 +37,10 @@ const WRITE_CHUNK_BYTES: usize = 128 * 1024;
 /// Serves files from the blob store.
 #[derive(Clone, Debug)]
 pub(crate) struct FileServer {
-    store: Arc<BlobStore>,
-    is_serving: watch::Sender<bool>,
+    pub(super) store: Arc<BlobStore>,
+    /// Requests wait until this is set.
+    pub(super) is_serving: watch::Sender<bool>,
+    pub(super) lacking: watch::Sender<BTreeMap<Digest, Lacking>>,
     /// The request rate limiter of each non-member. It is kept per peer, so that opening a new
     /// stream does not reset the limit.
     guest_limiters: Arc<Mutex<BTreeMap<PeerId, RequestLimiter>>>,
@@ -51,6 +54,7 @@ impl FileServer {
         Self {
             store,
             is_serving: watch::Sender::default(),
+            lacking: watch::Sender::default(),
             guest_limiters: Arc::default(),
             slots: Slots::new(),
             upload_limiter: UploadLimiter::new(loaded.config.assets.upload_rate.bytes()),
@@ -58,9 +62,15 @@ impl FileServer {
         }
     }
 
-    /// Returns the sender that starts the service. Requests wait until it is set.
-    pub(crate) fn is_serving(&self) -> watch::Sender<bool> {
-        self.is_serving.clone()
+    /// Whether `request` asks about a copy for which this node has no room. What it lacks for its own
+    /// use is no business of its peers.
+    fn has_no_room(&self, request: &TransferRequest) -> bool {
+        let is_refused = self
+            .lacking
+            .borrow()
+            .get(request.set())
+            .is_some_and(|lacking| lacking.has_no_room && lacking.purpose.is_copy());
+        is_refused && !matches!(request, TransferRequest::Groups { .. })
     }
 
     fn allows_guest_request(&self, guest: PeerId) -> bool {
@@ -215,6 +225,13 @@ impl FileServer {
                 _slot: None,
             }));
         };
+
+        if self.has_no_room(&request) {
+            return Ok(Some(PreparedResponse {
+                response: Response::without_body(TransferResponse::NoRoom),
+                _slot: Some(slot),
+            }));
+        }
 
         let store = Arc::clone(&self.store);
         let mut response =

@@ -101,18 +101,29 @@ pub(super) async fn open(assets: &Assets, contact: &Contact) -> Option<FileStrea
     }
 }
 
-/// Requests the manifest of `set`, and returns it without verifying it.
-pub(super) async fn manifest(stream: &mut FileStream, set: Digest) -> Option<Vec<u8>> {
-    let request = TransferRequest::Manifest { set };
-    write(stream, &request).await.ok()?;
-    let body = read_body(stream, MANIFEST_BYTES_MAX, IDLE_TIMEOUT).await;
-    body.ok()?
+/// What a peer says about a file set.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub(super) enum Answer<T> {
+    Has(T),
+    Lacks,
+    NoRoom,
 }
 
-pub(super) async fn have(stream: &mut FileStream, set: Digest) -> Option<Have> {
+/// Requests the manifest of `set`, and returns it without verifying it.
+pub(super) async fn manifest(stream: &mut FileStream, set: Digest) -> Option<Answer<Vec<u8>>> {
+    let request = TransferRequest::Manifest { set };
+    write(stream, &request).await.ok()?;
+    read_body(stream, MANIFEST_BYTES_MAX, IDLE_TIMEOUT)
+        .await
+        .ok()
+}
+
+pub(super) async fn have(stream: &mut FileStream, set: Digest) -> Option<Answer<Have>> {
     write(stream, &TransferRequest::Have { set }).await.ok()?;
     match read_header(stream, idle_deadline()).await.ok()? {
-        TransferResponse::Have(have) => Some(have),
+        TransferResponse::Have(Have { files: 0, bytes: 0 }) => Some(Answer::Lacks),
+        TransferResponse::Have(have) => Some(Answer::Has(have)),
+        TransferResponse::NoRoom => Some(Answer::NoRoom),
         _ => None,
     }
 }
@@ -142,30 +153,31 @@ pub(super) async fn read_slice(
 ) -> Result<Option<Vec<u8>>, PeerError> {
     let bytes = blob.slice_bytes(groups) as usize;
     match read_body(stream, bytes, idle_timeout).await? {
-        Some(slice) if slice.len() != bytes => Err(PeerError::Corrupt),
-        slice => Ok(slice),
+        Answer::Has(slice) if slice.len() != bytes => Err(PeerError::Corrupt),
+        Answer::Has(slice) => Ok(Some(slice)),
+        Answer::Lacks | Answer::NoRoom => Ok(None),
     }
 }
 
-/// Reads a response of at most `limit` bytes, both on the line and after inflating. Returns `None`
-/// if the peer does not have it.
+/// Reads a response of at most `limit` bytes, both on the line and after inflating.
 async fn read_body(
     stream: &mut FileStream<impl AsyncRead + Unpin>,
     limit: usize,
     idle_timeout: Duration,
-) -> Result<Option<Vec<u8>>, PeerError> {
+) -> Result<Answer<Vec<u8>>, PeerError> {
     let header = read_header(stream, Instant::now() + idle_timeout).await?;
     let FileStream { io, dictionary, .. } = stream;
     match header {
         TransferResponse::Follows(bytes) if bytes <= limit as u64 => {
-            read_bytes(io, bytes, idle_timeout).await.map(Some)
+            read_bytes(io, bytes, idle_timeout).await.map(Answer::Has)
         }
         TransferResponse::Deflated(bytes) if bytes <= limit as u64 => {
             let deflated = read_bytes(io, bytes, idle_timeout).await?;
             let body = dictionary.inflate(&deflated, limit);
-            body.map(Some).map_err(|_| PeerError::Corrupt)
+            body.map(Answer::Has).map_err(|_| PeerError::Corrupt)
         }
-        TransferResponse::Absent => Ok(None),
+        TransferResponse::Absent => Ok(Answer::Lacks),
+        TransferResponse::NoRoom => Ok(Answer::NoRoom),
         TransferResponse::Busy => Err(PeerError::Unavailable),
         _ => Err(PeerError::Corrupt),
     }

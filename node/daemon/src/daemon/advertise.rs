@@ -74,22 +74,27 @@ impl OwnAddresses {
         );
     }
 
-    /// Takes over the addresses that we last published, so that an embedded node, which listens
-    /// nowhere, does not erase them.
+    /// Takes over what the service has last published about itself. An embedded node listens nowhere
+    /// and keeps no copies, and must not change that.
     pub(super) fn keep_published(&self, store_view: &StoreView) {
         let reader = &store_view.reader;
         let own = store_view.membership().own;
-        let published = |peer_id: &str| {
+        let published = || {
             let leaf = reader.leaf(&own, &NODE_SLUG.parse().ok()?).ok()??;
-            let entry = Entry::parse(&reader.entry(&leaf.entry()?.0).ok()??).ok()?;
-            let view = entry.node()?;
-            let listed = view
-                .nodes()
-                .find(|listed| listed.peer_id() == Some(peer_id))?;
-            Some(listed.addresses().into_iter().map(str::to_owned).collect())
+            Entry::parse(&reader.entry(&leaf.entry()?.0).ok()??).ok()
         };
-        self.known
-            .send_modify(|node| node.addresses = published(&node.peer_id).unwrap_or_default());
+        let entry = published();
+        let view = entry.as_ref().and_then(Entry::node);
+
+        self.known.send_modify(|node| {
+            let listed = view.and_then(|view| {
+                view.nodes()
+                    .find(|listed| listed.peer_id() == Some(&node.peer_id))
+            });
+            let addresses = listed.map(|listed| listed.addresses()).unwrap_or_default();
+            node.addresses = addresses.into_iter().map(str::to_owned).collect();
+            node.keeps_copies = listed.is_some_and(|listed| listed.keeps_copies());
+        });
     }
 }
 
@@ -108,6 +113,7 @@ struct AddressConfig {
     accepts_inbound: bool,
     /// URL of the public page, if others may link to it.
     page: Option<String>,
+    keeps_copies: bool,
 }
 
 impl AddressConfig {
@@ -136,6 +142,7 @@ impl AddressConfig {
             external,
             rules,
             accepts_inbound: config.network.inbound,
+            keeps_copies: config.assets.keep_copies,
             page: Some(config.web.public.clone()).filter(|url| url.starts_with("https://")),
         })
     }
@@ -174,6 +181,7 @@ impl AddressConfig {
             addresses,
             proof: Some(self.proof),
             page: self.page.clone(),
+            keeps_copies: self.keeps_copies,
         }
     }
 }
@@ -301,6 +309,7 @@ mod tests {
     fn reach(external: &[&str], ranges: &[&str]) -> AddressConfig {
         let ranges: Vec<IpNet> = ranges.iter().map(|range| range.parse().unwrap()).collect();
         AddressConfig {
+            keeps_copies: true,
             peer_id: UELZEN.to_owned(),
             proof: Signature::from_bytes([7; 64]),
             external: addresses(external),
@@ -338,6 +347,7 @@ mod tests {
         assert_eq!(
             closed.this_node(&listening),
             LocalNode {
+                keeps_copies: true,
                 peer_id: UELZEN.to_owned(),
                 addresses: Vec::new(),
                 proof: Some(Signature::from_bytes([7; 64])),

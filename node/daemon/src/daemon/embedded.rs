@@ -1,7 +1,7 @@
 //! A node that runs inside another process: for the duration of one command, or in a test.
 //!
 //! The node of a command takes the home lock and serves the control API like any node. It accepts no connection from
-//! the network, logs nothing, fetches no files as a steward, and signs nothing unasked except the
+//! the network, logs nothing, fetches no files as a keeper, and signs nothing unasked except the
 //! merge after a fork.
 
 use std::fs::File;
@@ -175,10 +175,7 @@ fn run(
         let tasks = &node.supervisor;
         tasks.spawn_until_stop("watchdog", watchdog::run(node.clone(), None));
         if !home.is_reader() {
-            tasks.spawn_until_stop(
-                "files",
-                assets::serve_only(node.assets.clone(), node.is_steward()),
-            );
+            tasks.spawn_until_stop("files", assets::serve_only(node.assets.clone()));
         } else if has_web {
             tasks.spawn_until_stop("sync", node.clone().keep_synced());
         }

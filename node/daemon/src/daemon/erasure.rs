@@ -39,6 +39,6 @@ pub(super) async fn run(node: Node) {
 pub(super) async fn finish(node: &Node) {
     // The storage thread reports its own failure, and the next start tries again.
     if node.storage.purge().await.is_ok() && node.assets.has_erased_files() {
-        node.assets.tidy(node.is_steward()).await;
+        node.assets.tidy().await;
     }
 }

@@ -1,6 +1,5 @@
 //! Builds a node from its parts, for the service and for an embedded node alike.
 
-use std::sync::Arc;
 use std::thread::JoinHandle;
 
 use futures::FutureExt;
@@ -114,12 +113,18 @@ impl Startup {
 
         let book = AddressBook::new(store_view.clone());
         let files = kreisnetz_replica::files::open_store(&home, &config.assets)?;
-        let server = FileServer::new(Arc::clone(&files), &self.loaded);
-        let is_serving = server.is_serving();
+        let server = FileServer::new(files, &self.loaded);
 
         let (jobs, store_jobs) = mpsc::channel(STORE_JOBS_MAX);
-        let mut driver =
-            network::driver_settings(config, &home, &book, clock, delegation, jobs, server)?;
+        let mut driver = network::driver_settings(
+            config,
+            &home,
+            &book,
+            clock,
+            delegation,
+            jobs,
+            server.clone(),
+        )?;
         driver.network.proxy = self.proxy;
         driver.network.memory_bytes_max = self.memory_bytes_max;
         let contacts = driver.contacts.entry(AddressSource::Settings).or_default();
@@ -146,8 +151,9 @@ impl Startup {
             store_view.clone(),
             self.stop.clone(),
         );
-        let mut assets = Assets::new(files, net, book, storage, is_serving, clock, self.timing);
+        let mut assets = Assets::new(server, net, book, storage, clock, self.timing);
         assets.offers_files = config.web.offer_files;
+        assets.keeps_copies = config.assets.keep_copies;
         let node = Node::new(
             self.configured,
             home,

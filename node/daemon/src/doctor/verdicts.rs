@@ -78,7 +78,6 @@ pub fn adapt_hint(check: &mut Check, unreached: &[UnreachablePeer]) {
             no_peers_remedy(unreached).unwrap_or(msg!("doctor-no_peers-hint"))
         }
         Some(CheckId::AddressStale) => msg!("doctor-address_stale-hint"),
-        Some(CheckId::FewCopies) => msg!("doctor-few_copies-hint"),
         _ => return,
     };
     check.hint = Some(hint);
@@ -664,10 +663,6 @@ mod tests {
             for (id, hint) in [
                 (CheckId::NoPeers, msg!("check-no_peers-hint")),
                 (CheckId::AddressStale, msg!("check-address_stale-hint")),
-                (
-                    CheckId::FewCopies,
-                    msg!("check-few_copies-hint", first = "a/b"),
-                ),
             ] {
                 let mut check = Check::failed(id, id.summary(), hint);
                 adapt_hint(&mut check, &unreached);

@@ -254,13 +254,8 @@ fn add_files(scrape: &mut Scrape, data: &StatusData) {
     for (name, help, count) in [
         ("file_sets", "File sets that are kept", files.sets),
         (
-            "file_sets_few_copies",
-            "Kept file sets with too few confirmed copies",
-            files.few_copies,
-        ),
-        (
             "file_sets_no_copy",
-            "Kept file sets without a confirmed copy",
+            "File sets that should be kept, and that nobody supplies",
             files.no_copy,
         ),
         (

@@ -6,10 +6,9 @@ use std::time::{Duration, Instant};
 
 use kreisnetz_authoring::Announce;
 use kreisnetz_catalog::{Head, Rank, Ranked};
-use kreisnetz_identity::{Digest, PublisherId, Verified};
+use kreisnetz_identity::{PublisherId, Verified};
 use kreisnetz_net::handle::{NetworkEvent, NetworkHandle, NetworkStopped};
 use kreisnetz_replica::address_book::AddressBook;
-use kreisnetz_replica::derived::copies;
 use kreisnetz_replica::storage::{PublishedHead, StoreView};
 use libp2p::PeerId;
 use tokio::sync::broadcast::error::RecvError;
@@ -105,13 +104,6 @@ impl Announce for Announcer {
             let _ = self.heads.send(Command::Reconcile);
         }
         self.book.members(&holders.of(head.rank()))
-    }
-
-    fn files_held_by(&self, manifest: &Digest) -> u64 {
-        let own = self.store_view.membership().own;
-        let audit = copies::read(&self.store_view.reader, &own).remove(manifest);
-        let holders = audit.into_iter().flat_map(|audit| audit.holders);
-        holders.filter(|id| *id != own).count() as u64
     }
 
     async fn is_connected(&self) -> bool {

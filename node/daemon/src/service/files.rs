@@ -16,7 +16,7 @@ use kreisnetz_query::{PermittedAsset, Requester};
 use tokio::sync::watch;
 
 use super::{Handler, Node};
-use crate::assets::{Archive, FileSelection};
+use crate::assets::{Archive, FileSelection, entry_changed};
 
 impl Handler for ResolveRequest {
     async fn handle(self, node: &Node) -> ApiResult<ResolveData> {
@@ -106,6 +106,7 @@ impl Node {
         let asset = self
             .asset(request.reference, request.entry, requester)
             .await?;
+        require_manifest(&asset, request.manifest)?;
         self.assets.encoded_manifest(&asset).await.map(Cbor)
     }
 
@@ -118,6 +119,7 @@ impl Node {
         let asset = self
             .asset(request.reference, request.entry, requester)
             .await?;
+        require_manifest(&asset, request.manifest)?;
         self.assets.open_file(&asset, &request.path).await
     }
 
@@ -138,6 +140,7 @@ impl Node {
         let asset = self
             .asset(request.reference, request.entry, requester)
             .await?;
+        require_manifest(&asset, request.manifest)?;
         let archive = self.assets.archive(&asset).await?;
         spawn_blocking(move || archive.verify().map(|()| archive))
             .await
@@ -164,4 +167,16 @@ impl Node {
         self.read(move |catalogs| catalogs.open_asset(&reference, digest, requester))
             .await
     }
+}
+
+/// Fails if the entry has got other files since a client `fetched` it.
+fn require_manifest(asset: &PermittedAsset, fetched: Option<String>) -> Result<(), Failure> {
+    let current = asset
+        .files
+        .as_ref()
+        .map(|files| files.summary.digest.to_string());
+    if fetched.is_some() && fetched != current {
+        return Err(entry_changed(&asset.reference));
+    }
+    Ok(())
 }

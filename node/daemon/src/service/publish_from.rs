@@ -10,7 +10,7 @@ use kreisnetz_replica::files::{AssetFiles, OwnFiles};
 use tokio::sync::watch;
 
 use super::Node;
-use crate::assets::{FetchCause, FileSelection};
+use crate::assets::FileSelection;
 
 /// Files that cannot be fetched are reported as warnings.
 pub(super) async fn run(
@@ -63,7 +63,7 @@ async fn copy_files(node: &Node, original: Subject, copy: &Entry) -> Result<(), 
     let progress = watch::Sender::default();
     let fetched = node
         .assets
-        .fetch(&source, &FileSelection::All, FetchCause::Request, &progress);
+        .fetch_patiently(&source, &FileSelection::All, &progress);
     let manifest = fetched.await?.manifest;
 
     blocking(move || {

@@ -237,7 +237,7 @@ impl Node {
             self.storage.run_daily_tasks().await?;
         }
         if is_embedded && !self.assets.store().kept().is_empty() {
-            self.assets.tidy(self.is_steward()).await;
+            self.assets.tidy().await;
         }
 
         let home = self.home.clone();

@@ -69,10 +69,10 @@ settings! {
 
     /// Storage of asset files.
     assets: Assets {
-        /// Space for the copies that are kept for other publishers. Own and adopted files do not count.
+        /// Space for other publishers' files; each gets at most a quarter. Own and adopted files do not count.
         total: Size = "64GiB", Text(SIZE);
         /// Keep copies of other publishers' files.
-        steward: bool = true, Bool;
+        keep_copies: bool = true, Bool;
         /// Upload limit per second, such as "2MiB".
         upload_rate: Rate = "none", Text(RATE);
         /// Disk space that the files of others leave free.

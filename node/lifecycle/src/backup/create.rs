@@ -7,14 +7,14 @@ use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{BackupData, KeptFiles, Moment};
+use kreisnetz_home::Home;
 use kreisnetz_home::identity_file;
-use kreisnetz_home::{Home, backup_files};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_replica::files::AssetFiles;
 
 use super::access::access;
 use super::archive::Writer;
-use super::foreign::{ForeignSet, Room, select};
+use super::foreign::{Room, select};
 use super::members::{Member, list_members};
 use super::{CATALOG, METADATA, Metadata, SCHEMA};
 use super::{MEMBERS_MAX, files};
@@ -59,12 +59,6 @@ pub fn create(
             .saturating_sub(own_members),
     };
     let (foreign, left_out) = select(&home.blobs(), kept, room)?;
-    let saved = foreign
-        .iter()
-        .filter(|set| set.with_files)
-        .filter_map(ForeignSet::set)
-        .map(|set| set.id())
-        .collect();
 
     let sets = files::saved_sets(&assets, &foreign);
     let metadata = Metadata {
@@ -91,7 +85,7 @@ pub fn create(
     let written = contents.write(file, target, now);
 
     // On failure, `output` must be dropped with the rights that can delete it.
-    let data = access(loaded, target, move || {
+    access(loaded, target, move || {
         written?;
         // Read the file back to detect corruption now, rather than during a restore.
         let verified = VerifiedBackup::open(output.path())?;
@@ -103,9 +97,7 @@ pub fn create(
             lacking_files,
             ..verified.data
         })
-    })?;
-    backup_files::record_saved_sets(&home, &saved)?;
-    Ok(data)
+    })
 }
 
 /// Returns the files that the entries of `own` in the bundle `catalog` declare.

@@ -46,14 +46,9 @@ pub(super) fn saved_sets(own: &[AssetFiles], foreign: &[ForeignSet]) -> Vec<Save
         with_files: true,
     });
     let foreign = foreign.iter().filter_map(|foreign| {
-        let purpose = if foreign.adopted {
-            Purpose::Adopted
-        } else {
-            Purpose::Unassigned
-        };
         Some(SavedSet {
             set: foreign.set()?,
-            purpose,
+            purpose: Purpose::Adopted,
             with_files: foreign.with_files,
         })
     });
@@ -167,11 +162,7 @@ impl VerifiedBackup {
             };
             let id = set.id();
             if store.manifest(&id).map_err(failed)?.is_none() {
-                match purpose {
-                    // Without a stamp, a copy would be dropped before its catalog has come back.
-                    Purpose::Unassigned => store.request(&set, manifest).map_err(failed)?,
-                    _ => store.keep(&set, manifest, purpose).map_err(failed)?,
-                }
+                store.keep(&set, manifest, purpose).map_err(failed)?;
             }
             store.hold(&id, &imported).map_err(failed)?;
             // Each member was chosen by its SHA-256, and verified by its BLAKE3.

@@ -15,13 +15,12 @@ const MEMBER_OVERHEAD_BYTES: u64 = 1_280;
 /// Maximum number of sets. Their list must fit into the metadata.
 const SETS_MAX: usize = 10_000;
 
-/// A file set of another publisher, as the metadata lists it.
+/// An adopted file set, as the metadata lists it.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub(super) struct ForeignSet {
     publisher: String,
     slug: Slug,
     manifest: String,
-    pub(super) adopted: bool,
     /// Whether the backup has the files. Otherwise the manifest lets a restored node fetch them.
     pub(super) with_files: bool,
 }
@@ -55,7 +54,7 @@ impl Room {
     }
 }
 
-/// Returns the adopted and the irreplaceable sets of `files` that fit into `room`, and the slugs of the
+/// Returns the adopted sets of `files` that fit into `room`, and the slugs of the
 /// irreplaceable ones that do not.
 pub(super) fn select(
     blobs: &Path,
@@ -69,17 +68,13 @@ pub(super) fn select(
         .map_err(|error| write_failure(&error))?
         .into_iter()
         .collect();
-    let is_adopted = |id: &Digest| files.adopted.contains(&id.to_string());
-    records.sort_by_cached_key(|(id, kept)| (!is_adopted(id), kept.size()));
+    records.retain(|(id, _)| files.adopted.contains(&id.to_string()));
+    records.sort_by_key(|(_, kept)| kept.size());
 
     let mut selected = Vec::new();
     let mut left_out = Vec::new();
     for (id, kept) in records {
-        let adopted = is_adopted(&id);
         let with_files = files.irreplaceable.contains(&id.to_string());
-        if !adopted && !with_files {
-            continue;
-        }
         let Some(manifest) = read_manifest(blobs, &id).map_err(|error| write_failure(&error))?
         else {
             continue;
@@ -100,7 +95,6 @@ pub(super) fn select(
                 publisher: publisher.to_string(),
                 slug,
                 manifest: manifest.to_string(),
-                adopted,
                 with_files,
             });
         } else if with_files {

@@ -1,7 +1,6 @@
 //! Fetches the charter and the county's identity and catalog from peers, connecting as a guest. All
 //! responses are verified, so a dishonest peer can only withhold data.
 
-use std::collections::BTreeSet;
 use std::net::IpAddr;
 use std::time::Duration;
 
@@ -14,6 +13,7 @@ use kreisnetz_api::i18n::msg;
 use kreisnetz_catalog::{
     Chain, Charter, Head, Leaf, LeafTree, Rank, Ranked, Since, parse_head, verify_head,
 };
+use kreisnetz_home::Home;
 use kreisnetz_identity::{Identity, NetworkId, PublicKey, PublisherId, Verified};
 use kreisnetz_net::client::Client;
 use kreisnetz_net::dial_rules::DialRules;
@@ -25,6 +25,7 @@ use tokio::runtime::{Builder, Runtime};
 use tokio::time::timeout;
 
 use super::Catalog;
+use crate::connect::invited_contacts;
 use crate::outbound;
 use kreisnetz_home::config::LoadedConfig;
 
@@ -99,8 +100,7 @@ impl Peers {
         let contacts = if offline {
             Vec::new()
         } else {
-            let mut known =
-                crate::connect::invited_contacts(&kreisnetz_home::Home::new(loaded.home()))?;
+            let mut known = invited_contacts(&Home::new(loaded.home()))?;
             known.extend_from_slice(stored);
             choose_contacts(&settings.bootstrap, charter, own, &known)
         };
@@ -274,13 +274,13 @@ fn choose_contacts(
         .filter(|trustee| Some(trustee.publisher()) != own)
         .flat_map(|trustee| &trustee.addresses);
     let addresses = bootstrap.iter().chain(trustee_addresses);
-    let mut contacts =
-        Contact::merged(addresses.filter_map(|address| Contact::parse(address).ok()));
-    contacts.extend_from_slice(stored);
+    let configured = addresses.filter_map(|address| Contact::parse(address).ok());
+    let all: Vec<Contact> = configured.chain(stored.iter().cloned()).collect();
+    // A peer may have left the address that the charter names, so all of its addresses are tried.
+    let mut contacts = Contact::merged(all.clone());
+    contacts.sort_by_cached_key(|contact| all.iter().position(|one| one.peer() == contact.peer()));
 
     contacts.retain(|contact| !contact.addresses().is_empty());
-    let mut seen = BTreeSet::new();
-    contacts.retain(|contact| seen.insert(contact.peer()));
     contacts.truncate(PEERS_MAX);
     contacts
 }

@@ -68,7 +68,6 @@ impl QueryView {
             // total size are known.
             files: Vec::new(),
             first_file: first_file(found),
-            copies: self.copies(found),
             adopters_list: Vec::new(),
             ended_list: Vec::new(),
             costs: usage.costs,

@@ -266,7 +266,6 @@ impl PageSource for PublicView {
         let mut response = redact(self.view.show(request))?;
         let data = &mut response.data;
         require_listed(&data.entry.kind)?;
-        data.copies = None;
         data.files = self.files(&request.reference).unwrap_or_default();
         if !data.files.is_empty()
             && let Ok(asset) = self.asset(&request.reference)

@@ -68,7 +68,6 @@ impl QueryView {
         if let Some(own) = own {
             check_own_catalog(&mut checks, own, keys, self.now);
             self.check_membership(&mut checks, own, context.node.is_some());
-            self.check_copies(&mut checks);
             self.check_upkeep(&mut checks);
             self.check_backup(&mut checks, own, context, home);
         }
@@ -269,7 +268,7 @@ impl QueryView {
                     kept,
                     names
                 ),
-                msg!("check-copies_full-hint"),
+                msg!("check-copies_full-hint", quota = Value::size(files.quota)),
             );
         }
     }

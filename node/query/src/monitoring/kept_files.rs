@@ -1,4 +1,4 @@
-//! The file sets that this node keeps: how many copies they have, and which would be lost with it.
+//! The file sets that this node keeps: what is missing or damaged, and what a backup needs.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,19 +7,24 @@ use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_blobs::{FileSet, Kept, Purpose};
 use kreisnetz_entries::vocabulary::Stage;
-use kreisnetz_home::{Home, backup_files};
-use kreisnetz_identity::{Digest, PublisherId};
-use kreisnetz_replica::derived::copies::{self, Audit, Audits};
+use kreisnetz_identity::Digest;
+use kreisnetz_replica::derived::visits::{self, Visit};
 
 use crate::QueryView;
-use crate::monitoring::copies::{LISTED_MAX, LOW_COPIES_GRACE_SECONDS};
 use crate::sources::running_node::FilesStatus;
+
+/// Time that the keepers have to fetch our files before `status` warns.
+const KEEPER_GRACE_SECONDS: u64 = 120;
+/// Maximum number of entries that a check names.
+const LISTED_MAX: usize = 5;
 
 /// The figures for `status`, and the entries for which each check fails.
 #[derive(Default)]
 pub(crate) struct Survey {
     pub(crate) figures: KeptFiles,
     failed: BTreeMap<FileCheck, BTreeSet<String>>,
+    /// The keepers that have no room for our own files.
+    without_room: BTreeSet<String>,
 }
 
 /// The health checks that a set of files can fail.
@@ -28,7 +33,7 @@ enum FileCheck {
     FilesToDelete,
     FilesDamaged,
     NoCopy,
-    LastCopy,
+    NoKeeper,
     CopiesRefused,
 }
 
@@ -62,11 +67,17 @@ impl Survey {
                     msg!("check-no_copy", names),
                     msg!("check-no_copy-hint", first),
                 ),
-                FileCheck::LastCopy => checks.report(
-                    CheckId::LastCopy,
-                    msg!("check-last_copy", names),
-                    msg!("check-last_copy-hint"),
-                ),
+                FileCheck::NoKeeper => {
+                    let hint = if self.without_room.is_empty() {
+                        msg!("check-no_keeper-hint")
+                    } else {
+                        msg!(
+                            "hint-no_holder-no_room",
+                            names = Value::list(&self.without_room)
+                        )
+                    };
+                    checks.report(CheckId::NoKeeper, msg!("check-no_keeper", names), hint);
+                }
                 FileCheck::CopiesRefused => checks.report(
                     CheckId::CopiesRefused,
                     msg!("check-copies_refused", names),
@@ -79,19 +90,13 @@ impl Survey {
 
 impl QueryView {
     /// `running` is `None` for a stopped node, whose records are read from its home.
-    pub(crate) fn survey_files(&self, running: Option<&FilesStatus>, home: &Home) -> Survey {
+    pub(crate) fn survey_files(&self, running: Option<&FilesStatus>) -> Survey {
         let files = running.cloned().unwrap_or_else(|| FilesStatus {
             kept: kreisnetz_blobs::read_all(&self.blobs).unwrap_or_default(),
             ..FilesStatus::default()
         });
-        let backed_up = backup_files::saved_sets(home);
-        let mut audits: BTreeMap<PublisherId, Audits> = BTreeMap::new();
-        let mut audit_of = |set: &FileSet| {
-            let all = audits
-                .entry(set.publisher)
-                .or_insert_with(|| copies::read(&self.reader, &set.publisher));
-            all.get(&set.manifest).cloned()
-        };
+        let visits = visits::read(&self.reader);
+        let mut without_room = BTreeSet::new();
         let mut failed: BTreeMap<FileCheck, BTreeSet<String>> = BTreeMap::new();
         let mut fail = |check, set: &FileSet| {
             failed
@@ -101,9 +106,9 @@ impl QueryView {
         };
         let mut figures = KeptFiles {
             repairs: files.repairs,
+            no_copy: files.unsupplied.len() as u64,
             ..KeptFiles::default()
         };
-        let possible = self.possible_copies();
         let adopted = self.adopted_sets();
 
         for (id, kept) in &files.kept {
@@ -117,48 +122,42 @@ impl QueryView {
                 continue;
             }
 
-            let audit = audit_of(set);
-            let copies = audit.as_ref().and_then(|audit| self.settled_copies(audit));
-            let is_damaged = files.damaged.contains(id);
             figures.sets += 1;
-            if is_damaged {
+            if files.damaged.contains(id) {
                 figures.damaged += 1;
+                if is_adopted || set.publisher == self.membership.own {
+                    fail(FileCheck::FilesDamaged, set);
+                }
             }
-            match copies {
-                Some(0) => figures.no_copy += 1,
-                Some(count) if count < possible => figures.few_copies += 1,
-                _ => {}
-            }
-
-            let is_own = set.publisher == self.membership.own;
-            let is_saved = backed_up.contains(id);
-            let is_alone = !is_own
-                && audit.is_some_and(|audit| !audit.has_holder_besides(&self.membership.own));
-            // A damaged copy stays on the list, so that the backup which has it is not rotated away.
-            let is_last = is_alone && (is_saved || !is_damaged);
-            if kept.valid == Some(true) && (is_last || (is_adopted && !self.is_on_offer(set))) {
-                figures.irreplaceable.push(id.to_string());
-            }
-
             if is_adopted {
                 figures.adopted.push(id.to_string());
+                if kept.valid == Some(true) && !self.is_on_offer(set) {
+                    figures.irreplaceable.push(id.to_string());
+                }
             }
-
-            if is_damaged && (is_own || is_adopted || is_saved) {
-                fail(FileCheck::FilesDamaged, set);
-            } else if is_alone && copies == Some(0) {
-                fail(FileCheck::NoCopy, set);
-            } else if is_last && copies.is_some() && !is_saved {
-                fail(FileCheck::LastCopy, set);
+            if let Some(visit) = visits.get(id)
+                && self.lacks_keeper(visit)
+                && self.is_on_offer(set)
+            {
+                fail(FileCheck::NoKeeper, set);
+                without_room.extend(visit.without_room.iter().map(|id| self.derived.slug_of(id)));
             }
         }
 
-        for set in &files.refused {
-            if audit_of(set).is_some_and(|audit| !audit.has_holder_besides(&set.publisher)) {
+        for set in &files.unsupplied {
+            fail(FileCheck::NoCopy, set);
+        }
+        for (set, purpose) in &files.refused {
+            // Full nodes keep the sets for which they rank first, so nobody else will step in.
+            if *purpose == (Purpose::Keeper { rank: 0 }) {
                 fail(FileCheck::CopiesRefused, set);
             }
         }
-        Survey { figures, failed }
+        Survey {
+            figures,
+            failed,
+            without_room,
+        }
     }
 
     /// Returns the sets that we have adopted from others. Their records say so only after the node's
@@ -173,15 +172,10 @@ impl QueryView {
             .collect()
     }
 
-    /// Returns the number of confirmed copies, unless it has only just fallen or the audit is too old.
-    fn settled_copies(&self, audit: &Audit) -> Option<usize> {
-        if audit
-            .low_since
-            .is_some_and(|since| self.now.since(since) < LOW_COPIES_GRACE_SECONDS)
-        {
-            return None;
-        }
-        audit.copies(&self.membership, self.now)
+    /// Whether no keeper has our files, although they have had their time or have refused.
+    fn lacks_keeper(&self, visit: &Visit) -> bool {
+        let is_overdue = self.now.since(visit.at) >= KEEPER_GRACE_SECONDS;
+        visit.is_refused() || (visit.holders.is_empty() && is_overdue)
     }
 
     /// Whether the set is erased or blocked. The record of a stopped node may not say so yet.

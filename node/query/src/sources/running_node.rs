@@ -9,7 +9,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::Component;
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{File, PeerItem, TrafficStatus, UnreachablePeer};
-use kreisnetz_blobs::{FileSet, Kept};
+use kreisnetz_blobs::{FileSet, Kept, Purpose};
 use kreisnetz_catalog::Position;
 use kreisnetz_entries::manifest::{FileMode, ManifestFile};
 use kreisnetz_home::SpaceLevel;
@@ -110,7 +110,11 @@ pub struct FilesStatus {
     /// The file sets, by id.
     pub kept: BTreeMap<Digest, Kept>,
     /// The copies that this node should keep, and has no room for.
-    pub refused: Vec<FileSet>,
+    pub refused: Vec<(FileSet, Purpose)>,
+    /// The sets that this node should keep, and that nobody supplies.
+    pub unsupplied: Vec<FileSet>,
+    /// Bytes that this node keeps for one publisher, and fetches for it in a day.
+    pub quota: u64,
     /// The sets that were complete, and now lack something.
     pub damaged: BTreeSet<Digest>,
     /// Number of sets that were repaired since the start.

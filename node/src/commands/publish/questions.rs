@@ -482,7 +482,13 @@ async fn published_files(client: &Client, earlier: &DraftText) -> Option<Vec<Fil
         ..FetchRequest::default()
     };
     let progress = watch::Sender::new(FetchProgress::default());
-    Some(client.fetch(&request, &progress).await.ok()?.files)
+    Some(
+        client
+            .fetch(&request, std::time::Duration::ZERO, &progress)
+            .await
+            .ok()?
+            .files,
+    )
 }
 
 /// A title that the author has typed says more than the name of the file.

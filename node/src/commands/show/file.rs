@@ -72,6 +72,7 @@ pub(super) async fn run(
         let request = FileRequest {
             reference: fetched.reference.clone(),
             entry: fetched.entry.clone(),
+            manifest: fetched.manifest.clone(),
             despite_recall: args.despite_recall,
             path,
         };

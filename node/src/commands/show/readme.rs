@@ -141,9 +141,10 @@ async fn load(session: &mut Session<'_>, reference: &str) -> Result<Readme, Fail
     let path = file.path.as_untrusted().to_owned();
     request.path = Some(path.clone());
     request.dry_run = false;
-    fetch(session, &client, &request).await?;
+    let fetched = fetch(session, &client, &request).await?;
 
     let request = FileRequest {
+        manifest: fetched.manifest,
         reference: reference.to_owned(),
         path,
         ..FileRequest::default()

@@ -106,10 +106,6 @@ fn kuubu(language: Language) -> ApiResponse<ShowData> {
         contact: None,
         links: Vec::new(),
         files: Vec::new(),
-        copies: Some(kreisnetz_api::Copies {
-            confirmed: 6,
-            checked: "2026-11-23T09:00:00Z".parse().unwrap(),
-        }),
         adopters_list: Vec::new(),
         tasks_list: Vec::new(),
         related_list: Vec::new(),
@@ -267,7 +263,7 @@ fn explains_empty_file_list() {
     data.files.clear();
     let text = show::render_files(&data, &screen);
     assert!(
-        text.contains("6 confirmed copies") && text.contains("not available here"),
+        text.contains("3 files") && text.contains("not available here"),
         "{text}"
     );
     data.entry.files = None;
@@ -288,10 +284,7 @@ fn renders_entry_in_both_languages() {
     assert_snapshot!(view(&kuubu(Language::English), &screen(Language::English)));
     assert_snapshot!(view(&kuubu(Language::German), &screen(Language::German)));
     let all = show::render_files(&kuubu(Language::English).data, &screen(Language::English));
-    assert!(
-        all.contains("3 files, 148 MB, 6 confirmed copies (23 Nov 2026)"),
-        "{all}"
-    );
+    assert!(all.contains("3 files, 148 MB"), "{all}");
 }
 
 #[test]

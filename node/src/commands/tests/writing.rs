@@ -192,9 +192,7 @@ fn warns_if_files_have_no_replicas() {
         &screen(Language::German),
     );
     assert!(
-        text.contains(
-            "\nDie Dateien von kuubu haben auch 5 andere Knoten. → kreisnetz zeige uelzen/kuubu\n"
-        ),
+        text.contains("\nDie Dateien von kuubu haben auch 5 andere Knoten.\n"),
         "{text}"
     );
 }

@@ -72,7 +72,7 @@ impl<'a> Downloads<'a> {
             if asset.requests() > 0 {
                 Ok(())
             } else {
-                Err("the steward has not fetched the file".to_owned())
+                Err("the keeper has not fetched the file".to_owned())
             }
         })?)
     }

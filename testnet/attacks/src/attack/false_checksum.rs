@@ -15,7 +15,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     forged.sha256 = cbor::sha256(b"a file that everybody trusts");
     let downloads = Downloads::start(stage, &[forged.clone(), valid.clone()])?;
 
-    // The steward fetches the assets in either order.
+    // The keeper fetches the assets in either order.
     downloads.wait_for_fetch(&forged)?;
     let served = downloads.settle(&forged, 0)?;
     let fetched = forged.requests();

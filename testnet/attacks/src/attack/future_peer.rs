@@ -74,11 +74,11 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
         }
     }
 
-    // The other stewards get the files from the first one.
+    // The other keepers get the files from the first one.
     for asset in &assets {
         let reference = format!("{}/{}", hex::encode(member.id), asset.slug);
         nodes[0].poll_until(&["show", &reference], TIMEOUT, |_| {
-            expect(asset.requests() > 0, "no steward has fetched the file")
+            expect(asset.requests() > 0, "no keeper has fetched the file")
         })?;
     }
     let mut points = offence_points(&nodes)?;

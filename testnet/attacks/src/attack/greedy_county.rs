@@ -1,12 +1,12 @@
 //! A county fills its catalog to the limit. Most entries are adoptions of distinct products, which
 //! cost the most memory. The remaining bytes are distinct words with the same first letter, which cost
-//! the search the most. The quota for files is filled with as many files as it allows.
+//! the search the most. It also publishes as many files as a quota of 2 GiB allows.
 
 use std::io;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use kreisnetz_catalog::{CATALOG_BYTES_MAX, ENTRIES_MAX, FILE_QUOTA_BYTES};
+use kreisnetz_catalog::{CATALOG_BYTES_MAX, ENTRIES_MAX};
 use kreisnetz_testnet::failure::Failure;
 use kreisnetz_testnet::home;
 use kreisnetz_testnet::measurement::Measurement;
@@ -37,6 +37,8 @@ const MEMORY_MAX: u64 = 256;
 pub(super) const FULL_MEMORY_MAX: u64 = 384;
 /// Number of distinct words in each long description.
 const WORDS: u64 = 1_400;
+/// The quota of one publisher at a node with 8 GiB of room.
+const FILE_QUOTA_BYTES: u64 = 2 << 30;
 /// The least that a file counts against its publisher's quota.
 const FILE_CLAIM: u64 = 16 << 10;
 /// Number of files in each set.

@@ -26,9 +26,9 @@ const TIMEOUT: Duration = Duration::from_secs(40);
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let mut victims = Victims::found(stage, &[])?;
     for node in 1..victims.network.testnet.nodes.len() {
-        // Disable stewarding. Otherwise the files would be fetched before the adoption that we want
+        // Keep no copies. Otherwise the files would be fetched before the adoption that we want
         // to measure.
-        victims.set(node, "assets.steward", "false")?;
+        victims.set(node, "assets.keep_copies", "false")?;
     }
     victims.run()?;
 

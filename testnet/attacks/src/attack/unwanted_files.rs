@@ -1,4 +1,4 @@
-//! A member tries to abuse its stewards as a file host. It attaches files to an invalid entry. It
+//! A member tries to abuse its keepers as a file host. It attaches files to an invalid entry. It
 //! also tries to keep its files available after it has been blocked.
 
 use kreisnetz_testnet::failure::Failure;

@@ -114,7 +114,7 @@ pub(crate) fn found(
             ("network.listen", listen.as_str()),
             ("network.private_ranges", "[\"127.0.0.0/8\"]"),
             // Fetch only adopted files, without a rate limit.
-            ("assets.steward", "false"),
+            ("assets.keep_copies", "false"),
             ("assets.upload_rate", "none"),
             ("assets.total", "32GiB"),
         ] {

@@ -78,7 +78,8 @@ const REF: &str = "uelzen/kuubu";
 fn town(count: usize, uploads: &str) -> Town {
     let town = Town::founded(count);
     for node in &town.nodes {
-        node.run(&["config", "set", "assets.steward", "false"]).ok();
+        node.run(&["config", "set", "assets.keep_copies", "false"])
+            .ok();
         node.run(&["config", "set", "assets.upload_rate", uploads])
             .ok();
     }
@@ -675,7 +676,7 @@ fn adopter_keeps_the_files_of_a_blocked_publisher_to_itself() {
     adopt(&town.nodes[1], &[]).ok();
     let shown = || town.nodes[2].run(&["show", REF, "--json"]).ok().json();
     wait_for("the adopter", || {
-        shown()["data"]["copies"]["confirmed"] == 2
+        shown()["data"]["adopters_list"][0].is_object()
     });
     town.nodes[0].stop();
     let (adopter, other) = (&town.nodes[1], &town.nodes[2]);

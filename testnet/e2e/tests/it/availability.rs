@@ -42,14 +42,15 @@ fn adopt(node: &Node, extra: &[&str]) -> CommandOutput {
     node.run(&arguments)
 }
 
-fn copies(node: &Node) -> Value {
-    node.run(&["show", HEIDEHELFER, "--json"]).json()["data"]["copies"]["confirmed"].take()
-}
-
-fn wait_copies(node: &Node, count: u64) {
-    wait_for(&format!("{count} copies at {}", node.slug), || {
-        copies(node) == count
-    });
+fn wait_held(node: &Node, reference: &str) {
+    wait_for(
+        &format!("the files of {reference} at {}", node.slug),
+        || {
+            let shown = node.run(&["show", reference, "--json"]).json();
+            let files = &shown["data"]["files"];
+            files["bytes"].is_u64() && files["held_bytes"] == files["bytes"]
+        },
+    );
 }
 
 #[track_caller]
@@ -86,18 +87,18 @@ fn assert_listed_as_silent(port: u16) {
 #[ignore = "slow: simulates ten years on real nodes"]
 fn content_remains_available_after_original_hosts_go_offline() {
     let mut town = Town::founded(4);
-    let steward = 1;
+    let keeper = 1;
     let survivor = 2;
     let adopter = 3;
     let port = free_port();
-    set(&town.nodes[survivor], "assets.steward", "false");
+    set(&town.nodes[survivor], "assets.keep_copies", "false");
     set(&town.nodes[survivor], "web.enabled", "true");
     set(
         &town.nodes[survivor],
         "web.listen",
         &format!("127.0.0.1:{port}"),
     );
-    set(&town.nodes[adopter], "assets.steward", "false");
+    set(&town.nodes[adopter], "assets.keep_copies", "false");
     set(&town.nodes[adopter], "network.inbound", "false");
     copy_demo_content(&town.nodes[0], "uelzen");
     for (_, county) in &COUNTIES[1..] {
@@ -116,27 +117,17 @@ fn content_remains_available_after_original_hosts_go_offline() {
         &["--stage", "operation", "--operating-model", "self-hosted"],
     )
     .ok();
-    wait_copies(&town.nodes[survivor], 3);
+    wait_held(&town.nodes[keeper], HEIDEHELFER);
+    town.nodes[survivor].run(&["sync"]).ok();
     for node in &mut town.nodes {
         node.stop();
     }
-    assert_eq!(copies(&town.nodes[survivor]), 3, "confirmations are stored");
 
-    // The steward claims to have the files, but sends wrong bytes.
     town.advance_days(2);
-    town.nodes[steward].start_with(&[("KREISNETZ_TEST_FILES", "corrupt")]);
-    for place in [adopter, survivor] {
-        town.nodes[place].start();
-    }
-    town.nodes[survivor].wait_ready();
-    wait_copies(&town.nodes[survivor], 1);
-    for node in &mut town.nodes[1..] {
-        node.stop();
-    }
 
-    // From here on, the publisher and its steward are offline. At first, the only copy of the files
+    // From here on, the publisher and its keeper are offline. At first, the only copy of the files
     // is on a node behind a firewall. After 400 days, that node goes offline too.
-    set(&town.nodes[survivor], "assets.steward", "true");
+    set(&town.nodes[survivor], "assets.keep_copies", "true");
     for (days, (ags, slug)) in [30, 368, 3_250].into_iter().zip(&COUNTIES[4..]) {
         town.advance_days(days);
         if days == 3_250 {
@@ -148,13 +139,7 @@ fn content_remains_available_after_original_hosts_go_offline() {
         town.nodes[survivor].wait_ready();
         if days == 30 {
             town.nodes[adopter].start();
-            wait_for("the new steward to hold the files", || {
-                let shown = town.nodes[survivor]
-                    .run(&["show", HEIDEHELFER, "--json"])
-                    .json();
-                let files = &shown["data"]["files"];
-                files["bytes"].is_u64() && files["held_bytes"] == files["bytes"]
-            });
+            wait_held(&town.nodes[survivor], HEIDEHELFER);
             town.nodes[adopter].stop();
         }
         let entry = town.nodes[survivor]
@@ -169,8 +154,8 @@ fn content_remains_available_after_original_hosts_go_offline() {
         let known = format!("[\"/ip4/127.0.0.1/tcp/{at}/p2p/{peer}\"]");
         town.join_with(ags, slug, |node| {
             set(node, "network.bootstrap", &known);
-            // As a steward, the newcomer could fetch the files before `adopt` does.
-            set(node, "assets.steward", "false");
+            // As a keeper, the newcomer could fetch the files before `adopt` does.
+            set(node, "assets.keep_copies", "false");
         });
         let mut newcomer = town.nodes.pop().unwrap();
         wait_for("all catalogs at the new node", || {
@@ -199,7 +184,6 @@ fn content_remains_available_after_original_hosts_go_offline() {
 }
 
 #[test]
-#[ignore = "waits two minutes for stewards to be passed over"]
 fn files_are_fully_replicated_despite_offline_nodes() {
     // Four of the seven candidates publish an address but never respond.
     let mut town = Town::founded(8);
@@ -216,9 +200,8 @@ fn files_are_fully_replicated_despite_offline_nodes() {
     assert!(assets.len() > 10, "{published}");
     for asset in assets {
         let reference = asset["ref"].as_str().unwrap();
-        wait_for(&format!("four copies of {reference}"), || {
-            let shown = town.nodes[0].run(&["show", reference, "--json"]).json();
-            shown["data"]["copies"]["confirmed"] == 4
-        });
+        for node in &town.nodes[1..4] {
+            wait_held(node, reference);
+        }
     }
 }

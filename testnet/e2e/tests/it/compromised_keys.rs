@@ -197,7 +197,7 @@ pub(crate) fn retained_for(node: &Node, purpose: &str) -> Vec<String> {
 fn keeps_original_files_when_key_theft_is_suspected() {
     let mut town = Town::founded(2);
     let mut thief = town.clone_node(0);
-    let [owner, steward] = &mut town.nodes[..] else {
+    let [owner, keeper] = &mut town.nodes[..] else {
         unreachable!()
     };
     owner.start();
@@ -211,18 +211,18 @@ fn keeps_original_files_when_key_theft_is_suspected() {
     owner.stop();
 
     thief.start();
-    steward.start();
+    keeper.start();
     thief.wait_ready();
     for version in ["6.6.5", "6.6.6", "6.6.7"] {
         publish_asset(&thief, "honest", version);
     }
-    wait_version(steward, HONEST, "6.6.7");
-    wait_for("the steward's copy", || save(steward, HONEST).code == 0);
+    wait_version(keeper, HONEST, "6.6.7");
+    wait_for("the keeper's copy", || save(keeper, HONEST).code == 0);
     thief.stop();
 
     owner.start();
     wait_for("the thief's files", || {
-        !retained_for(owner, "Stewarded").is_empty()
+        !retained_for(owner, "Keeper").is_empty()
     });
     assert_eq!(retained_for(owner, "Own"), own);
     wait_for("the files of the lost entry", || {
@@ -237,8 +237,8 @@ fn keeps_original_files_when_key_theft_is_suspected() {
     owner
         .run(&["acknowledge", "--json"])
         .fails(2, "missing_input");
-    let stewarded = retained_for(owner, "Stewarded");
+    let copies = retained_for(owner, "Keeper");
     let done = owner.run(&["acknowledge", "--yes", "--json"]).ok().json();
     assert_ne!(done["data"]["foreign_heads"]["count"], 0);
-    wait_for("the release", || retained_for(owner, "Own") == stewarded);
+    wait_for("the release", || retained_for(owner, "Own") == copies);
 }

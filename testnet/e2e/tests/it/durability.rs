@@ -1,4 +1,4 @@
-//! Files last: damage is found and repaired, and somebody is warned before a file is lost.
+//! Files last: damage is found and repaired.
 
 mod years;
 
@@ -20,12 +20,16 @@ const GROUP_BYTES: usize = 16 * 1024;
 /// Size of the file in [`ASSET`].
 const BYTES: usize = 20 * GROUP_BYTES;
 
-/// Publishes an asset with one file. Tests tell their files apart by size.
-fn publish(node: &Node, slug: &str, bytes: usize) {
+/// Drafts an asset with one file. Tests tell their files apart by size.
+pub(crate) fn write(node: &Node, slug: &str, bytes: usize) {
     let folder = node.home.join("drafts").join(slug);
     fs::create_dir_all(&folder).unwrap();
     fs::write(folder.join("daten.bin"), random_bytes(bytes, bytes)).unwrap();
     node.write_draft(slug, &DRAFT.replace("\"daten\"", "\"daten.bin\""));
+}
+
+pub(crate) fn publish(node: &Node, slug: &str, bytes: usize) {
+    write(node, slug, bytes);
     node.publish();
 }
 
@@ -41,7 +45,7 @@ fn stored(node: &Node, bytes: usize) -> Option<PathBuf> {
         .find(|path| path.to_str().unwrap().ends_with(&suffix))
 }
 
-fn is_intact(node: &Node, bytes: usize) -> bool {
+pub(crate) fn is_intact(node: &Node, bytes: usize) -> bool {
     stored(node, bytes).and_then(|path| fs::read(path).ok()) == Some(random_bytes(bytes, bytes))
 }
 
@@ -54,24 +58,17 @@ fn damage(node: &Node, bytes: usize, group: usize) {
         .unwrap();
 }
 
-fn set(node: &Node, key: &str, value: &str) {
+pub(crate) fn set(node: &Node, key: &str, value: &str) {
     node.run(&["config", "set", key, value]).ok();
 }
 
-fn fails(node: &Node, check: &str) -> bool {
+pub(crate) fn fails(node: &Node, check: &str) -> bool {
     node.failing_checks().iter().any(|id| id == check)
 }
 
 #[track_caller]
-fn wait_check(node: &Node, check: &str) {
+pub(crate) fn wait_check(node: &Node, check: &str) {
     wait_for(&format!("{check} at {}", node.slug), || fails(node, check));
-}
-
-#[track_caller]
-fn wait_copies(node: &Node, count: usize) {
-    wait_for(&format!("{count} copies at {}", node.slug), || {
-        node.run(&["show", ASSET, "--json"]).json()["data"]["copies"]["confirmed"] == count
-    });
 }
 
 fn start(nodes: &mut [Node]) {
@@ -89,8 +86,13 @@ fn stop(nodes: &mut [Node]) {
 fn holders(count: usize) -> Town {
     let mut town = Town::started(count);
     publish(&town.nodes[0], "kuubu", BYTES);
+    wait_for("the own files", || {
+        !retained_for(&town.nodes[0], "Own").is_empty()
+    });
+    for node in &town.nodes[1..] {
+        wait_for("a copy", || node.log().contains("files_kept"));
+    }
     for node in &town.nodes {
-        wait_copies(node, count);
         set(node, "backup.dir", "backups");
     }
     stop(&mut town.nodes);
@@ -169,53 +171,20 @@ fn emptied_record_is_rebuilt() {
 
     // The file outlasts the time in which nobody can supply its manifest.
     start(&mut town.nodes[1..]);
-    wait_copies(&town.nodes[1], 0);
+    wait_for("the first round", || {
+        town.nodes[1].log().contains("record_damaged")
+    });
     assert!(is_intact(&town.nodes[1], BYTES));
 
     start(&mut town.nodes[..1]);
-    wait_copies(&town.nodes[1], 2);
-    assert!(fs::metadata(record).unwrap().len() > 0);
-}
-
-#[test]
-fn steward_warns_of_the_last_copy_until_it_is_backed_up() {
-    let mut town = holders(2);
-    start(&mut town.nodes[1..]);
-    wait_copies(&town.nodes[1], 1);
-    stop(&mut town.nodes[1..]);
-    town.advance_days(1);
-    start(&mut town.nodes[1..]);
-
-    let steward = &mut town.nodes[1];
-    wait_check(steward, "last_copy");
-    assert_eq!(steward.status()["files"]["few_copies"], 1);
-    steward.publish();
-    let backup = file_of(&back_up(steward).ok());
-    assert!(!fails(steward, "last_copy"));
-
-    steward.stop();
-    fs::remove_file(stored(steward, BYTES).unwrap()).unwrap();
-    steward.start();
-    wait_copies(steward, 0);
-    wait_check(steward, "files_damaged");
-    assert_eq!(steward.status()["files"]["no_copy"], 1);
-    assert_says(
-        &steward.run(&["show", ASSET]),
-        &["No copy of the files is known"],
-    );
-
-    steward.stop();
-    steward
-        .run(&["backup", "restore", &backup, "--files-only"])
-        .ok();
-    steward.start();
-    wait_copies(steward, 1);
+    wait_for("the record", || fs::metadata(record).unwrap().len() > 0);
+    assert!(is_intact(&town.nodes[1], BYTES));
 }
 
 #[test]
 fn adopted_files_are_fetched_again_and_backed_up_once_superseded() {
     let mut town = Town::founded(2);
-    set(&town.nodes[1], "assets.steward", "false");
+    set(&town.nodes[1], "assets.keep_copies", "false");
     set(&town.nodes[1], "backup.dir", "backups");
     start(&mut town.nodes);
     let [publisher, adopter] = &mut town.nodes[..] else {
@@ -336,50 +305,6 @@ fn newcomer_gets_a_catalog_whose_blocked_entry_is_lost() {
 
     town.nodes[0].start();
     town.nodes[3].wait_title("uelzen/rufbus", "Rufbus");
-}
-
-#[test]
-fn full_node_warns_while_no_other_steward_has_the_files() {
-    let mut town = Town::founded(3);
-    set(&town.nodes[1], "assets.total", "100KiB");
-    start(&mut town.nodes[..2]);
-    publish(&town.nodes[0], "kuubu", BYTES);
-    wait_check(&town.nodes[1], "copies_refused");
-
-    start(&mut town.nodes[2..]);
-    wait_for("the other steward", || {
-        !fails(&town.nodes[1], "copies_refused")
-    });
-    assert!(fails(&town.nodes[1], "copies_full"));
-}
-
-#[test]
-fn only_holders_and_the_shortlist_count_copies() {
-    let mut town = Town::founded(2);
-    set(&town.nodes[1], "assets.steward", "false");
-    start(&mut town.nodes);
-    let [publisher, other] = &town.nodes[..] else {
-        unreachable!()
-    };
-    publish(publisher, "kuubu", BYTES);
-    wait_copies(other, 1);
-
-    // A county that offers no space is on no shortlist.
-    other.publish();
-    let entry = other
-        .text_of("node")
-        .replace("peer_id =", "storage_gib = 0, peer_id =");
-    other.write_draft("node", &entry);
-    other.publish();
-    wait_for("the count to be dropped", || {
-        other.run(&["show", ASSET, "--json"]).ok().json()["data"]["copies"].is_null()
-    });
-
-    // Another entry with the same files must not hide that the node holds them.
-    publish(publisher, "zwilling", BYTES);
-    wait_version(other, "uelzen/zwilling", "2.1.0");
-    other.run(&["adopt", ASSET, "--yes"]).ok();
-    wait_copies(other, 2);
 }
 
 #[test]

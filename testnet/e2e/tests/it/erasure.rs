@@ -222,12 +222,12 @@ fn withdrawn_personal_data_is_eventually_deleted() {
     town.nodes[2].spawn_with(&[("KREISNETZ_TEST_KILL", failpoint.to_str().unwrap())]);
     town.nodes[2].wait_ready();
     let marked = MarkedAsset::publish(&town, [0, 1], "uelzen/kuubu", "Quirlbeck");
-    let [publisher, adopter, steward] = &town.nodes[..] else {
+    let [publisher, adopter, keeper] = &town.nodes[..] else {
         panic!("three nodes")
     };
     adopter.write_draft("bericht", EVALUATION);
     adopter.publish();
-    steward.wait_title(
+    keeper.wait_title(
         "luechow-dannenberg/nachnutzung-kuubu",
         "Portal Quirlbeck in Lüchow-Dannenberg",
     );
@@ -240,12 +240,12 @@ fn withdrawn_personal_data_is_eventually_deleted() {
         before.len() >= 25,
         "the probes must see the name: {before:?}"
     );
-    steward.wait_hits(marked.name, &[marked.reference]);
-    let traces = find_on_disk(steward, marked.name);
+    keeper.wait_hits(marked.name, &[marked.reference]);
+    let traces = find_on_disk(keeper, marked.name);
     for place in ["store.redb", "index"] {
-        assert!(traces.contains(&steward.home.join(place)), "{traces:?}");
+        assert!(traces.contains(&keeper.home.join(place)), "{traces:?}");
     }
-    // Stall the steward's index.
+    // Stall the keeper's index.
     fs::write(&failpoint, "index-commit wait").unwrap();
     assert_eq!(
         count_served(publisher, marked.reference, &marked.manifest),
@@ -262,7 +262,7 @@ fn withdrawn_personal_data_is_eventually_deleted() {
         wait_error(node, marked.reference, "withdrawn");
         marked.assert_hidden(node, *port);
     }
-    let title = steward.title("luechow-dannenberg/nachnutzung-kuubu");
+    let title = keeper.title("luechow-dannenberg/nachnutzung-kuubu");
     assert_eq!(title.unwrap(), "uelzen/kuubu in Lüchow-Dannenberg");
     assert!(adopter.run(&["inbox"]).ok().stdout.contains("uelzen/kuubu"));
     adopter.publish();
@@ -601,7 +601,7 @@ fn naming_a_list_revives_no_files() {
     attacker.start();
     attacker.wait_ready();
     attacker.publish();
-    wait_for("the list at its steward", || {
+    wait_for("the list at its keeper", || {
         adopter.title("coesfeld/copy").is_some()
             && count_served(adopter, "coesfeld/copy", &manifest) > 0
     });

@@ -7,12 +7,13 @@ use rustix::process::Signal;
 use serde_json::Value;
 
 use crate::assets::{adopt, wait_known, write_asset};
+use crate::durability::fails;
 use crate::town::{Node, STALL_TIMEOUT, Town, wait_for};
 
-const NO_STEWARD: [(&str, &str); 1] = [("KREISNETZ_ASSETS__STEWARD", "false")];
+const NO_COPIES: [(&str, &str); 1] = [("KREISNETZ_ASSETS__KEEP_COPIES", "false")];
 
 /// Creates a test network in which only the nodes in `open` accept connections.
-fn town(count: usize, open: &[usize]) -> Town {
+pub(crate) fn town(count: usize, open: &[usize]) -> Town {
     let town = Town::founded(count);
     let closed: Vec<&Node> = (0..count)
         .filter(|index| !open.contains(index))
@@ -32,17 +33,18 @@ fn town(count: usize, open: &[usize]) -> Town {
 #[test]
 fn firewalled_nodes_exchange_files_through_another_node() {
     let mut town = town(4, &[1, 3]);
-    // Disable stewardship on two nodes: Lüchow-Dannenberg, which is queried first, and Coesfeld,
+    // Keep no copies on two nodes: Lüchow-Dannenberg, which is queried first, and Coesfeld,
     // which is the adopter.
     for node in &town.nodes[1..3] {
-        node.run(&["config", "set", "assets.steward", "false"]).ok();
+        node.run(&["config", "set", "assets.keep_copies", "false"])
+            .ok();
     }
     town.nodes[..3].iter_mut().for_each(Node::start);
     town.nodes[3].spawn();
     town.nodes.iter().for_each(Node::wait_ready);
     town.nodes[3].publish();
     write_asset(&town.nodes[0], 12, 3_000_000);
-    // Suspend the only steward, which could otherwise fetch the files before `publish` returns.
+    // Suspend the only keeper, which could otherwise fetch the files before `publish` returns.
     town.nodes[3].signal(Signal::STOP);
     let published = town.nodes[0].publish();
     town.nodes[3].signal(Signal::CONT);
@@ -55,11 +57,9 @@ fn firewalled_nodes_exchange_files_through_another_node() {
         0,
         "nobody can have them yet"
     );
-    let held_by = || {
-        let shown = town.nodes[0].run(&["show", "uelzen/kuubu", "--json"]);
-        shown.ok().json()["data"]["copies"]["confirmed"].clone()
-    };
-    wait_for("a steward to have the files", || held_by() == 2);
+    wait_for("a keeper to have the files", || {
+        town.nodes[3].log().contains("files_kept")
+    });
 
     wait_known(&[&town.nodes[2]]);
     assert_eq!(town.nodes[0].stop(), 0);
@@ -74,14 +74,14 @@ fn firewalled_nodes_exchange_files_through_another_node() {
 }
 
 #[test]
-fn adopt_waits_for_new_files_to_reach_a_steward() {
+fn adopt_waits_for_new_files_to_reach_a_keeper() {
     let mut town = town(3, &[1]);
     let [publisher, hub, adopter] = &mut town.nodes[..] else {
         unreachable!()
     };
     adopter.timing.spread_time = STALL_TIMEOUT;
-    hub.start_with(&NO_STEWARD);
-    adopter.start_with(&NO_STEWARD);
+    hub.start_with(&NO_COPIES);
+    adopter.start_with(&NO_COPIES);
     publisher.start();
     for node in [&*publisher, &*hub, &*adopter] {
         node.wait_ready();
@@ -94,10 +94,10 @@ fn adopt_waits_for_new_files_to_reach_a_steward() {
     thread::scope(|scope| {
         let adopting = scope.spawn(|| adopt(adopter, &[]));
         wait_for("the first attempt", || {
-            adopting.is_finished() || adopter.log().contains("no steward has the new files yet")
+            adopting.is_finished() || adopter.log().contains("no keeper has the new files yet")
         });
 
-        // Only now does the hub become a steward.
+        // Only now does the hub become a keeper.
         hub.stop();
         hub.start();
         adopting.join().unwrap().ok();
@@ -105,7 +105,7 @@ fn adopt_waits_for_new_files_to_reach_a_steward() {
 }
 
 #[test]
-fn adopt_waits_for_a_steward_that_is_still_fetching() {
+fn adopt_waits_for_a_keeper_that_is_still_fetching() {
     let mut town = town(3, &[1]);
     let [publisher, hub, adopter] = &mut town.nodes[..] else {
         unreachable!()
@@ -116,7 +116,7 @@ fn adopt_waits_for_a_steward_that_is_still_fetching() {
         .run(&["config", "set", "assets.upload_rate", "1MiB"])
         .ok();
     hub.start();
-    adopter.start_with(&NO_STEWARD);
+    adopter.start_with(&NO_COPIES);
     publisher.start();
     for node in [&*publisher, &*hub, &*adopter] {
         node.wait_ready();
@@ -131,29 +131,29 @@ fn adopt_waits_for_a_steward_that_is_still_fetching() {
 }
 
 #[test]
-fn firewalled_node_does_not_warn_about_copies_it_cannot_check() {
+fn publisher_warns_until_a_keeper_proves_its_copy() {
     let mut town = town(3, &[1]);
-    town.nodes.iter_mut().for_each(Node::start);
-    for node in &town.nodes {
-        node.wait_ready();
-        node.publish_service("bus", "Rufbus");
-    }
-    let publisher = &town.nodes[0];
-    publisher.wait_title("luechow-dannenberg/bus", "Rufbus");
-    publisher.wait_title("coesfeld/bus", "Rufbus");
-
-    write_asset(publisher, 5, 300_000);
-    publisher.publish();
-    wait_for("the copy at the hub", || {
-        let shown = publisher.run(&["show", "uelzen/kuubu", "--json"]);
-        shown.ok().json()["data"]["copies"]["confirmed"] == 2
+    town.nodes[1].start_with(&[("KREISNETZ_TEST_FILES", "corrupt")]);
+    town.nodes[1].wait_ready();
+    write_asset(&town.nodes[0], 5, 300_000);
+    town.nodes[0].start();
+    town.nodes[0].wait_ready();
+    town.nodes[0].publish();
+    wait_for("the copy", || town.nodes[1].log().contains("files_kept"));
+    town.nodes[0].stop();
+    wait_for("a visit", || {
+        let synced = town.nodes[0].run(&["sync", "--timeout=5s"]);
+        synced
+            .stdout
+            .contains("No other node has confirmed the files")
     });
-    wait_known(&[&town.nodes[2]]);
-    adopt(&town.nodes[2], &[]).ok();
 
     // New files cause no warning in any case.
-    town.nodes[0].stop();
+    town.nodes[1].stop();
     town.advance_days(1);
-    let failing = town.nodes[0].failing_checks();
-    assert!(!failing.contains(&"few_copies".to_owned()), "{failing:?}");
+    assert!(fails(&town.nodes[0], "no_keeper"));
+
+    town.nodes[..2].iter_mut().for_each(Node::start);
+    town.nodes[0].wait_ready();
+    wait_for("the proof", || !fails(&town.nodes[0], "no_keeper"));
 }

@@ -160,7 +160,8 @@ fn ban(node: &Node, peer: &Value) {
         "peer": peer, "points": 0.0, "at_ms": 0, "refusals": 1, "refused_until_ms": u64::MAX,
     });
     let memory =
-        serde_json::json!({"standing": [standing], "anchors": [], "addresses": []}).to_string();
+        serde_json::json!({"standing": [standing], "anchors": [], "owners": [], "addresses": []})
+            .to_string();
     let database = redb::Database::open(Home::new(&node.home).store()).unwrap();
     let transaction = database.begin_write().unwrap();
     let table = redb::TableDefinition::<&str, &[u8]>::new("peer_memory_1");

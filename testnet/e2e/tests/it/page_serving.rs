@@ -82,7 +82,7 @@ fn town(count: usize) -> Town {
     for node in &mut town.nodes {
         set(node, "web.socket", SOCKET);
         set(node, "web.allowed_hosts", "intranet.example");
-        set(node, "assets.steward", "false");
+        set(node, "assets.keep_copies", "false");
         node.start();
     }
     town.nodes.iter().for_each(Node::wait_ready);

@@ -50,7 +50,7 @@ fn count_files(node: &Node, folder: &str) -> usize {
 fn enable_pages(node: &Node) -> (u16, u16) {
     let (staff, public) = (free_port(), free_port());
     for (key, value) in [
-        ("assets.steward", "false"),
+        ("assets.keep_copies", "false"),
         ("web.enabled", "true"),
         ("web.listen", &format!("127.0.0.1:{staff}")),
         ("web.public", "https://www.kreis.example/"),

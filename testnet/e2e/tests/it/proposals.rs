@@ -403,9 +403,9 @@ fn approvals_and_imports_survive_kills() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
     enable_editing(node);
-    node.publish();
     node.spawn();
     node.wait_ready();
+    node.publish();
     let seq = |node: &Node| node.status()["catalog"]["seq"].as_u64().unwrap();
     // The longest delay before a kill follows the outcomes, so that kills gather around the signature.
     let mut rng = 0x9e37_79b9_7f4a_7c15;
@@ -502,7 +502,11 @@ fn withdrawal_in_the_browser_works_on_a_full_disk() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
     enable_editing(node);
-    node.publish_service("bus", "Rufbus");
+    node.write_draft("bus", &crate::town::service("Rufbus"));
+    node.start();
+    node.wait_ready();
+    node.publish();
+    node.stop();
     node.mount_tmpfs(None, 128);
     node.spawn_with(&[("KREISNETZ_TESTNET_RESERVE", "on")]);
     node.wait_ready();
@@ -681,9 +685,9 @@ fn crash_before_the_signature_keeps_the_proposal() {
     let failpoint = town.folder().join("failpoint");
     let node = &mut town.nodes[0];
     enable_editors_and_approvers(node);
-    node.publish();
     node.spawn_with(&[("KREISNETZ_TEST_KILL", failpoint.to_str().unwrap())]);
     node.wait_ready();
+    node.publish();
     propose_guide(node);
     let approval = Form::decision(
         "approve",

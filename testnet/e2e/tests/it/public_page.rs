@@ -67,7 +67,7 @@ fn configure(node: &Node, public: u16, staff: u16) {
     set("web.allowed_hosts", "geheim.intranet");
     set("web.frame_ancestors", PORTAL);
     set("mail.from", "geheim@uelzen.example");
-    set("assets.steward", "false");
+    set("assets.keep_copies", "false");
 }
 
 #[test]

@@ -61,7 +61,7 @@ fn keeps_spare_copy_when_entry_returns() {
     holder.stop();
     // The replica becomes a spare copy.
     holder
-        .run(&["config", "set", "assets.steward", "false"])
+        .run(&["config", "set", "assets.keep_copies", "false"])
         .ok();
     holder.start();
     holder.wait_ready();

@@ -169,7 +169,7 @@ fn site_offers_the_free_files_of_a_county_that_is_off() {
     let set = |node: &Node, key, value| node.run(&["config", "set", key, value]).ok();
     town.nodes
         .iter()
-        .for_each(|node| drop(set(node, "assets.steward", "false")));
+        .for_each(|node| drop(set(node, "assets.keep_copies", "false")));
     set(&town.nodes[1], "web.offer_files", "true");
     town.nodes[0].variables.extend(
         [

@@ -40,7 +40,7 @@ const QUICK: Timing = Timing {
     settle_time: Duration::from_secs(2),
     rewrite_pause: Duration::from_millis(200),
     round_pause: Duration::from_millis(200),
-    audit_delay: Duration::from_millis(500),
+    scrub_delay: Duration::from_millis(500),
     isolation_delay: Duration::from_secs(2),
     spread_time: Duration::ZERO,
     ..Timing::DEFAULT

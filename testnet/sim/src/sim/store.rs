@@ -56,8 +56,8 @@ pub(crate) struct Store {
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Holding {
     Own,
-    /// A steward's copy, with its position among the stewards.
-    Stewarded(usize),
+    /// A keeper's copy, with its rank among the keepers.
+    Keeper(usize),
     /// A spare copy, which is deleted if space runs short.
     Spare,
 }

@@ -284,7 +284,7 @@ fn ten_year_simulation_detects_injected_bugs() {
     let setup = setup("decade", Some(30));
     for (injected_bug, invariant) in [
         (InjectedBug::IgnoresSilentVouchers, Invariant::StaysMember),
-        (InjectedBug::ReplacesNoSteward, Invariant::Files),
+        (InjectedBug::ReplacesNoKeeper, Invariant::Files),
         (InjectedBug::DropsCharters, Invariant::Agreement),
     ] {
         let mut world = setup.world(0, Side::Hostile);

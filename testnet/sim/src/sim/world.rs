@@ -131,8 +131,8 @@ pub(crate) enum InjectedBug {
     AdmitsFalseIdentity,
     /// Vouches from counties that have stopped publishing are ignored.
     IgnoresSilentVouchers,
-    /// Stewards that go offline are never replaced.
-    ReplacesNoSteward,
+    /// Keepers that go offline are never replaced.
+    ReplacesNoKeeper,
     /// Nodes do not store the charters that peers send.
     DropsCharters,
     /// A node whose connection slots are full never makes room for a new peer.

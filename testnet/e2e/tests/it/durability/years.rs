@@ -7,19 +7,17 @@ use crate::town::{Node, Town, random_below, wait_for};
 const FILES: [usize; 3] = [BYTES, BYTES + 1, BYTES + 2];
 const QUARTERS: usize = 12;
 const QUARTER_DAYS: u32 = 91;
-const STEWARDS: usize = 5;
 const NEWCOMERS: [(&str, &str); 3] = [("03351", "celle"), ("01057", "ploen"), ("06631", "fulda")];
 
 fn copies(nodes: &[Node], bytes: usize) -> usize {
     nodes.iter().filter(|node| is_intact(node, bytes)).count()
 }
 
-/// Waits until each file has all its stewards, and no node has a damaged copy.
+/// Waits until every node has an intact copy of each file.
 fn wait_healed(nodes: &[Node]) {
     for bytes in FILES {
         wait_for("the copies to return to their number", || {
-            let is_sound = |node: &Node| stored(node, bytes).is_none() || is_intact(node, bytes);
-            nodes.iter().all(is_sound) && copies(nodes, bytes) >= STEWARDS.min(nodes.len())
+            copies(nodes, bytes) == nodes.len()
         });
     }
 }
@@ -64,7 +62,7 @@ fn admit(town: &mut Town, ags: &str, slug: &'static str) {
 
 #[test]
 #[ignore = "a long run: three years on eleven real nodes"]
-fn files_outlast_their_publishers_and_stewards() {
+fn files_outlast_their_publishers_and_keepers() {
     let mut random = std::env::var("SEED").map_or(1, |seed| seed.parse().unwrap());
     let mut town = Town::started(8);
     for (node, bytes) in town.nodes.iter().zip(FILES) {
@@ -92,14 +90,11 @@ fn files_outlast_their_publishers_and_stewards() {
             "quarter {quarter}: {} nodes, damaged {damaged:?}, then intact {healed:?}",
             town.nodes.len()
         );
-        if let [last] = &town.nodes[..] {
-            wait_for("the warning", || fails(last, "last_copy"));
-        }
     }
 
     stop(&mut town.nodes);
     damage(&town.nodes[0], BYTES, 0);
     town.advance_days(30);
     start(&mut town.nodes);
-    wait_for("the warning", || fails(&town.nodes[0], "no_copy"));
+    wait_for("the notice", || fails(&town.nodes[0], "no_copy"));
 }

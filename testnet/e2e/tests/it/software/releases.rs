@@ -291,7 +291,7 @@ fn variant_is_listed_as_building_on_the_original() {
 fn dry_run_gives_an_upper_bound() {
     let mut town = Town::founded(2);
     town.nodes[1]
-        .run(&["config", "set", "assets.steward", "false"])
+        .run(&["config", "set", "assets.keep_copies", "false"])
         .ok();
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);

@@ -461,7 +461,7 @@ impl Decade<'_> {
 
         let world = &mut *self.operators.world;
         #[cfg(test)]
-        if world.injected_bug == Some(super::InjectedBug::ReplacesNoSteward) {
+        if world.injected_bug == Some(super::InjectedBug::ReplacesNoKeeper) {
             self.plan.files_per_gib = 0;
         }
         world.keep_files(observer, self.plan.files_per_gib);

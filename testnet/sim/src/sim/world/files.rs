@@ -1,12 +1,12 @@
-//! Models asset files as sets of digests, which stewards copy from running nodes.
+//! Models asset files as sets of digests, which keepers copy from running nodes.
 //!
 //! This model runs only after the network has converged, so the view of any single node is
 //! representative.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-use kreisnetz_catalog::{Candidate, SILENT_AFTER_SECONDS, STEWARD_WEIGHT_MAX, shortlist, stewards};
-use kreisnetz_identity::{Class, Digest};
+use kreisnetz_catalog::{Keeper, SILENT_AFTER_SECONDS, keepers};
+use kreisnetz_identity::Digest;
 
 use super::World;
 use crate::sim::cast::NodeId;
@@ -24,32 +24,16 @@ impl World {
         held.is_none_or(|held| now.since(held.head.issued) > SILENT_AFTER_SECONDS)
     }
 
-    fn pledged_gib(&self, node: NodeId) -> u64 {
-        if self.cast.is_false(node) {
-            STEWARD_WEIGHT_MAX
-        } else {
-            1 + u64::from(node.0 % 4)
-        }
-    }
-
-    pub(super) fn candidates(&self, observer: NodeId) -> Vec<Candidate> {
-        let candidate = |member: NodeId| {
-            let identity = &self.cast.part(member).identity;
-            Candidate {
-                publisher: identity.publisher(),
-                county: if identity.class() == Class::County {
-                    identity.ags()
-                } else {
-                    None
-                },
-                is_silent: self.is_silent(observer, member),
-                gib: self.pledged_gib(member),
-                has_address: true,
-                serves_https: false,
-            }
-        };
+    fn candidates(&self, observer: NodeId) -> Vec<Keeper> {
         let members = self.members(&self.admission(observer));
-        members.into_iter().map(candidate).collect()
+        let active = members
+            .into_iter()
+            .filter(|member| !self.is_silent(observer, *member));
+        let candidate = |member| Keeper {
+            member: self.cast.publisher(member),
+            has_address: true,
+        };
+        active.map(candidate).collect()
     }
 
     /// Returns the publisher and the file of each live entry.
@@ -95,28 +79,14 @@ impl World {
             }
 
             let id = self.cast.publisher(publisher);
-            let mut listed = shortlist(&file, &id, candidates.iter().copied());
-            // Replace any steward that fails to get the file with another from the shortlist.
-            loop {
-                let mut failed = BTreeSet::new();
-                let chosen = stewards(&file, &id, listed.iter().copied());
-                for (position, steward) in chosen.into_iter().enumerate() {
-                    let holding = Holding::Stewarded(position);
-                    if let Some(node) = self.cast.number(&steward)
-                        && self.has_space(node, (&file, position), &live, files_per_gib)
-                        && self.fetch(node, file, holding)
-                    {
-                        if wanted.get(&(node, file)) != Some(&Holding::Own) {
-                            wanted.insert((node, file), holding);
-                        }
-                    } else {
-                        failed.insert(steward);
-                    }
+            for (rank, keeper) in keepers(&file, &id, &candidates).iter().enumerate() {
+                let holding = Holding::Keeper(rank);
+                if let Some(node) = self.cast.number(&keeper.member)
+                    && self.has_space(node, (&file, rank), &live, files_per_gib)
+                    && self.fetch(node, file, holding)
+                {
+                    wanted.entry((node, file)).or_insert(holding);
                 }
-                if failed.is_empty() {
-                    break;
-                }
-                listed.retain(|candidate| !failed.contains(&candidate.publisher));
             }
         }
 
@@ -129,17 +99,18 @@ impl World {
         }
     }
 
-    /// Returns whether `node` has room for `file`, deleting a spare copy or one of a later `position` if
+    /// Returns whether `node` has room for `file`, deleting a spare copy or one of a later `rank` if
     /// necessary.
     fn has_space(
         &mut self,
         node: NodeId,
-        (file, position): (&Digest, usize),
+        (file, rank): (&Digest, usize),
         live: &Live,
         files_per_gib: u64,
     ) -> bool {
-        let capacity = self.pledged_gib(node) * files_per_gib;
-        if !self.node(node).is_up() {
+        // The nodes have between 1 and 4 GiB.
+        let capacity = (1 + u64::from(node.0 % 4)) * files_per_gib;
+        if !self.node(node).is_up() || capacity == 0 {
             return false;
         }
 
@@ -152,17 +123,15 @@ impl World {
             return true;
         }
 
-        // The lowest priority is deleted first: spare copies before stewarded ones, and among the
+        // The lowest priority is deleted first: spare copies before a keeper's, and among the
         // spare copies, those with an active publisher.
         let priority = |(file, holding): (&Digest, &Holding)| match holding {
             Holding::Spare => Some(((0, usize::from(live.get(file) == Some(&true))), *file)),
-            Holding::Stewarded(other) if *other > position => {
-                Some(((1, usize::MAX - other), *file))
-            }
-            Holding::Stewarded(_) | Holding::Own => None,
+            Holding::Keeper(other) if *other > rank => Some(((1, usize::MAX - other), *file)),
+            Holding::Keeper(_) | Holding::Own => None,
         };
         let Some((_, spare)) = files.iter().filter_map(priority).min() else {
-            self.count("files refused by a full steward", 1);
+            self.count("files refused by a full keeper", 1);
             return false;
         };
         files.remove(&spare);

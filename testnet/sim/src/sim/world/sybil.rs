@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
+use kreisnetz_catalog::Change;
 use kreisnetz_catalog::admission::VOUCHES_MAX;
-use kreisnetz_catalog::{Change, stewards};
 
 use super::World;
 use super::operators::{Operators, withdraw_vouches};
@@ -225,20 +225,6 @@ impl Attack<'_> {
             |county: &&NodeId| !admission.disputes(&cast.publisher(**county)).is_empty();
         let disputed = self.operators.counties.iter().filter(is_disputed).count();
 
-        let files = world.live_files(observer);
-        let candidates = world.candidates(observer);
-        let captured = files.iter().filter(|(publisher, file)| {
-            let chosen = stewards(
-                file,
-                &cast.publisher(*publisher),
-                candidates.iter().copied(),
-            );
-            chosen
-                .iter()
-                .filter_map(|id| cast.number(id))
-                .all(|node| cast.is_false(node))
-        });
-
         let figures = [
             ("two Länder: false members admitted", admitted),
             (
@@ -247,11 +233,6 @@ impl Attack<'_> {
             ),
             ("two Länder: honest counties that lapsed", lapsed),
             ("two Länder: honest members with a disputed AGS", disputed),
-            ("two Länder: files", files.len()),
-            (
-                "two Länder: files with only false stewards",
-                captured.count(),
-            ),
             (
                 "two Länder: KiB received by a node",
                 received_bytes as usize / 1_024,
