@@ -21,6 +21,7 @@ use kreisnetz_entries::reference::{Pin, Reference};
 use kreisnetz_entries::vocabulary::{AssetType, STAGE, Stage};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_query::naming_failure;
+use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::derived::{self, Holding, KnownPublisher, Subject, successor_chain};
 use kreisnetz_store::StoreReader;
 use toml::Table;
@@ -28,7 +29,7 @@ use toml::Table;
 use crate::desk::Values;
 use crate::plan::{Plan, VersionInUse};
 use crate::planner::Planner;
-use crate::{Announce, Authoring, PlanSources, View, draft_text, form_values};
+use crate::{Announce, Authoring, PlanSources, draft_text, form_values};
 
 mod product;
 
@@ -104,7 +105,7 @@ impl<N: Announce> Authoring<N> {
             plan(sources, &request, &values(&request), None, next)
         };
         let (plan, planned, signed) = self.apply(dry_run, shown, make_plan).await?;
-        let adoption_ref = format!("{}/{}", plan.view.own_publisher()?.slug, planned.slug);
+        let adoption_ref = format!("{}/{}", plan.snapshot.own_publisher()?.slug, planned.slug);
         let published = self.report(plan, signed, dry_run, None).await?;
 
         let data = planned.into_data(adoption_ref, published.data);
@@ -374,7 +375,11 @@ fn add(
         }
         let warnings = &mut planner.set.warnings;
         warnings.extend(target.warnings(name, &adoption));
-        warnings.extend(left_behind(&planner.view, before.as_ref(), &target.about));
+        warnings.extend(left_behind(
+            &planner.snapshot,
+            before.as_ref(),
+            &target.about,
+        ));
 
         if request.update {
             let query = sources.query();
@@ -427,8 +432,8 @@ fn advances(before: Option<&Entry>, adoption: &Entry) -> bool {
 
 /// Returns a warning if the adoption moves to the successor `about`. The county may still run the
 /// old entry.
-fn left_behind(view: &View, before: Option<&Entry>, about: &EntryRef) -> Option<Warning> {
-    let derived = &view.derived;
+fn left_behind(snapshot: &Snapshot, before: Option<&Entry>, about: &EntryRef) -> Option<Warning> {
+    let derived = &snapshot.derived;
     let old = derived.resolve(before?.adoption()?.about()?);
     if old == derived.resolve(about) {
         return None;
@@ -444,10 +449,9 @@ pub(crate) fn select(
     values: &Values,
 ) -> Result<Selection, Failure> {
     let sources = planner.sources;
-    let view = &planner.view;
+    let snapshot = &planner.snapshot;
     let input = request.reference.as_str();
-    let suggester = view.suggester(&sources.store_view.reader);
-    let malformed = || suggester.malformed(input);
+    let malformed = || snapshot.malformed(input);
     let reference: Reference = input.parse().map_err(|_| malformed())?;
     if reference.publisher().is_none() && sources.published(reference.slug())?.is_none() {
         return Err(malformed());
@@ -456,8 +460,8 @@ pub(crate) fn select(
         return Ok(selection);
     }
 
-    let (subject, known) = resolve_provider(view, &reference, input, request)
-        .map_err(|failure| suggester.for_publisher(input, failure))?;
+    let (subject, known) = resolve_provider(snapshot, &reference, input, request)
+        .map_err(|failure| snapshot.for_publisher(input, failure))?;
     let (_, slug) = &subject;
     let name = format!("{}/{slug}", known.slug());
     // A handover may have changed the slug.
@@ -470,7 +474,7 @@ pub(crate) fn select(
     let before = existing_adoption(planner, &subject, values)?;
     let target = select_version(
         sources,
-        view,
+        snapshot,
         known,
         &resolved,
         before.as_ref(),
@@ -481,7 +485,7 @@ pub(crate) fn select(
     let mut defaults = Values::new();
     if before.is_none() {
         // A document needs no introduction.
-        let asset_type = view
+        let asset_type = snapshot
             .derived
             .model
             .row(&subject)
@@ -507,8 +511,8 @@ fn existing_adoption(
     subject: &Subject,
     values: &Values,
 ) -> Result<Option<Entry>, Failure> {
-    let view = &planner.view;
-    let mut adoptions = view.derived.adoptions_by(view.own());
+    let snapshot = &planner.snapshot;
+    let mut adoptions = snapshot.derived.adoptions_by(snapshot.own_id());
     if let Some((_, adoption)) = adoptions.find(|(about, _)| *about == subject)
         && let Some(entry) = planner.sources.published(&adoption.slug)?
     {
@@ -527,9 +531,9 @@ fn adoption_of_predecessor(
     successor: &Subject,
     values: &Values,
 ) -> Result<Option<Entry>, Failure> {
-    let derived = &planner.view.derived;
+    let derived = &planner.snapshot.derived;
     let wanted = values.get("stage").and_then(|label| parse_stage(label));
-    for (subject, adoption) in derived.adoptions_by(planner.view.own()) {
+    for (subject, adoption) in derived.adoptions_by(planner.snapshot.own_id()) {
         let has_other_stage = wanted.is_some_and(|stage| stage != adoption.stage);
         if adoption.names_product() || adoption.stage == Stage::Ended || has_other_stage {
             continue;
@@ -555,7 +559,7 @@ fn stage_of(entry: &Entry) -> Option<Stage> {
 }
 
 fn resolve_provider<'v>(
-    view: &'v View,
+    snapshot: &'v Snapshot,
     reference: &Reference,
     input: &str,
     request: &AdoptRequest,
@@ -563,45 +567,45 @@ fn resolve_provider<'v>(
     let own_entry_error =
         || Failure::new(ErrorCode::Usage, msg!("error-usage-own_entry", ref = input));
     let name = reference.publisher().ok_or_else(own_entry_error)?;
-    let (id, known) = view
+    let (id, known) = snapshot
         .membership
-        .resolve(&view.derived, name)
+        .resolve(&snapshot.derived, name)
         .map_err(|error| naming_failure(name, error))?;
-    let (id, slug) = view
+    let (id, slug) = snapshot
         .derived
         .resolve_subject(&(id, reference.slug().clone()));
-    let known = view.derived.publisher(&id).unwrap_or(known);
-    if id == view.own() {
+    let known = snapshot.derived.publisher(&id).unwrap_or(known);
+    if id == snapshot.own_id() {
         return Err(own_entry_error());
     }
 
     let subject = (id, slug);
     // An adoption can still be ended after its publisher has lapsed or was blocked.
     let is_ending = stage(request) == Some(Stage::Ended)
-        && view
+        && snapshot
             .derived
-            .adoptions_by(view.own())
+            .adoptions_by(snapshot.own_id())
             .any(|(about, _)| *about == subject);
-    if view.membership.is_member_or_own(&id) || is_ending {
+    if snapshot.membership.is_member_or_own(&id) || is_ending {
         Ok((subject, known))
     } else {
-        Err(view.membership.admission_failure(&id, &known.slug()))
+        Err(snapshot.membership.admission_failure(&id, &known.slug()))
     }
 }
 
 /// Returns the entry and version that we have already adopted. `before` is the existing adoption.
 fn existing_version(
     sources: &PlanSources,
-    view: &View,
+    snapshot: &Snapshot,
     before: &Entry,
 ) -> Result<Option<AdoptedVersion>, Failure> {
-    let mut own = view.derived.adoptions_by(view.own());
+    let mut own = snapshot.derived.adoptions_by(snapshot.own_id());
     let adoption = own.find(|(_, adoption)| adoption.slug == *before.slug());
     let about = before.adoption().and_then(|view| view.about().cloned());
     let Some(((_, adoption), about)) = adoption.zip(about) else {
         return Ok(None);
     };
-    let in_use = view.derived.holdings.version_in_use(adoption);
+    let in_use = snapshot.derived.holdings.version_in_use(adoption);
     // Only a published pin implies the version. A private one may just date the adoption.
     let pinned = load_entry(sources, &about)?;
     let pinned = pinned.as_ref().and_then(Entry::content_version);
@@ -620,7 +624,7 @@ fn states_version(entry: &Entry) -> bool {
 /// Selects the version of an entry to adopt. An existing adoption keeps its version by default.
 fn select_version(
     sources: &PlanSources,
-    view: &View,
+    snapshot: &Snapshot,
     known: &KnownPublisher,
     reference: &Reference,
     before: Option<&Entry>,
@@ -628,10 +632,9 @@ fn select_version(
     name: &str,
 ) -> Result<AdoptionTarget, Failure> {
     let publisher = known.identity.publisher();
-    let suggester = view.suggester(&sources.store_view.reader);
-    let missing = || suggester.not_found(&request.reference, name);
+    let missing = || snapshot.not_found(&request.reference, name);
     let existing = match before {
-        Some(before) => existing_version(sources, view, before)?,
+        Some(before) => existing_version(sources, snapshot, before)?,
         None => None,
     };
     let is_public = request
@@ -694,12 +697,12 @@ fn select_version(
         && !request.allow_older
         && let Some(existing) = &existing
     {
-        reject_older(view, existing, &current, &entry)?;
+        reject_older(snapshot, existing, &current, &entry)?;
     }
 
     let version = match existing {
         Some(existing) if pinned.is_none() && !request.update => {
-            keep_version(sources, view, existing, current, &entry)?
+            keep_version(sources, snapshot, existing, current, &entry)?
         }
         _ => AdoptedVersion {
             about: current,
@@ -714,13 +717,13 @@ fn select_version(
 
 /// Fails if `entry`, to which `current` refers, offers an older version than the `existing` one.
 fn reject_older(
-    view: &View,
+    snapshot: &Snapshot,
     existing: &AdoptedVersion,
     current: &EntryRef,
     entry: &Entry,
 ) -> Result<(), Failure> {
     // A successor numbers its releases anew.
-    if view.derived.resolve(&existing.about) == subject_of(current)
+    if snapshot.derived.resolve(&existing.about) == subject_of(current)
         && let Some(in_use) = &existing.name
         && let Some(offered) = entry.content_version()
         && entry.is_older(offered, in_use)
@@ -742,7 +745,7 @@ fn subject_of(about: &EntryRef) -> Subject {
 /// have taken the place of the adopted one.
 fn keep_version(
     sources: &PlanSources,
-    view: &View,
+    snapshot: &Snapshot,
     existing: AdoptedVersion,
     current: EntryRef,
     entry: &Entry,
@@ -752,7 +755,7 @@ fn keep_version(
 
     // The adoption follows a handover. Unless the successor has the version that the county runs,
     // the version is unknown, so that every recall applies.
-    if view.derived.resolve(&about) != subject_of(&current) {
+    if snapshot.derived.resolve(&about) != subject_of(&current) {
         let name = name.filter(|name| Some(name.as_str()) == offered);
         return Ok(AdoptedVersion {
             about: current,

@@ -10,13 +10,14 @@ use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::{self, Field, SetBy, Shape};
 use kreisnetz_entries::tree::{Tree, TreeMap};
+use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::derived::KnownPublisher;
 use kreisnetz_store::StoreReader;
 use toml::Table;
 use toml_edit::{DocumentMut, InlineTable, Value};
 
 use crate::owner::IdentityOwner;
-use crate::{Announce, Authoring, PlanSources, View, blocking};
+use crate::{Announce, Authoring, PlanSources, blocking};
 
 /// Start of the comment that states a draft's base. It continues with `SLUG@DIGEST`.
 const HEADER: &str = "# kreisnetz:";
@@ -27,9 +28,9 @@ impl<N: Announce> Authoring<N> {
     pub async fn draft(&self, request: DraftRequest) -> Result<ApiResponse<DraftText>, Failure> {
         let sources = self.sources.clone();
         let draft = blocking(move || {
-            let view = sources.view();
-            let slug = view.own_slug(&request.slug)?;
-            load(&sources, &view, &slug)
+            let snapshot = sources.snapshot();
+            let slug = crate::own_slug(&snapshot, &request.slug)?;
+            load(&sources, &snapshot, &slug)
         });
         Ok(self.sources.respond(draft.await?))
     }
@@ -38,13 +39,13 @@ impl<N: Announce> Authoring<N> {
     pub async fn asset_drafts(&self) -> Result<ApiResponse<AssetDrafts>, Failure> {
         let sources = self.sources.clone();
         let items = blocking(move || {
-            let view = sources.view();
+            let snapshot = sources.snapshot();
             let assets = sources.all_published(Kind::Asset)?;
             let own = assets.iter().filter(|entry| entry.mirror().is_none());
             own.map(|entry| {
                 Ok(DraftText {
                     commit: entry.commit().map(str::to_owned),
-                    ..load(&sources, &view, entry.slug())?
+                    ..load(&sources, &snapshot, entry.slug())?
                 })
             })
             .collect()
@@ -56,7 +57,7 @@ impl<N: Announce> Authoring<N> {
 }
 
 /// Returns the draft of the published entry `slug`, or else of its [`initial`] version.
-fn load(sources: &PlanSources, view: &View, slug: &Slug) -> Result<DraftText, Failure> {
+fn load(sources: &PlanSources, snapshot: &Snapshot, slug: &Slug) -> Result<DraftText, Failure> {
     let reader = &sources.store_view.reader;
     let mut draft = DraftText {
         slug: Some(slug.to_string()),
@@ -76,7 +77,7 @@ fn load(sources: &PlanSources, view: &View, slug: &Slug) -> Result<DraftText, Fa
     {
         draft.text = fields.to_string();
     } else {
-        return Err(view.not_found(reader, slug.as_str())?);
+        return Err(crate::own_not_found(snapshot, slug.as_str())?);
     }
     Ok(draft)
 }
@@ -138,8 +139,9 @@ pub fn from_file(path: String, slug: Option<&str>, text: String) -> Result<Draft
 
 /// Returns the first version of the profile or of the `node` entry.
 pub(crate) fn initial(sources: &PlanSources, kind: Kind) -> Option<Table> {
-    let view = sources.view();
-    let owner = IdentityOwner::from_identity(&view.derived.publisher(&view.own())?.identity)?;
+    let snapshot = sources.snapshot();
+    let owner =
+        IdentityOwner::from_identity(&snapshot.derived.publisher(&snapshot.own_id())?.identity)?;
     let name = owner.full_name();
     let contact = sources.contact.as_str();
 

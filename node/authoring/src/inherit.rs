@@ -15,12 +15,13 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema;
 use kreisnetz_entries::schema::ValidationContext;
 use kreisnetz_entries::tree::{Tree, TreeMap};
+use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::derived::Adoption;
 use kreisnetz_replica::derived::Subject;
 use kreisnetz_store::StoreReader;
 
 use super::plan::Plan;
-use super::{Announce, Authoring, PlanSources, View};
+use super::{Announce, Authoring, PlanSources};
 use crate::plan::ChangeSet;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_query::naming_failure;
@@ -68,12 +69,12 @@ fn plan(
     named: &[String],
     next: Position,
 ) -> Result<(Plan, Outcome), Failure> {
-    let view = sources.view();
-    let own = view.derived.publisher(&view.own());
+    let snapshot = sources.snapshot();
+    let own = snapshot.derived.publisher(&snapshot.own_id());
     let own = own.ok_or(Failure::from(ErrorCode::NotInitialised))?;
-    let old = resolve_source(&view, own, from)?;
+    let old = resolve_source(&snapshot, own, from)?;
     let mut copier = Copier {
-        view: &view,
+        snapshot: &snapshot,
         reader: &sources.store_view.reader,
         own,
         old,
@@ -94,29 +95,34 @@ fn plan(
     } = copier;
 
     change_set.changes.sort_by(|a, b| a.slug().cmp(b.slug()));
-    Ok((Plan::new(sources, view.clone(), next, change_set)?, outcome))
+    Ok((
+        Plan::new(sources, snapshot.clone(), next, change_set)?,
+        outcome,
+    ))
 }
 
 /// Looks up the publisher whose entries are to be copied. If `name` is our own name, returns our
 /// previous identity.
 fn resolve_source<'v>(
-    view: &'v View,
+    snapshot: &'v Snapshot,
     own: &KnownPublisher,
     name: &str,
 ) -> Result<&'v KnownPublisher, Failure> {
-    let resolved = view.membership.resolve(&view.derived, name);
+    let resolved = snapshot.membership.resolve(&snapshot.derived, name);
     let is_own_name = name == own.stable_slug()
         || own
             .identity
             .ags()
             .is_some_and(|ags| name == ags.to_string())
-        || resolved.as_ref().is_ok_and(|(id, _)| *id == view.own());
+        || resolved
+            .as_ref()
+            .is_ok_and(|(id, _)| *id == snapshot.own_id());
     if is_own_name {
-        return previous_identity(view, own, name);
+        return previous_identity(snapshot, own, name);
     }
 
     let (_, old) = resolved.map_err(|error| naming_failure(name, error))?;
-    if is_earlier_identity(view, own, old) {
+    if is_earlier_identity(snapshot, own, old) {
         return Ok(old);
     }
 
@@ -130,13 +136,13 @@ fn resolve_source<'v>(
 
 /// Returns our earlier identity, if there is exactly one.
 fn previous_identity<'v>(
-    view: &'v View,
+    snapshot: &'v Snapshot,
     own: &KnownPublisher,
     name: &str,
 ) -> Result<&'v KnownPublisher, Failure> {
-    let publishers = view.derived.publishers.values();
+    let publishers = snapshot.derived.publishers.values();
     let earlier: Vec<_> = publishers
-        .filter(|known| is_earlier_identity(view, own, known))
+        .filter(|known| is_earlier_identity(snapshot, own, known))
         .collect();
     match earlier[..] {
         [only] => Ok(only),
@@ -152,11 +158,11 @@ fn previous_identity<'v>(
 }
 
 /// Whether `known` is another identity of our county, and has a catalog.
-fn is_earlier_identity(view: &View, own: &KnownPublisher, known: &KnownPublisher) -> bool {
+fn is_earlier_identity(snapshot: &Snapshot, own: &KnownPublisher, known: &KnownPublisher) -> bool {
     let ags = own.identity.ags();
     ags.is_some()
         && known.identity.ags() == ags
-        && known.identity.publisher() != view.own()
+        && known.identity.publisher() != snapshot.own_id()
         && known.head.is_some()
 }
 
@@ -169,7 +175,7 @@ fn no_old_catalog(name: &str) -> Failure {
 }
 
 struct Copier<'a> {
-    view: &'a View,
+    snapshot: &'a Snapshot,
     reader: &'a StoreReader,
     own: &'a KnownPublisher,
     old: &'a KnownPublisher,
@@ -204,7 +210,7 @@ impl Copier<'_> {
                 || is_named(slug)
                 || recalled.is_some_and(|about| is_named(about.slug()));
             // A withdrawn copy counts too, so that it is not made again.
-            let own_leaf = self.reader.leaf(&self.view.own(), slug);
+            let own_leaf = self.reader.leaf(&self.snapshot.own_id(), slug);
             if own_leaf.map_err(read_failure)?.is_some() {
                 if let Some((new, copy)) = self.live_entry(self.own, slug)? {
                     if is_selected {
@@ -227,15 +233,15 @@ impl Copier<'_> {
     }
 
     fn is_transferable(&self, entry: &Entry) -> bool {
-        let derived = &self.view.derived;
+        let derived = &self.snapshot.derived;
         match entry.kind() {
             Some(kind) if schema::of(kind).singleton => false,
             Some(Kind::Adoption) => Adoption::from_entry(self.old.identity.publisher(), 0, entry)
                 .is_some_and(|adoption| {
                     let about = derived.resolve_subject(&adoption.target);
                     let mut adoptions = derived.adoptions_of(&about).into_iter();
-                    about.0 != self.view.own()
-                        && adoptions.all(|adoption| adoption.adopter != self.view.own())
+                    about.0 != self.snapshot.own_id()
+                        && adoptions.all(|adoption| adoption.adopter != self.snapshot.own_id())
                 }),
             _ => true,
         }

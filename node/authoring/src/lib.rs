@@ -42,9 +42,9 @@ use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{AnswerSource, ApiResponse, Document, Moment, Publisher, moment_of};
+use kreisnetz_api::{AnswerSource, ApiResponse, Document, Moment, moment_of};
 use kreisnetz_catalog::Leaf;
-use kreisnetz_catalog::{Rank, Ranked};
+use kreisnetz_catalog::Rank;
 use kreisnetz_entries::LocalNode;
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
@@ -53,13 +53,12 @@ use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_home::Home;
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_identity::{PublisherId, Timestamp};
+use kreisnetz_identity::PublisherId;
 use kreisnetz_query::QueryView;
-use kreisnetz_store::StoreReader;
+use kreisnetz_replica::Snapshot;
 use tokio::sync::{Mutex, watch};
 
 use kreisnetz_home::clock::Clock;
-use kreisnetz_replica::derived::{Derived, MembershipView, Suggester};
 use kreisnetz_replica::files::OwnFiles;
 use kreisnetz_replica::storage::{PublishCommand, PublishedHead, StorageHandle, StoreView};
 
@@ -153,19 +152,9 @@ impl<N: Announce> Authoring<N> {
     }
 }
 
-/// Snapshot of the stored catalogs, used to compute one plan.
-#[derive(Clone, Debug)]
-pub(crate) struct View {
-    pub derived: Arc<Derived>,
-    pub membership: Arc<MembershipView>,
-}
-
 impl PlanSources {
-    pub(crate) fn view(&self) -> View {
-        View {
-            derived: self.store_view.derived(),
-            membership: self.store_view.membership(),
-        }
+    pub(crate) fn snapshot(&self) -> Snapshot {
+        self.store_view.snapshot()
     }
 
     /// Returns the entry that is currently published under `slug` in our catalog.
@@ -242,59 +231,24 @@ impl PlanSources {
     }
 }
 
-impl View {
-    /// Returns a helper that suggests similar entries for an unresolved reference.
-    fn suggester<'a>(&'a self, reader: &'a StoreReader) -> Suggester<'a> {
-        Suggester {
-            reader,
-            derived: &self.derived,
-            membership: &self.membership,
-        }
-    }
+/// Parses `slug` or `county/slug` of one of our entries.
+fn own_slug(snapshot: &Snapshot, name: &str) -> Result<Slug, Failure> {
+    let prefix = format!("{}/", snapshot.own()?.slug());
+    let slug = name.strip_prefix(&prefix).unwrap_or(name).parse();
+    slug.map_err(|_| Failure::new(ErrorCode::Usage, msg!("error-usage-slug", value = name)))
+}
 
-    pub(crate) fn own(&self) -> PublisherId {
-        self.membership.own
-    }
-
-    /// Parses `slug` or `county/slug` of one of our entries.
-    fn own_slug(&self, name: &str) -> Result<Slug, Failure> {
-        let prefix = format!("{}/", self.own_publisher()?.slug);
-        let slug = name.strip_prefix(&prefix).unwrap_or(name).parse();
-        slug.map_err(|_| Failure::new(ErrorCode::Usage, msg!("error-usage-slug", value = name)))
-    }
-
-    /// Returns the error for an entry that our catalog lacks, with suggestions.
-    fn not_found(&self, reader: &StoreReader, slug: &str) -> Result<Failure, Failure> {
-        let prefix = format!("{}/", self.own_publisher()?.slug);
-        let reference = format!("{prefix}{slug}");
-        let mut similar = self.suggester(reader).references(&reference);
-        similar.retain(|other| other.starts_with(&prefix));
-        Ok(Failure::new(
-            ErrorCode::NotFound,
-            msg!("error-not_found-ref", ref = %reference),
-        )
-        .with_suggestions(similar))
-    }
-
-    fn rank(&self) -> Option<Rank> {
-        self.derived.head(&self.own()).map(Ranked::rank)
-    }
-
-    /// Whether our catalog is at least `age_seconds` old, or is dated at least that far in the
-    /// future.
-    fn is_renewal_due(&self, now: Timestamp, age_seconds: u64) -> bool {
-        self.derived
-            .head(&self.own())
-            .is_some_and(|head| now.as_seconds().abs_diff(head.issued.as_seconds()) >= age_seconds)
-    }
-
-    fn own_publisher(&self) -> Result<Publisher, Failure> {
-        let known = self
-            .derived
-            .publisher(&self.own())
-            .ok_or(Failure::from(ErrorCode::NotInitialised))?;
-        Ok(self.membership.publisher(known))
-    }
+/// Returns the error for an entry that our catalog lacks, with suggestions.
+fn own_not_found(snapshot: &Snapshot, slug: &str) -> Result<Failure, Failure> {
+    let prefix = format!("{}/", snapshot.own()?.slug());
+    let reference = format!("{prefix}{slug}");
+    let mut similar = snapshot.similar_references(&reference);
+    similar.retain(|other| other.starts_with(&prefix));
+    Ok(Failure::new(
+        ErrorCode::NotFound,
+        msg!("error-not_found-ref", ref = %reference),
+    )
+    .with_suggestions(similar))
 }
 
 /// Runs `work` on the blocking thread pool.

@@ -30,10 +30,13 @@ impl<N: Announce> Authoring<N> {
 }
 
 fn plan(sources: &PlanSources, next: Position) -> Result<Plan, Failure> {
-    let view = sources.view();
+    let snapshot = sources.snapshot();
     let mut set = ChangeSet::default();
     let slug = Kind::Node.name().parse().map_err(Failure::internal)?;
-    if let (Some(node), Some(head)) = (sources.this_node(), view.derived.head(&view.own())) {
+    if let (Some(node), Some(head)) = (
+        sources.this_node(),
+        snapshot.derived.head(&snapshot.own_id()),
+    ) {
         if let Some(before) = sources.published(&slug)? {
             if let Some(entry) = node.update_entry(&before, sources.clock.today()) {
                 set.put(&entry, Some(&before));
@@ -48,5 +51,5 @@ fn plan(sources: &PlanSources, next: Position) -> Result<Plan, Failure> {
             return planner.finish();
         }
     }
-    Plan::new(sources, view, next, set)
+    Plan::new(sources, snapshot, next, set)
 }

@@ -14,9 +14,10 @@ use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_home::store::{read_failure, revision_failure};
 use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::derived::{Holding, Subject};
 
-use crate::{PlanSources, View};
+use crate::PlanSources;
 
 /// The change to one entry.
 pub(crate) struct EntryChange {
@@ -106,7 +107,7 @@ impl ChangeSet {
 
 /// Validated changes that are ready to be signed.
 pub(crate) struct Plan {
-    pub(crate) view: View,
+    pub(crate) snapshot: Snapshot,
     pub(crate) next: Position,
     pub(crate) set: ChangeSet,
     /// Binds a confirmation to the changes that the user saw.
@@ -122,29 +123,29 @@ impl Plan {
     /// Creates the plan for applying `set` to the stored catalog.
     pub(crate) fn new(
         sources: &PlanSources,
-        view: View,
+        snapshot: Snapshot,
         next: Position,
         set: ChangeSet,
     ) -> Result<Self, Failure> {
         let leaves = sources
             .store_view
             .reader
-            .leaves(&view.own())
+            .leaves(&snapshot.own_id())
             .map_err(read_failure)?;
-        let head = view.derived.head(&view.own());
+        let head = snapshot.derived.head(&snapshot.own_id());
         let floor = head.map_or(0, |head| head.purge_floor);
 
         // Refuse an entry that is too large before the preview. Signing also checks the total size.
         let revision = Revision::next(head, &LeafTree::new(&leaves), set.catalog_changes(), floor);
         let revision = revision.map_err(revision_failure)?;
 
-        let lapsing = lapsing(&view, &set.changes);
+        let lapsing = lapsing(&snapshot, &set.changes);
         Ok(Self {
-            digest: digest(view.own(), &set, &lapsing),
+            digest: digest(snapshot.own_id(), &set, &lapsing),
             root: revision.root().to_string(),
             count: revision.count() as u64,
             lapsing,
-            view,
+            snapshot,
             next,
             set,
         })
@@ -155,7 +156,7 @@ impl Plan {
         &self,
         sources: &PlanSources,
     ) -> Result<Vec<kreisnetz_api::Change>, Failure> {
-        let county = self.view.own_publisher()?.slug;
+        let county = self.snapshot.own_publisher()?.slug;
         let query = sources.query();
         let changes = self.set.changes.iter().map(|change| {
             let manifest = self
@@ -238,7 +239,7 @@ impl Plan {
         };
         let contact = profile.contact()?;
         Some(ContactInfo {
-            reference: format!("{}/{slug}", self.view.own_publisher().ok()?.slug),
+            reference: format!("{}/{slug}", self.snapshot.own_publisher().ok()?.slug),
             role: contact.role()?.best("de")?.1.into(),
             email: contact.email()?.into(),
             phone: contact.phone().map(Into::into),
@@ -254,9 +255,9 @@ pub(crate) fn has_form(kind: &str) -> bool {
 }
 
 /// Returns our vouches after applying `changes`, in slug order.
-pub(crate) fn vouches_after(view: &View, changes: &[EntryChange]) -> Vec<Vouch> {
-    let own = view.own();
-    let current = view.derived.vouches.by_author(&own);
+pub(crate) fn vouches_after(snapshot: &Snapshot, changes: &[EntryChange]) -> Vec<Vouch> {
+    let own = snapshot.own_id();
+    let current = snapshot.derived.vouches.by_author(&own);
     let mut vouches: BTreeMap<_, _> = current.map(|(slug, vouch)| (slug, *vouch)).collect();
     for change in changes {
         vouches.remove(change.slug());
@@ -271,12 +272,14 @@ pub(crate) fn vouches_after(view: &View, changes: &[EntryChange]) -> Vec<Vouch> 
 ///
 /// Even adding a vouch can end a membership. Only a limited number of our vouches count, so a new
 /// one may displace an existing one.
-fn lapsing(view: &View, changes: &[EntryChange]) -> Vec<Publisher> {
-    let after = vouches_after(view, changes);
-    if after == vouches_after(view, &[]) {
+fn lapsing(snapshot: &Snapshot, changes: &[EntryChange]) -> Vec<Publisher> {
+    let after = vouches_after(snapshot, changes);
+    if after == vouches_after(snapshot, &[]) {
         return Vec::new();
     }
-    view.membership.lapsing_with_vouches(&view.derived, &after)
+    snapshot
+        .membership
+        .lapsing_with_vouches(&snapshot.derived, &after)
 }
 
 /// Returns a digest of the changes and of the entries that they replace.

@@ -18,12 +18,13 @@ use kreisnetz_entries::release::Release;
 use kreisnetz_entries::schema;
 use kreisnetz_entries::text::slugify;
 use kreisnetz_entries::{LocalNode, Slug};
+use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::derived::KnownPublisher;
 use toml::Table;
 
 use self::uses::Uses;
 use crate::plan::{ChangeSet, Plan};
-use crate::{PlanSources, View, draft_text, files, publiccode};
+use crate::{PlanSources, draft_text, files, publiccode};
 
 mod documents;
 mod references;
@@ -41,7 +42,7 @@ const ANSWERED_FIELDS: [&str; 5] = ["files", "licence", "summary", "tasks", "ver
 
 pub(crate) struct Planner<'a> {
     pub(crate) sources: &'a PlanSources,
-    pub(crate) view: View,
+    pub(crate) snapshot: Snapshot,
     pub(crate) own: KnownPublisher,
     pub(crate) set: ChangeSet,
     pub(crate) uses: Uses,
@@ -72,10 +73,10 @@ pub(crate) struct Checked {
 
 impl<'a> Planner<'a> {
     pub(crate) fn new(sources: &'a PlanSources, next: Position) -> Result<Self, Failure> {
-        let view = sources.view();
-        let own = view
+        let snapshot = sources.snapshot();
+        let own = snapshot
             .derived
-            .publisher(&view.own())
+            .publisher(&snapshot.own_id())
             .ok_or(ErrorCode::NotInitialised)?
             .clone();
         Ok(Self {
@@ -89,7 +90,7 @@ impl<'a> Planner<'a> {
             content: draft::Content::default(),
             published_words: None,
             sources,
-            view,
+            snapshot,
             own,
             next,
         })
@@ -480,9 +481,9 @@ impl<'a> Planner<'a> {
     pub(crate) fn is_retired(&self, slug: &Slug) -> Result<bool, Failure> {
         let is_deliberate = |content: &Content| matches!(content, Content::Withdrawn { reason } if reason != MISTAKE);
         let leaf = self.sources.leaf(slug)?;
-        let charter = &self.view.membership.charter;
+        let charter = &self.snapshot.membership.charter;
         Ok(leaf.is_some_and(|leaf| is_deliberate(leaf.content()))
-            || charter.blocks_entry(&self.view.own(), slug))
+            || charter.blocks_entry(&self.snapshot.own_id(), slug))
     }
 
     pub(crate) fn has_accepted(&self, slug: &Slug) -> bool {
@@ -495,7 +496,7 @@ impl<'a> Planner<'a> {
     ///
     /// `draft_invalid`, with all problems, if one of them is an error.
     pub(crate) fn finish(mut self) -> Result<Plan, Failure> {
-        let is_first = self.view.rank().is_none() && !has_errors(&self.set.problems);
+        let is_first = self.snapshot.own_rank().is_none() && !has_errors(&self.set.problems);
         if is_first {
             for kind in [Kind::County, Kind::Node] {
                 let slug = kind.name().parse().map_err(Failure::internal)?;
@@ -510,7 +511,7 @@ impl<'a> Planner<'a> {
         if has_errors(&self.set.problems) {
             return Err(invalid(self.set.problems));
         }
-        Plan::new(self.sources, self.view, self.next, self.set)
+        Plan::new(self.sources, self.snapshot, self.next, self.set)
     }
 }
 
@@ -554,11 +555,11 @@ impl Context for Planner<'_> {
     }
 
     fn is_recalled(&self, slug: &Slug, version: &str) -> bool {
-        let subject = (self.view.own(), slug.clone());
-        self.view.derived.is_recalled(
+        let subject = (self.snapshot.own_id(), slug.clone());
+        self.snapshot.derived.is_recalled(
             &subject,
             &Release::named(Some(version)),
-            &self.view.membership,
+            &self.snapshot.membership,
         )
     }
 

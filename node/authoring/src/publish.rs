@@ -162,7 +162,7 @@ impl<N: Announce> Authoring<N> {
             no_room = no_room_warning(&plan, &visits);
         }
 
-        let before = plan.view.derived.head(&plan.view.own());
+        let before = plan.snapshot.derived.head(&plan.snapshot.own_id());
         let seq_before = before.map_or(0, |head| head.seq);
         let seq_planned = if changes.is_empty() {
             seq_before
@@ -177,7 +177,7 @@ impl<N: Announce> Authoring<N> {
 
         let mut response = self.sources.respond(PublishData {
             dry_run,
-            publisher: plan.view.own_publisher()?,
+            publisher: plan.snapshot.own_publisher()?,
             epoch: plan.next.epoch,
             seq_before,
             seq_after: head.map_or(seq_planned, |head| head.seq),
@@ -191,7 +191,7 @@ impl<N: Announce> Authoring<N> {
             shown: plan.digest,
             problems: plan.set.problems,
             lapsing: plan.lapsing,
-            is_alone: self.sources.view().membership.is_alone(),
+            is_alone: self.sources.snapshot().membership.is_alone(),
             held_by,
         });
         response.warnings = plan.set.warnings;
@@ -207,7 +207,7 @@ impl<N: Announce> Authoring<N> {
             let mut visits = BTreeMap::new();
             for (slug, (manifest, _)) in &plan.set.files {
                 let set = FileSet {
-                    publisher: plan.view.own(),
+                    publisher: plan.snapshot.own_id(),
                     slug: slug.clone(),
                     manifest: manifest.digest(),
                 };
@@ -262,17 +262,17 @@ impl<N: Announce> Authoring<N> {
         loop {
             // Sleep first, to give peers time to store the head before they are queried.
             tokio::time::sleep(POLL_INTERVAL).await;
-            let view = self.sources.view();
+            let snapshot = self.sources.snapshot();
             let holders = self.network.held_by(head);
             let known: Vec<_> = holders
                 .iter()
-                .filter(|id| **id != view.own())
-                .filter_map(|id| view.derived.publisher(id))
+                .filter(|id| **id != snapshot.own_id())
+                .filter_map(|id| snapshot.derived.publisher(id))
                 .collect();
             if known.len() as u64 >= min_holders || tokio::time::Instant::now() >= deadline {
                 return known
                     .into_iter()
-                    .map(|known| view.membership.publisher(known))
+                    .map(|known| snapshot.membership.publisher(known))
                     .collect();
             }
         }
@@ -284,7 +284,7 @@ fn no_room_warning(plan: &Plan, visits: &BTreeMap<Slug, Visit>) -> Option<Warnin
     let mut refusals = Vec::new();
     for (slug, visit) in visits.iter().filter(|(_, visit)| visit.is_refused()) {
         for keeper in &visit.without_room {
-            refusals.push((slug.to_string(), plan.view.derived.slug_of(keeper)));
+            refusals.push((slug.to_string(), plan.snapshot.derived.slug_of(keeper)));
         }
     }
     Warning::no_room(refusals)
@@ -305,14 +305,14 @@ fn require_shown(plan: &Plan, shown: Option<&str>) -> Result<(), Failure> {
 /// Returns the command that signs `plan`, or `None` if nothing changes and no renewal is due.
 fn command_for(sources: &PlanSources, plan: &Plan) -> Option<PublishCommand> {
     let is_due = plan
-        .view
+        .snapshot
         .is_renewal_due(sources.clock.now(), SILENT_AFTER_SECONDS);
     if plan.set.changes.is_empty() && !is_due {
         return None;
     }
     Some(PublishCommand {
         changes: plan.set.catalog_changes(),
-        based_on: plan.view.rank(),
+        based_on: plan.snapshot.own_rank(),
     })
 }
 
@@ -327,14 +327,14 @@ fn prepare_signing(sources: &PlanSources, plan: &Plan) -> Result<(), Failure> {
         let folder = folder.as_deref().unwrap_or(Path::new(""));
         sources
             .files
-            .import_from(plan.view.own(), folder, slug, manifest)?;
+            .import_from(plan.snapshot.own_id(), folder, slug, manifest)?;
     }
 
     for change in &plan.set.changes {
         if change.op() == Operation::Withdraw {
             sources
                 .files
-                .prepare_withdrawal(plan.view.own(), change.slug());
+                .prepare_withdrawal(plan.snapshot.own_id(), change.slug());
         }
     }
 

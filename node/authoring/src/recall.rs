@@ -17,10 +17,11 @@ use kreisnetz_entries::schema::{self, VERSION};
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::{Slug, text};
 use kreisnetz_identity::Digest;
+use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::derived::{KnownPublisher, Recall, VersionNames};
 
 use super::plan::Plan;
-use super::{Announce, Authoring, PlanSources, View};
+use super::{Announce, Authoring, PlanSources};
 use crate::plan::ChangeSet;
 use kreisnetz_home::store::read_failure;
 
@@ -174,13 +175,13 @@ pub(super) fn plan(
     request: &RecallRequest,
     next: Position,
 ) -> Result<Plan, Failure> {
-    let view = sources.view();
-    let own = view
+    let snapshot = sources.snapshot();
+    let own = snapshot
         .derived
-        .publisher(&view.own())
+        .publisher(&snapshot.own_id())
         .ok_or(ErrorCode::NotInitialised)?;
     let county = own.slug();
-    let slug = view.own_slug(&request.slug)?;
+    let slug = crate::own_slug(&snapshot, &request.slug)?;
     let name = format!("{county}/{slug}");
 
     let history = History::load(sources, &slug)?;
@@ -196,7 +197,7 @@ pub(super) fn plan(
     let today = Tree::from(sources.clock.today().to_string());
     let roots = match (words(&request.reason), words(&request.all_clear)) {
         (Some(reason), None) => {
-            require_recallable(sources, &view, &slug, &versions, &name)?;
+            require_recallable(sources, &snapshot, &slug, &versions, &name)?;
             let names = if versions.is_empty() {
                 history.so_far().ok_or_else(|| {
                     Failure::new(
@@ -213,7 +214,7 @@ pub(super) fn plan(
             };
             change_set.warnings = history.coverage(&names, request.allow_unknown)?;
 
-            let about = EntryRef::any_version(view.own(), slug).with_ags(own.identity.ags());
+            let about = EntryRef::any_version(snapshot.own_id(), slug).with_ags(own.identity.ags());
             let mut body = recall_body(&about, &names, &reason);
             // The known digests change with the history. Repeating a recall must neither make
             // a second one of it, nor lose a digest.
@@ -226,7 +227,7 @@ pub(super) fn plan(
         (None, Some(text)) => {
             let names = history.parse(&versions).ok();
             let is_meant = |recall: &Recall| is_selected(recall, &versions, names.as_ref());
-            let roots = cleared(sources, &view, slug, is_meant, &text)?;
+            let roots = cleared(sources, &snapshot, slug, is_meant, &text)?;
             if roots.is_empty() {
                 return Err(Failure::new(
                     ErrorCode::NotFound,
@@ -247,19 +248,21 @@ pub(super) fn plan(
             change_set.put(&entry, before.as_ref());
         }
     }
-    Plan::new(sources, view.clone(), next, change_set)
+    Plan::new(sources, snapshot.clone(), next, change_set)
 }
 
 /// Checks that our entry `slug`, which errors call `name`, can be recalled for `versions`.
 fn require_recallable(
     sources: &PlanSources,
-    view: &View,
+    snapshot: &Snapshot,
     slug: &Slug,
     versions: &[&str],
     name: &str,
 ) -> Result<(), Failure> {
     let reader = &sources.store_view.reader;
-    let leaf = reader.leaf(&view.own(), slug).map_err(read_failure)?;
+    let leaf = reader
+        .leaf(&snapshot.own_id(), slug)
+        .map_err(read_failure)?;
     let leaf = leaf.ok_or_else(|| {
         Failure::new(ErrorCode::NotFound, msg!("error-not_found-ref", ref = name))
     })?;
@@ -429,18 +432,18 @@ fn is_selected(recall: &Recall, typed: &[&str], parsed: Option<&VersionNames>) -
 /// Returns our active recalls of `slug` for which `is_meant` holds, each with `text` as its all-clear.
 fn cleared(
     sources: &PlanSources,
-    view: &View,
+    snapshot: &Snapshot,
     slug: Slug,
     is_meant: impl Fn(&Recall) -> bool,
     text: &str,
 ) -> Result<Vec<TreeMap>, Failure> {
     let mut roots = Vec::new();
-    let subject = (view.own(), slug);
-    for recall in view.derived.recalls_of(&subject, &view.membership) {
+    let subject = (snapshot.own_id(), slug);
+    for recall in snapshot.derived.recalls_of(&subject, &snapshot.membership) {
         let (author, recall_slug) = &recall.entry;
         if is_meant(recall)
             && !recall.is_cleared
-            && *author == view.own()
+            && *author == snapshot.own_id()
             && let Some(entry) = sources.published(recall_slug)?
         {
             let mut root = entry.root().clone();

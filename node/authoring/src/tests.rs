@@ -25,7 +25,6 @@ use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::config::{Assets, Config};
 use kreisnetz_home::{Home, own_identity};
 use kreisnetz_protocol::StoreOutcome;
-use kreisnetz_replica::derived::Solutions;
 use kreisnetz_replica::storage;
 use kreisnetz_search::{DocumentId, Query, Tier};
 use kreisnetz_testworld::home::test_home;
@@ -206,8 +205,8 @@ impl TestNode {
     }
 
     fn seq(&self) -> u64 {
-        let view = self.authoring.sources.view();
-        view.derived.head(&view.own()).map_or(0, |head| head.seq)
+        let view = self.authoring.sources.snapshot();
+        view.derived.head(&view.own_id()).map_or(0, |head| head.seq)
     }
 
     /// Searches the catalogs of members only, like a real query.
@@ -256,10 +255,10 @@ impl TestNode {
 
     /// Copies this node's catalog to `other`.
     async fn replicate_to(&self, other: &Self) -> StoreOutcome {
-        let view = self.authoring.sources.view();
+        let view = self.authoring.sources.snapshot();
         let identity = view
             .derived
-            .publisher(&view.own())
+            .publisher(&view.own_id())
             .unwrap()
             .identity
             .clone();
@@ -273,7 +272,7 @@ impl TestNode {
         let serving = self
             .store_view
             .reader
-            .delta(&view.own(), Since::Start)
+            .delta(&view.own_id(), Since::Start)
             .unwrap()
             .unwrap();
         let head = serving.head().clone();
@@ -674,11 +673,9 @@ async fn tracks_reuse_of_an_entry_through_its_stages() {
         luechow.replicate_to(&uelzen).await,
         StoreOutcome::Stored(_)
     ));
-    let view = uelzen.authoring.sources.view();
-    let subject = (view.own(), "buergerbus".parse().unwrap());
-    let counted = Solutions::new(&view.derived, &view.membership)
-        .of_entry(&subject)
-        .users();
+    let view = uelzen.authoring.sources.snapshot();
+    let subject = (view.own_id(), "buergerbus".parse().unwrap());
+    let counted = view.solutions().of_entry(&subject).users();
     let counted: Vec<_> = counted
         .iter()
         .filter(|one| one.adoption().is_some())
@@ -747,7 +744,7 @@ async fn missing_index_is_rebuilt_on_restart() {
     fs::remove_dir_all(folder.path().join("home/index")).unwrap();
     let uelzen = open(folder);
     assert_eq!((uelzen.seq(), uelzen.search("Bürgerbus").len()), (1, 1));
-    let rank = uelzen.authoring.sources.view().rank().unwrap();
+    let rank = uelzen.authoring.sources.snapshot().own_rank().unwrap();
     assert_eq!(uelzen.authoring.renew(rank).await.unwrap().head.seq, 2);
     uelzen.stop().await;
 }
@@ -825,10 +822,10 @@ async fn stores_catalogs_that_arrive_concurrently() {
 async fn rejects_catalog_with_missing_entries() {
     let [uelzen, coesfeld] = network(["uelzen", "coesfeld"]);
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
-    let view = uelzen.authoring.sources.view();
+    let view = uelzen.authoring.sources.snapshot();
     let identity = view
         .derived
-        .publisher(&view.own())
+        .publisher(&view.own_id())
         .unwrap()
         .identity
         .clone();
@@ -842,7 +839,7 @@ async fn rejects_catalog_with_missing_entries() {
     let serving = uelzen
         .store_view
         .reader
-        .delta(&view.own(), Since::Start)
+        .delta(&view.own_id(), Since::Start)
         .unwrap()
         .unwrap();
     let head = serving.head().clone();
@@ -859,7 +856,7 @@ async fn rejects_catalog_with_missing_entries() {
         .await
         .unwrap();
     assert!(matches!(outcome, StoreOutcome::BadCatalog));
-    assert!(coesfeld.store_view.derived().head(&view.own()).is_none());
+    assert!(coesfeld.store_view.derived().head(&view.own_id()).is_none());
 }
 
 /// Returns two nodes. The first has published a bus service and replicated it to the second.

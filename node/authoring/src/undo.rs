@@ -79,7 +79,7 @@ impl<N: Announce> Authoring<N> {
 }
 
 fn plan(sources: &PlanSources, next: Position) -> Result<Plan, Failure> {
-    let view = sources.view();
+    let snapshot = sources.snapshot();
     let record = load(&sources.home)?;
     if record.is_recall && record.replaced.is_empty() {
         return Err(
@@ -103,7 +103,7 @@ fn plan(sources: &PlanSources, next: Position) -> Result<Plan, Failure> {
         );
     }
 
-    Plan::new(sources, view, next, set)
+    Plan::new(sources, snapshot, next, set)
 }
 
 /// Adds the change that reverts one entry to `set`, or a note if the entry has changed since.
@@ -131,11 +131,11 @@ fn revert(sources: &PlanSources, replaced: &Replaced, set: &mut ChangeSet) -> Re
         before = before.restored_after(current).map_err(Failure::internal)?;
     }
 
-    let view = sources.view();
-    let subject = (view.own(), slug.clone());
-    if view
+    let snapshot = sources.snapshot();
+    let subject = (snapshot.own_id(), slug.clone());
+    if snapshot
         .derived
-        .is_recalled(&subject, &before.release(), &view.membership)
+        .is_recalled(&subject, &before.release(), &snapshot.membership)
     {
         set.warnings
             .push(Warning::new(msg!("warning-undo_recalled", where = %slug)));

@@ -15,9 +15,10 @@ use kreisnetz_entries::schema::VERSION;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_identity::{Class, PublisherId};
+use kreisnetz_replica::Snapshot;
 
 use super::plan::{Plan, vouches_after};
-use super::{Announce, Authoring, PlanSources, View};
+use super::{Announce, Authoring, PlanSources};
 use crate::plan::ChangeSet;
 use kreisnetz_query::{naming_failure, vouch_items};
 use kreisnetz_replica::derived::{KnownPublisher, NamingError};
@@ -41,13 +42,13 @@ impl<N: Announce> Authoring<N> {
         if let Some(signed) = signed {
             issued.seq_after = signed.head.seq;
         }
-        let view = &plan.view;
+        let snapshot = &plan.snapshot;
         Ok(self.sources.respond(VouchData {
             dry_run: request.dry_run,
-            own: view.own_publisher()?,
-            charter_check_digits: view.membership.charter.check_digits().to_string(),
+            own: snapshot.own_publisher()?,
+            charter_check_digits: snapshot.membership.charter.check_digits().to_string(),
             given: Some(issued),
-            items: vouch_items(&self.sources.store_view.derived(), &view.membership),
+            items: vouch_items(&self.sources.store_view.derived(), &snapshot.membership),
         }))
     }
 }
@@ -57,17 +58,17 @@ fn plan(
     county: &str,
     next: Position,
 ) -> Result<(Plan, IssuedVouch), Failure> {
-    let view = sources.view();
-    let own = view
+    let snapshot = sources.snapshot();
+    let own = snapshot
         .derived
-        .publisher(&view.own())
+        .publisher(&snapshot.own_id())
         .ok_or(Failure::from(ErrorCode::NotInitialised))?;
-    let known = resolve(&view, county)?;
-    check_eligible(&view, own, known)?;
+    let known = resolve(&snapshot, county)?;
+    check_eligible(&snapshot, own, known)?;
 
     let id = known.identity.publisher();
     let vouch = Vouch::new(id, known.identity.class(), known.identity.ags());
-    let slug = slug_for(&view, &vouch)?;
+    let slug = slug_for(&snapshot, &vouch)?;
     let reference = format!("{}/{slug}", own.slug());
     let before = sources.published(&slug)?;
     let earlier = before.as_ref().and_then(Vouch::from_entry);
@@ -83,13 +84,13 @@ fn plan(
     if before.as_ref().map(Entry::body) != Some(entry.body()) {
         change_set.put(&entry, before.as_ref());
     }
-    require_capacity(&view, &vouch, &change_set.changes)?;
-    let plan = Plan::new(sources, view.clone(), next, change_set)?;
+    require_capacity(&snapshot, &vouch, &change_set.changes)?;
+    let plan = Plan::new(sources, snapshot.clone(), next, change_set)?;
 
     let replaces = earlier
         .map(|earlier| earlier.publisher())
         .filter(|earlier| *earlier != id);
-    let seq_before = plan.view.rank().map_or(0, |rank| rank.seq);
+    let seq_before = plan.snapshot.own_rank().map_or(0, |rank| rank.seq);
     let seq_after = if plan.set.changes.is_empty() {
         seq_before
     } else {
@@ -99,12 +100,12 @@ fn plan(
         let undo = replaces.map(|old| SuggestedCommand::new(["vouch", &old.to_string()]));
         (Operation::Change, undo)
     } else {
-        let undo = SuggestedCommand::new(["vouch", &unique_name(&view, known), "--withdraw"]);
+        let undo = SuggestedCommand::new(["vouch", &unique_name(&snapshot, known), "--withdraw"]);
         (Operation::Add, Some(undo))
     };
 
     let issued = IssuedVouch {
-        publisher: view.membership.publisher(known),
+        publisher: snapshot.membership.publisher(known),
         check_digits: id.check_digits().to_string(),
         op,
         reference,
@@ -119,9 +120,9 @@ fn plan(
 }
 
 /// Returns the publisher's slug, or its ID if the slug is ambiguous.
-fn unique_name(view: &View, known: &KnownPublisher) -> String {
+fn unique_name(snapshot: &Snapshot, known: &KnownPublisher) -> String {
     let slug = known.stable_slug();
-    let namesakes = view
+    let namesakes = snapshot
         .derived
         .publishers
         .values()
@@ -134,8 +135,11 @@ fn unique_name(view: &View, known: &KnownPublisher) -> String {
 }
 
 /// Resolves the name `county` to a publisher. Fails if the name is ambiguous.
-pub(super) fn resolve<'v>(view: &'v View, county: &str) -> Result<&'v KnownPublisher, Failure> {
-    let resolved = view.membership.resolve(&view.derived, county);
+pub(super) fn resolve<'v>(
+    snapshot: &'v Snapshot,
+    county: &str,
+) -> Result<&'v KnownPublisher, Failure> {
+    let resolved = snapshot.membership.resolve(&snapshot.derived, county);
     let (id, known) = resolved.map_err(|error| {
         let failure = naming_failure(county, error);
         if failure.code() != ErrorCode::NotFound {
@@ -149,10 +153,10 @@ pub(super) fn resolve<'v>(view: &'v View, county: &str) -> Result<&'v KnownPubli
     })?;
 
     let is_exact = county.parse::<PublisherId>() == Ok(id) || known.has_exact_slug(county);
-    let rivals = view.derived.publishers.iter().filter(|(other, rival)| {
+    let rivals = snapshot.derived.publishers.iter().filter(|(other, rival)| {
         rival.identity.ags().is_some()
             && rival.identity.ags() == known.identity.ags()
-            && !view.membership.is_blocked(other)
+            && !snapshot.membership.is_blocked(other)
     });
     if !is_exact && rivals.clone().count() > 1 {
         let error = NamingError::ambiguous(rivals.map(|(_, rival)| rival));
@@ -162,14 +166,14 @@ pub(super) fn resolve<'v>(view: &'v View, county: &str) -> Result<&'v KnownPubli
 }
 
 fn check_eligible(
-    view: &View,
+    snapshot: &Snapshot,
     own: &KnownPublisher,
     known: &KnownPublisher,
 ) -> Result<(), Failure> {
     let id = known.identity.publisher();
     let refused = |message| Err(Failure::new(ErrorCode::Usage, message));
 
-    if id == view.own() {
+    if id == snapshot.own_id() {
         return refused(msg!("error-usage-vouch_self"));
     }
     if own.identity.class() != Class::County {
@@ -178,8 +182,8 @@ fn check_eligible(
     if own.identity.ags() == known.identity.ags() {
         return refused(msg!("error-usage-vouch_self"));
     }
-    if view.membership.is_blocked(&id) {
-        return Err(view.membership.admission_failure(&id, &known.slug()));
+    if snapshot.membership.is_blocked(&id) {
+        return Err(snapshot.membership.admission_failure(&id, &known.slug()));
     }
     Ok(())
 }
@@ -190,9 +194,9 @@ fn has_same_subject(one: &Vouch, other: &Vouch) -> bool {
 }
 
 /// Returns the slug for `vouch`. An existing vouch for the same organisation keeps its slug.
-fn slug_for(view: &View, vouch: &Vouch) -> Result<Slug, Failure> {
-    let own = view.own();
-    let mut existing = view.derived.vouches.by_author(&own);
+fn slug_for(snapshot: &Snapshot, vouch: &Vouch) -> Result<Slug, Failure> {
+    let own = snapshot.own_id();
+    let mut existing = snapshot.derived.vouches.by_author(&own);
     match existing.find(|(_, existing)| has_same_subject(existing, vouch)) {
         Some((slug, _)) => Ok(slug.clone()),
         None => format!("vouch-{}", subject(vouch))
@@ -247,14 +251,14 @@ fn build_entry(slug: &Slug, vouch: &Vouch, today: Date) -> Result<Entry, Failure
 
 /// Fails if adding `vouch` would exceed the limit on our vouches.
 fn require_capacity(
-    view: &View,
+    snapshot: &Snapshot,
     vouch: &Vouch,
     changes: &[crate::plan::EntryChange],
 ) -> Result<(), Failure> {
-    let own = view.own();
-    let mut register = view.membership.current_register(&view.derived);
+    let own = snapshot.own_id();
+    let mut register = snapshot.membership.current_register(&snapshot.derived);
     let mut over_limit = |changes| {
-        register.set_vouches(own, vouches_after(view, changes));
+        register.set_vouches(own, vouches_after(snapshot, changes));
         let evaluated = register.vouch_statuses(&own).into_iter();
         let over = evaluated.filter(|(_, counting)| *counting == VouchStatus::OverLimit);
         over.map(|(vouch, _)| vouch).collect::<Vec<_>>()

@@ -10,9 +10,10 @@ use kreisnetz_entries::Slug;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
 use kreisnetz_home::store::read_failure;
+use kreisnetz_replica::Snapshot;
 
 use crate::plan::{ChangeSet, Plan, has_form};
-use crate::{Announce, Authoring, PlanSources, View};
+use crate::{Announce, Authoring, PlanSources};
 
 impl<N: Announce> Authoring<N> {
     /// Withdraws entries in one head. A dry run only returns the plan.
@@ -40,16 +41,16 @@ pub(crate) fn plan(
     next: Position,
 ) -> Result<Plan, Failure> {
     let reason = choice::term("--reason", &request.reason, &WITHDRAW_REASON)?;
-    let view = sources.view();
+    let snapshot = sources.snapshot();
 
     let mut set = ChangeSet::default();
-    for (slug, leaf) in select(sources, &view, request)? {
+    for (slug, leaf) in select(sources, &snapshot, request)? {
         // A withdrawn entry can still be erased. Otherwise an attacker with a stolen key could
         // prevent an erasure by withdrawing the entry first.
         if let Content::Withdrawn { reason: earlier } = leaf.content()
             && (!is_erasure(reason) || earlier == reason)
         {
-            let reference = format!("{}/{slug}", view.own_publisher()?.slug);
+            let reference = format!("{}/{slug}", snapshot.own_publisher()?.slug);
             return Err(Failure::new(
                 ErrorCode::Withdrawn,
                 msg!("error-withdrawn-reason", ref = %reference, reason = %earlier),
@@ -59,7 +60,7 @@ pub(crate) fn plan(
         set.withdraw(&leaf, sources.published(&slug)?, reason);
         if is_erasure(reason) {
             set.warnings
-                .extend(originals_warning(sources, &view, &slug)?);
+                .extend(originals_warning(sources, &snapshot, &slug)?);
         }
     }
 
@@ -67,17 +68,17 @@ pub(crate) fn plan(
         set.warnings
             .push(Warning::new(msg!("warning-erasure_limits")));
     }
-    Plan::new(sources, view, next, set)
+    Plan::new(sources, snapshot, next, set)
 }
 
 fn select(
     sources: &PlanSources,
-    view: &View,
+    snapshot: &Snapshot,
     request: &WithdrawRequest,
 ) -> Result<BTreeMap<Slug, Leaf>, Failure> {
     let reader = &sources.store_view.reader;
-    let leaves = reader.leaves(&view.own()).map_err(read_failure)?;
-    let prefix = format!("{}/", view.own_publisher()?.slug);
+    let leaves = reader.leaves(&snapshot.own_id()).map_err(read_failure)?;
+    let prefix = format!("{}/", snapshot.own_publisher()?.slug);
 
     let mut selected = Vec::new();
     for name in &request.slugs {
@@ -85,10 +86,13 @@ fn select(
         let found: Vec<Leaf> = if name.contains('*') {
             matching_content(&leaves, name)
         } else {
-            sources.leaf(&view.own_slug(name)?)?.into_iter().collect()
+            sources
+                .leaf(&crate::own_slug(snapshot, name)?)?
+                .into_iter()
+                .collect()
         };
         if found.is_empty() {
-            return Err(view.not_found(reader, name)?);
+            return Err(crate::own_not_found(snapshot, name)?);
         }
         selected.extend(found);
     }
@@ -158,17 +162,16 @@ fn matches(pattern: &str, slug: &str) -> bool {
 /// Returns a warning if our previous identity still publishes the erased entry.
 fn originals_warning(
     sources: &PlanSources,
-    view: &View,
+    snapshot: &Snapshot,
     slug: &Slug,
 ) -> Result<Option<Warning>, Failure> {
-    let own = view
+    let own = snapshot
         .derived
-        .publisher(&view.own())
+        .publisher(&snapshot.own_id())
         .and_then(|own| own.identity.ags());
-    let twins =
-        view.derived.publishers.iter().filter(|(id, known)| {
-            **id != view.own() && own.is_some() && known.identity.ags() == own
-        });
+    let twins = snapshot.derived.publishers.iter().filter(|(id, known)| {
+        **id != snapshot.own_id() && own.is_some() && known.identity.ags() == own
+    });
 
     let mut names = Vec::new();
     for (id, known) in twins {

@@ -42,12 +42,12 @@ pub(crate) async fn save_periodically(
     store_view: StoreView,
     stop: CancellationToken,
 ) {
-    let mut memberships = store_view.membership_changes();
+    let mut snapshots = store_view.changes();
     loop {
-        let before = blocked(&memberships.borrow());
+        let before = blocked(&snapshots.borrow().membership);
         let block = async {
-            memberships
-                .wait_for(|now| blocked(now) != before)
+            snapshots
+                .wait_for(|now| blocked(&now.membership) != before)
                 .await
                 .is_ok()
         };

@@ -37,52 +37,46 @@ pub use sources::running_node::{
 pub use sources::stopped::open_stopped;
 pub use sources::stopped_node::StoppedNode;
 
+use std::ops::Deref;
 use std::path::Path;
 use std::sync::Arc;
 
 use jiff::civil::Date;
 use kreisnetz_api::{AnswerSource, ApiResponse, Document, Moment, Publisher, moment_of};
-use kreisnetz_identity::{PublisherId, Timestamp};
-use kreisnetz_store::StoreReader;
+use kreisnetz_identity::Timestamp;
+use kreisnetz_replica::Snapshot;
 
 use kreisnetz_home::clock::day_of;
-use kreisnetz_replica::derived::{Catalogs, Derived, MembershipView, Solutions};
 use kreisnetz_replica::index::IndexView;
 use kreisnetz_replica::storage::StoreView;
 
-/// A snapshot of the state that queries read.
+/// A [`Snapshot`], and what else a query reads.
 #[derive(Clone, Debug)]
 pub struct QueryView {
-    reader: StoreReader,
+    snapshot: Snapshot,
     index: IndexView,
     /// Directory containing the asset files.
     blobs: Arc<Path>,
-    derived: Arc<Derived>,
-    membership: Arc<MembershipView>,
-    /// The publisher that runs this node. A public view keeps it, although its reader is nobody.
-    operator: PublisherId,
     now: Timestamp,
     as_of: Moment,
     source: AnswerSource,
 }
 
+impl Deref for QueryView {
+    type Target = Snapshot;
+
+    fn deref(&self) -> &Snapshot {
+        &self.snapshot
+    }
+}
+
 impl QueryView {
     /// Creates a view of a store that is current at `now`. `blobs` is the folder of the blob store.
-    pub fn new(
-        reader: StoreReader,
-        index: IndexView,
-        blobs: Arc<Path>,
-        derived: Arc<Derived>,
-        membership: Arc<MembershipView>,
-        now: Timestamp,
-    ) -> Self {
+    pub fn new(snapshot: Snapshot, index: IndexView, blobs: Arc<Path>, now: Timestamp) -> Self {
         Self {
-            reader,
+            snapshot,
             index,
             blobs,
-            derived,
-            operator: membership.own,
-            membership,
             now,
             as_of: moment_of(now),
             source: AnswerSource::Node,
@@ -91,14 +85,7 @@ impl QueryView {
 
     /// Takes a snapshot of a running node.
     pub fn from_node(view: &StoreView, now: Timestamp) -> Self {
-        Self::new(
-            view.reader.clone(),
-            view.index(),
-            Arc::clone(&view.blobs),
-            view.derived(),
-            view.membership(),
-            now,
-        )
+        Self::new(view.snapshot(), view.index(), Arc::clone(&view.blobs), now)
     }
 
     /// Returns all known publishers, members first, then sorted by slug.
@@ -122,19 +109,6 @@ impl QueryView {
     /// Returns the time at which the data was current.
     pub const fn as_of(&self) -> Moment {
         self.as_of
-    }
-
-    /// Returns the read model as this view's reader may see it.
-    fn solutions(&self) -> Solutions<'_> {
-        Solutions::new(&self.derived, &self.membership).operated_by(&self.operator)
-    }
-
-    fn catalogs(&self) -> Catalogs<'_> {
-        Catalogs {
-            reader: &self.reader,
-            derived: &self.derived,
-            membership: &self.membership,
-        }
     }
 
     /// Returns the date of the query, in UTC.

@@ -11,7 +11,7 @@ use kreisnetz_identity::{PublisherId, Verified};
 
 use crate::QueryView;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{KnownPublisher, NamingError, Row, Subject, Suggester, in_use};
+use kreisnetz_replica::derived::{KnownPublisher, NamingError, Row, Subject, in_use};
 
 /// Alias for the local catalog in control API paths.
 pub(crate) const SELF: &str = "self";
@@ -86,17 +86,11 @@ impl QueryView {
             .map_err(|error| naming_failure(name, error))
     }
 
-    pub(crate) fn own(&self) -> Result<&KnownPublisher, Failure> {
-        self.derived
-            .publisher(&self.membership.own)
-            .ok_or_else(kreisnetz_home::store::needs_identity)
-    }
-
     pub(crate) fn parse_reference(
         &self,
         text: &str,
     ) -> Result<(&KnownPublisher, Reference), Failure> {
-        let reference: Reference = text.parse().map_err(|_| self.suggester().malformed(text))?;
+        let reference: Reference = text.parse().map_err(|_| self.malformed(text))?;
         if reference.publisher().is_none() && self.is_reader() {
             return Err(self.bare_slug_failure(text));
         }
@@ -105,14 +99,14 @@ impl QueryView {
         let known = self.publisher(name).or_else(|failure| {
             // An adopted entry keeps its name when its publisher is no longer a member.
             self.publisher_of_adopted(name, reference.slug())
-                .ok_or_else(|| self.suggester().for_publisher(text, failure))
+                .ok_or_else(|| self.for_publisher(text, failure))
         })?;
         Ok((known, reference))
     }
 
     /// Returns the error for a reader that names a slug without a publisher.
     fn bare_slug_failure(&self, text: &str) -> Failure {
-        let failure = self.suggester().not_found(text, text);
+        let failure = self.not_found(text, text);
         // The default message for a bare slug speaks of the own catalog.
         let publishers = failure.suggested_publishers();
         let message = if publishers.is_empty() {
@@ -155,14 +149,6 @@ impl QueryView {
         self.qualified_name(&publisher, &slug)
     }
 
-    fn suggester(&self) -> Suggester<'_> {
-        Suggester {
-            reader: &self.reader,
-            derived: &self.derived,
-            membership: &self.membership,
-        }
-    }
-
     /// Parses the entry reference `text` and returns its publisher and slug. The entry need not
     /// exist.
     ///
@@ -177,7 +163,7 @@ impl QueryView {
                 .map_err(read_failure)?
                 .is_none()
         {
-            let failure = self.suggester().not_found(text, text);
+            let failure = self.not_found(text, text);
             if !failure.suggested_publishers().is_empty() {
                 return Err(failure);
             }
@@ -282,7 +268,7 @@ impl QueryView {
         let found =
             self.load_live(known, reference.slug(), &name)
                 .map_err(|failure| match failure.code() {
-                    ErrorCode::NotFound => self.suggester().not_found(text, &name),
+                    ErrorCode::NotFound => self.not_found(text, &name),
                     ErrorCode::Withdrawn => {
                         match self.withdrawal_with_recall(known, reference.slug(), &name) {
                             Ok(Some(message)) => failure.with_message(message),

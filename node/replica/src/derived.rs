@@ -44,7 +44,6 @@ pub use holdings::{HOLDINGS_MAX, Holding, Holdings, Objection, OpenWarning, pinn
 pub use known_publisher::KnownPublisher;
 pub use membership::{MembershipView, NOBODY};
 pub use naming::NamingError;
-pub use objections::Catalogs;
 pub(crate) use postdated::Postdated;
 pub use read_model::{ReadModel, rows_touched};
 pub use recall_index::{Recall, Recalls};
@@ -55,7 +54,6 @@ pub use silence::Silence;
 pub use solution::{Solution, SolutionId, Solutions, Use};
 pub use state::{Derived, in_use};
 pub use successor_chain::successor_chain;
-pub use suggestions::Suggester;
 pub use update::{derive, derive_cached};
 pub use version_names::VersionNames;
 pub use vouches::Vouches;

@@ -13,7 +13,6 @@ mod view;
 
 pub use document::file_content;
 pub use updater::{
-    IndexContext, IndexProgress, SYNONYMS_FILE, index_in_memory, index_on_disk, load_synonyms,
-    watermark,
+    IndexProgress, SYNONYMS_FILE, index_in_memory, index_on_disk, load_synonyms, watermark,
 };
 pub use view::{IndexState, IndexView};

@@ -2,7 +2,7 @@
 //!
 //! [`storage`] runs the only thread that writes to the store. [`derived`] keeps adoptions, vouches
 //! and membership in memory, and [`index`] maintains the search index. Both can be rebuilt from the
-//! store.
+//! store. All other code reads from a [`Snapshot`].
 
 // Tests may read back the files they wrote.
 #![cfg_attr(test, allow(clippy::disallowed_methods))]
@@ -13,4 +13,7 @@ pub mod derived;
 pub mod files;
 pub mod index;
 pub mod network_view;
+mod snapshot;
 pub mod storage;
+
+pub use snapshot::Snapshot;

@@ -28,7 +28,6 @@ pub mod throttle;
 mod verify;
 mod view;
 
-pub use admission::compute_membership;
 pub use handle::{StorageHandle, StorageStopped, WriteGroup};
 pub use import::{ImportOutcome, ImportPart};
 pub use open::open;

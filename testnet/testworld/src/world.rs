@@ -13,6 +13,7 @@ use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_identity::{
     Digest, FIRST_EPOCH, PublisherId, Signer, Timestamp, Verified, next_epoch,
 };
+use kreisnetz_replica::Snapshot;
 use kreisnetz_store::{Publication, Store};
 pub use kreisnetz_testkit::DAY;
 use kreisnetz_testkit::{charter, identity, prefixed_key, sign_head, withdraw};
@@ -20,9 +21,8 @@ use tempfile::TempDir;
 
 use kreisnetz_home::Home;
 use kreisnetz_query::QueryView;
-use kreisnetz_replica::derived::{Catalogs, Derived, Holdings, MembershipView, derive};
-use kreisnetz_replica::index::{IndexContext, IndexView, index_in_memory};
-use kreisnetz_replica::storage::compute_membership;
+use kreisnetz_replica::derived::{Derived, derive};
+use kreisnetz_replica::index::{IndexView, index_in_memory};
 
 /// Noon on `CREATED`.
 pub const START: Timestamp = Timestamp::from_seconds(1_795_176_000);
@@ -230,49 +230,39 @@ impl World {
     /// Like [`Self::view`], but with a local policy.
     pub fn view_with(&self, days: u64, policy: Policy) -> QueryView {
         let now = START.plus(days * DAY);
-        let reader = self.store.reader().clone();
-        let (derived, membership) = self.state(policy);
-        let context = IndexContext {
-            reader: &reader,
-            derived: &derived,
-            membership: &membership,
-        };
-        let searcher = index_in_memory(&context, |_| Ok(())).unwrap();
+        let snapshot = self.snapshot(policy);
+        let searcher = index_in_memory(&snapshot, |_| Ok(())).unwrap();
         let index = IndexView::from_searcher(searcher);
         let blobs = self.home().blobs().into();
-        QueryView::new(reader, index, blobs, derived.into(), membership.into(), now)
+        QueryView::new(snapshot, index, blobs, now)
     }
 
     /// Like [`Self::view`], but every use of the search index fails.
     pub fn view_without_index(&self, days: u64) -> QueryView {
-        let (derived, membership) = self.state(Policy::default());
         QueryView::new(
-            self.store.reader().clone(),
+            self.snapshot(Policy::default()),
             IndexView::on_demand(|_| Err(ErrorCode::NodeBusy.into())),
             self.home().blobs().into(),
-            derived.into(),
-            membership.into(),
             START.plus(days * DAY),
         )
     }
 
     /// Returns the derived state, as a node computes it at startup.
     pub fn derived(&self) -> Derived {
-        self.state(Policy::default()).0
+        Arc::unwrap_or_clone(self.snapshot(Policy::default()).derived)
     }
 
-    pub fn state(&self, policy: Policy) -> (Derived, MembershipView) {
-        let mut derived = derive(self.store.reader()).unwrap();
-        let own = self.id(self.own);
-        let charter = Arc::clone(&self.charter);
-        let membership = compute_membership(own, charter, policy, &mut derived);
-        let catalogs = Catalogs {
-            reader: self.store.reader(),
-            derived: &derived,
-            membership: &membership,
-        };
-        derived.holdings = Arc::new(Holdings::load(&self.home(), catalogs, START).unwrap());
-        (derived, membership)
+    pub fn snapshot(&self, policy: Policy) -> Snapshot {
+        let reader = self.store.reader().clone();
+        let derived = derive(&reader).unwrap();
+        let snapshot = Snapshot::new(
+            reader,
+            derived,
+            self.id(self.own),
+            Arc::clone(&self.charter),
+            policy,
+        );
+        snapshot.with_holdings(&self.home(), START).unwrap()
     }
 
     /// Returns a copy of the home directory as a crash would leave it.

@@ -9,12 +9,12 @@ use kreisnetz_api::i18n::msg;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::derived::Subject;
 use kreisnetz_replica::derived::update::readable_entry;
 use toml::Table;
 
 use super::Selection;
-use crate::View;
 use crate::desk::Values;
 use crate::planner::Planner;
 
@@ -25,12 +25,12 @@ pub(super) fn select(
     request: &AdoptRequest,
     values: &Values,
 ) -> Result<Option<Selection>, Failure> {
-    let view = &planner.view;
-    let Some(subject) = visible_subject(view, reference) else {
+    let snapshot = &planner.snapshot;
+    let Some(subject) = visible_subject(snapshot, reference) else {
         return Ok(None);
     };
     let (publisher, _) = &subject;
-    let Some(known) = view.derived.publisher(publisher) else {
+    let Some(known) = snapshot.derived.publisher(publisher) else {
         return Ok(None);
     };
     let reader = &planner.sources.store_view.reader;
@@ -43,7 +43,7 @@ pub(super) fn select(
 
     let before = if entry.mirror().is_some() {
         planner.uses.of(&product.key()).next().cloned()
-    } else if *publisher == view.own() {
+    } else if *publisher == snapshot.own_id() {
         // The product may have no mirror any more.
         planner.sources.published(entry.slug())?
     } else {
@@ -71,13 +71,13 @@ pub(super) fn select(
 }
 
 /// Resolves `reference`, unless it is blocked or its publisher is not a member.
-fn visible_subject(view: &View, reference: &Reference) -> Option<Subject> {
-    let membership = &view.membership;
+fn visible_subject(snapshot: &Snapshot, reference: &Reference) -> Option<Subject> {
+    let membership = &snapshot.membership;
     let id = match reference.publisher() {
-        None => view.own(),
-        Some(name) => membership.resolve(&view.derived, name).ok()?.0,
+        None => snapshot.own_id(),
+        Some(name) => membership.resolve(&snapshot.derived, name).ok()?.0,
     };
-    let subject = view
+    let subject = snapshot
         .derived
         .resolve_subject(&(id, reference.slug().clone()));
     let (publisher, _) = &subject;

@@ -15,7 +15,7 @@ impl Planner<'_> {
     /// Whether the publisher name `name` refers to us.
     pub(super) fn is_own(&self, name: &str) -> bool {
         self.resolve(name)
-            .is_ok_and(|(id, _)| id == self.view.own())
+            .is_ok_and(|(id, _)| id == self.snapshot.own_id())
     }
 
     const fn reader(&self) -> &StoreReader {
@@ -23,7 +23,11 @@ impl Planner<'_> {
     }
 
     fn resolve(&self, name: &str) -> Result<(PublisherId, u64), RefError> {
-        match self.view.membership.resolve(&self.view.derived, name) {
+        match self
+            .snapshot
+            .membership
+            .resolve(&self.snapshot.derived, name)
+        {
             Ok((id, known)) => Ok((id, known.head.as_ref().map_or(0, |head| head.seq))),
             Err(NamingError::Ambiguous { slugs }) => Err(RefError::Ambiguous(slugs)),
             Err(NamingError::Unknown { .. } | NamingError::NoCatalog { .. }) => {
@@ -41,7 +45,7 @@ impl Planner<'_> {
         pin: &Pin,
     ) -> Option<EntryRef> {
         let subject = (*publisher, reference.slug().clone());
-        let named = referenced_versions(&self.view.derived, self.view.own(), &subject);
+        let named = referenced_versions(&self.snapshot.derived, self.snapshot.own_id(), &subject);
         let (seq, digest) = named.into_iter().flatten().find(|(seq, digest)| {
             let bytes = self.reader().entry(digest).ok().flatten();
             let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
@@ -54,7 +58,7 @@ impl Planner<'_> {
     }
 
     fn ags_of(&self, publisher: &PublisherId) -> Option<Ags> {
-        self.view.derived.publisher(publisher)?.identity.ags()
+        self.snapshot.derived.publisher(publisher)?.identity.ags()
     }
 
     /// Returns an entry and the sequence number of its last change. Fails if it is unknown or
@@ -78,7 +82,7 @@ impl Planner<'_> {
 
     /// Returns the accepted entry `slug`, if this plan changes it.
     fn changed_entry(&self, publisher: &PublisherId, slug: &Slug) -> Option<Entry> {
-        if *publisher != self.view.own() {
+        if *publisher != self.snapshot.own_id() {
             return None;
         }
         let entry = self.accepted.get(slug)?;
@@ -91,7 +95,8 @@ impl Planner<'_> {
             return self.find_referenced_version(publisher, reference, pin);
         }
         let subject = (*publisher, reference.slug().clone());
-        if referenced_versions(&self.view.derived, self.view.own(), &subject).is_empty() {
+        if referenced_versions(&self.snapshot.derived, self.snapshot.own_id(), &subject).is_empty()
+        {
             return None;
         }
         Some(
@@ -106,7 +111,7 @@ impl Planner<'_> {
             return error;
         }
         let input = reference.to_string();
-        let similar = self.view.suggester(self.reader()).references(&input);
+        let similar = self.snapshot.similar_references(&input);
         similar.into_iter().next().map_or(error, RefError::Similar)
     }
 
@@ -115,7 +120,7 @@ impl Planner<'_> {
             Some(name) => self
                 .resolve(name)
                 .map_err(|error| self.with_suggestion(error, reference))?,
-            None => (self.view.own(), self.next.seq),
+            None => (self.snapshot.own_id(), self.next.seq),
         };
         let (seq, newest, entry) = match self.changed_entry(&publisher, reference.slug()) {
             Some(entry) => (self.next.seq, self.next.seq, entry),

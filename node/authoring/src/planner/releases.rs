@@ -94,17 +94,17 @@ impl Candidate<'_> {
     }
 
     fn check_recalls(&self, release: &Release, before: Option<&Entry>) -> Option<Problem> {
-        let view = &self.planner.view;
-        let subject = (view.own(), self.entry.slug().clone());
-        for recall in view.derived.recalls_of(&subject, &view.membership) {
+        let snapshot = &self.planner.snapshot;
+        let subject = (snapshot.own_id(), self.entry.slug().clone());
+        for recall in snapshot.derived.recalls_of(&subject, &snapshot.membership) {
             if !recall.is_cleared && self.has_files_of(recall, before) {
                 return Some(self.problem(ProblemLevel::Error, msg!("problem-files_recalled")));
             }
         }
 
-        if !view
+        if !snapshot
             .derived
-            .is_recalled(&subject, release, &view.membership)
+            .is_recalled(&subject, release, &snapshot.membership)
         {
             return None;
         }

@@ -11,7 +11,6 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::Path;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::{ProductKey, Slug};
-use kreisnetz_replica::derived::Solutions;
 
 use crate::planner::Planner;
 
@@ -139,18 +138,18 @@ fn error(key: Path, message: Message) -> (Path, Problem) {
 
 /// Whether we or a member publish a mirror of `product`.
 fn has_mirror(planner: &Planner<'_>, product: &ProductKey) -> bool {
-    let solutions = Solutions::new(&planner.view.derived, &planner.view.membership);
+    let solutions = planner.snapshot.solutions();
     solutions.mirrors(product).next().is_some()
 }
 
 /// Returns the slug of another adoption of the same product or entry.
 fn duplicate(planner: &Planner<'_>, entry: &Entry) -> Option<String> {
-    let derived = &planner.view.derived;
+    let derived = &planner.snapshot.derived;
     let mut slugs: Vec<_> = match key_of(entry) {
         Some(key) => planner.uses.of(&key).map(Entry::slug).collect(),
         None => {
             let subject = derived.resolve(entry.adoption()?.about()?);
-            let own = derived.adoptions_by(planner.view.own());
+            let own = derived.adoptions_by(planner.snapshot.own_id());
             own.filter(|(about, _)| **about == subject)
                 .map(|(_, adoption)| &adoption.slug)
                 .collect()

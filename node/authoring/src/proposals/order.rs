@@ -107,7 +107,7 @@ fn with_input(failure: Failure) -> Failure {
 
 /// Describes the changes of `plan` in terms of form values.
 fn entry_changes(sources: &PlanSources, plan: &Plan) -> Result<Vec<EntryChange>, Failure> {
-    let county = plan.view.own_publisher()?.slug;
+    let county = plan.snapshot.own_publisher()?.slug;
     let set = &plan.set;
     let values = |entry: &Option<Entry>| {
         entry.as_ref().map_or_else(Values::new, |entry| {

@@ -45,7 +45,7 @@ async fn update_is_announced_even_if_the_caller_cancels() {
     );
     let order = PublishCommand {
         changes: Vec::new(),
-        based_on: authoring.sources.view().rank(),
+        based_on: authoring.sources.snapshot().own_rank(),
     };
     let _polled_once = authoring.sign(order).now_or_never();
     drop(authoring);

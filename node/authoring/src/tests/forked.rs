@@ -2,6 +2,7 @@
 
 use kreisnetz_api::{AcknowledgeRequest, PublishData};
 use kreisnetz_catalog::Head;
+use kreisnetz_identity::Timestamp;
 use kreisnetz_testkit::{key, sign_head, signer};
 
 use super::*;
@@ -167,15 +168,15 @@ async fn old_node_cannot_publish_after_key_recovery() {
             .await;
         assert_eq!(refused.unwrap_err().code(), ErrorCode::Moved);
     }
-    let rank = |node: &TestNode| node.authoring.sources.view().rank();
+    let rank = |node: &TestNode| node.authoring.sources.snapshot().own_rank();
     assert_eq!(rank(&here), rank(&there));
 }
 
 #[tokio::test]
 async fn suggests_recovery_when_sequence_numbers_run_out() {
     let (here, _, _) = clones().await;
-    let view = here.authoring.sources.view();
-    let own = view.derived.publisher(&view.own()).unwrap();
+    let view = here.authoring.sources.snapshot();
+    let own = view.derived.publisher(&view.own_id()).unwrap();
     let signer = here.home().read_signer(own.identity.clone()).unwrap();
     let held = own.head.as_ref().unwrap();
     let mut head = Head::clone(held);

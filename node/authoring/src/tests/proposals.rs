@@ -242,8 +242,8 @@ impl Office {
 
     /// Returns the software version that the county has privately recorded.
     fn version_in_use(&self) -> Option<String> {
-        let view = self.node.authoring.sources.view();
-        let (_, adoption) = view.derived.adoptions_by(view.own()).next().unwrap();
+        let view = self.node.authoring.sources.snapshot();
+        let (_, adoption) = view.derived.adoptions_by(view.own_id()).next().unwrap();
         view.derived.holdings.version_in_use(adoption).name
     }
 }

@@ -298,7 +298,7 @@ impl History {
     }
 
     async fn sign(&self, changes: Vec<Change>) {
-        let based_on = self.maker.authoring.sources.view().rank();
+        let based_on = self.maker.authoring.sources.snapshot().own_rank();
         self.maker
             .authoring
             .sign(PublishCommand { changes, based_on })
@@ -494,7 +494,7 @@ impl History {
 
     /// An adoption states no digest, so the names alone must cover what a recall means.
     fn check_names(&self) {
-        let view = self.maker.authoring.sources.view();
+        let view = self.maker.authoring.sources.snapshot();
         for edition in self.truth.recalled() {
             let release = Release {
                 digest: None,
@@ -532,7 +532,7 @@ impl History {
 
     fn subject(&self) -> Subject {
         (
-            self.maker.authoring.sources.view().own(),
+            self.maker.authoring.sources.snapshot().own_id(),
             SLUG.parse().unwrap(),
         )
     }

@@ -114,8 +114,8 @@ async fn recall_reaches_editions_that_have_left_the_history() {
     };
     uelzen.authoring.recall(so_far).await.unwrap();
 
-    let view = uelzen.authoring.sources.view();
-    let subject = (view.own(), "konzept".parse().unwrap());
+    let view = uelzen.authoring.sources.snapshot();
+    let subject = (view.own_id(), "konzept".parse().unwrap());
     for edition in 0..=13 {
         let release = Release {
             digest: None,

@@ -1,5 +1,6 @@
 //! Tests for vouching and its effect on membership.
 
+use kreisnetz_api::Publisher;
 use kreisnetz_api::{AdmissionCondition, PendingStatus, PublisherRequest, VouchData, VouchRequest};
 use kreisnetz_catalog::Membership;
 use kreisnetz_catalog::admission::VOUCHES_MAX;
@@ -31,7 +32,7 @@ async fn vouch_with(
 }
 
 fn id(node: &TestNode) -> PublisherId {
-    node.authoring.sources.view().own()
+    node.authoring.sources.snapshot().own_id()
 }
 
 /// Stores the identities of `others` on the node `to`.
@@ -40,7 +41,7 @@ async fn introduce(others: &[TestNode], to: &TestNode) {
         let identity = other
             .authoring
             .sources
-            .view()
+            .snapshot()
             .derived
             .publisher(&id(other))
             .unwrap()
@@ -195,7 +196,7 @@ async fn county_claimed_by_two_identities_is_ambiguous() {
     introduce(&nodes, uelzen).await;
     let rival = add_identity(uelzen, "05558", "Kreis Coesfeld").await;
     let resolve = |name: &str| {
-        let view = uelzen.authoring.sources.view();
+        let view = uelzen.authoring.sources.snapshot();
         let found = view.membership.resolve(&view.derived, name);
         found.map(|(_, known)| view.membership.publisher(known))
     };
@@ -314,7 +315,7 @@ async fn endorsement_command_validates_its_arguments() {
     let identity = luechow
         .authoring
         .sources
-        .view()
+        .snapshot()
         .derived
         .publisher(&id(luechow))
         .unwrap()

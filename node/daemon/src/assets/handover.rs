@@ -12,10 +12,9 @@ use futures::future::join_all;
 use kreisnetz_api::HandoverAsset;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_blobs::Blob;
-use kreisnetz_catalog::{Keeper, Ranked};
+use kreisnetz_catalog::Keeper;
 use kreisnetz_entries::manifest::{Manifest, group_count};
 use kreisnetz_identity::{Digest, PublisherId};
-use kreisnetz_replica::derived::Derived;
 use kreisnetz_replica::derived::visits::{self, Visit};
 use kreisnetz_replica::files::AssetFiles;
 use tokio::time::{Instant, sleep, timeout};
@@ -129,12 +128,10 @@ impl Upload {
 
 /// Visits the keepers whenever that is due. Runs until the node stops.
 pub(super) async fn run(assets: Assets) {
-    let own = assets.store_view.membership().own;
-    let own_head = |derived: &Derived| derived.head(&own).map(Ranked::rank);
     let mut changes = assets.store_view.changes();
     loop {
-        let head = own_head(&changes.borrow_and_update());
-        let published = async { changes.wait_for(|now| own_head(now) != head).await.is_ok() };
+        let head = changes.borrow_and_update().own_rank();
+        let published = async { changes.wait_for(|now| now.own_rank() != head).await.is_ok() };
         let visiting = async {
             while let Err(failure) = assets.visit_keepers().await {
                 tracing::warn!(event = "keepers_not_visited", %failure, "failed to check who keeps our files");

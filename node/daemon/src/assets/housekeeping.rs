@@ -14,6 +14,7 @@ use kreisnetz_catalog::{Rank, Ranked};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_net::handle::{Link, NetworkEvent};
 use kreisnetz_net::translate::Direction;
+use kreisnetz_replica::Snapshot;
 use tokio::sync::broadcast;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::time::{Instant, sleep, timeout};
@@ -111,10 +112,10 @@ pub(super) async fn run(assets: Assets, stop: CancellationToken) {
         let Ok(mut events) = assets.net.events() else {
             return;
         };
-        let mut memberships = assets.store_view.membership_changes();
-        let membership = memberships.borrow_and_update().clone();
+        let mut memberships = assets.store_view.changes();
+        let membership = memberships.borrow_and_update().membership.clone();
         let mut catalogs = assets.store_view.changes();
-        let before = epochs(&catalogs.borrow_and_update());
+        let before = epochs(&catalogs.borrow_and_update().derived);
         let callers = assets.callers().await;
 
         let start = Instant::now();
@@ -141,7 +142,10 @@ pub(super) async fn run(assets: Assets, stop: CancellationToken) {
         };
 
         let membership_change = async {
-            let is_urgent = |now: &Arc<MembershipView>| is_urgent_change(&membership, now, &before);
+            let is_urgent = |now: &Snapshot| {
+                !Arc::ptr_eq(&now.membership, &membership)
+                    && is_urgent_change(&membership, &now.membership, &before)
+            };
             memberships.wait_for(is_urgent).await.is_ok()
         };
 
@@ -149,7 +153,7 @@ pub(super) async fn run(assets: Assets, stop: CancellationToken) {
         // starve fetches by constantly starting new epochs.
         let recovery = async {
             sleep(pause).await;
-            let changed = catalogs.wait_for(|now| has_new_epoch(&before, now));
+            let changed = catalogs.wait_for(|now| has_new_epoch(&before, &now.derived));
             changed.await.is_ok()
         };
         let erasure = async {

@@ -166,7 +166,6 @@ impl Keeper {
     async fn scan(&self) {
         let mut pages = self.assets.serves_pages.subscribe();
         let mut changes = self.assets.store_view.changes();
-        let mut memberships = self.assets.store_view.membership_changes();
         loop {
             let start = Instant::now();
             let serves_pages = *pages.borrow_and_update();
@@ -178,7 +177,6 @@ impl Keeper {
             sleep(throttle::pause_after(start.elapsed(), SCAN_INTERVAL_MIN)).await;
             tokio::select! {
                 Ok(()) = changes.changed() => {}
-                Ok(()) = memberships.changed() => {}
                 Ok(()) = pages.changed() => {}
                 () = sleep(SCAN_RETRY), if has_failed => {}
                 else => return,

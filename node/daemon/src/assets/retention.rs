@@ -136,7 +136,6 @@ fn age(since: u64, now: Timestamp) -> u64 {
 /// Stops serving files as soon as their entry is erased or blocked, or their publisher is blocked.
 pub(super) async fn hide_removed(assets: Assets) {
     let mut changes = assets.store_view.changes();
-    let mut memberships = assets.store_view.membership_changes();
     loop {
         let checking = assets.clone();
         let start = Instant::now();
@@ -148,7 +147,6 @@ pub(super) async fn hide_removed(assets: Assets) {
         sleep(throttle::pause_after(start.elapsed(), PAUSE_MIN)).await;
         tokio::select! {
             Ok(()) = changes.changed() => {}
-            Ok(()) = memberships.changed() => {}
             else => return,
         }
     }

@@ -12,11 +12,10 @@ const INTERVAL_MAX: Duration = Duration::from_secs(60 * 60);
 
 pub(super) async fn run(node: Node) {
     let store_view = &node.store_view;
-    let mut memberships = store_view.membership_changes();
     let mut forks = store_view.fork_changes();
     let mut wake_at = Instant::now();
     loop {
-        let membership = memberships.borrow_and_update().clone();
+        let membership = store_view.membership();
         let has_fork_change = forks.borrow_and_update().has_changed();
 
         // Waking the indexer forces a commit, which is too expensive for every new member.
@@ -27,7 +26,7 @@ pub(super) async fn run(node: Node) {
         node.erase_copies().await;
         sleep(node.timing.debounce).await;
         tokio::select! {
-            Ok(()) = memberships.changed() => {}
+            () = store_view.membership_after(&membership) => {}
             Ok(()) = forks.changed() => wake_at = Instant::now(),
             () = sleep_until(wake_at) => {}
         }

@@ -14,10 +14,10 @@ const SETTLE_TIME_MAX: Duration = Duration::from_secs(10 * 60);
 pub(super) async fn run(node: Node) {
     let store_view = &node.store_view;
     let net = &node.net;
-    let mut memberships = store_view.membership_changes();
     let mut caught_up = None;
     let mut changed = Instant::now();
     loop {
+        let membership = store_view.membership();
         if net.is_caught_up() {
             caught_up.get_or_insert_with(Instant::now);
         }
@@ -28,7 +28,11 @@ pub(super) async fn run(node: Node) {
             break;
         }
 
-        let woken = timeout(node.timing.poll_interval, memberships.changed()).await;
+        let woken = timeout(
+            node.timing.poll_interval,
+            store_view.membership_after(&membership),
+        )
+        .await;
         if woken.is_ok() {
             changed = Instant::now();
         }

@@ -49,12 +49,9 @@ impl Node {
                 _ => false,
             };
 
-            let derived = store_view.derived();
-            let membership = store_view.membership();
             let mut store_batch = |parts| runtime.block_on(storage.import(parts));
             let importer = Importer::new(
-                &store_view.reader,
-                (&derived, &membership),
+                store_view.snapshot(),
                 (!request.check).then_some(&mut store_batch),
             );
             let data = importer.run(bundle)?;

@@ -49,16 +49,14 @@ impl Default for Forwarding {
 impl Node {
     /// Sends a view after each change, until `stop` is cancelled.
     pub(crate) async fn forward_changes(self, stop: CancellationToken) {
-        let mut derived = self.store_view.changes();
-        let mut membership = self.store_view.membership_changes();
+        let mut snapshots = self.store_view.changes();
         let mut forks = self.store_view.fork_changes();
         let mut lookups = self.lookups.subscribe();
         let mut intake = self.forwarding.is_intake_open.subscribe();
 
         let forwarding = async {
             loop {
-                derived.mark_unchanged();
-                membership.mark_unchanged();
+                snapshots.mark_unchanged();
                 forks.mark_unchanged();
                 lookups.mark_unchanged();
                 intake.mark_unchanged();
@@ -70,8 +68,7 @@ impl Node {
                 sleep(throttle::pause_after(start.elapsed(), DEBOUNCE)).await;
 
                 let changed = tokio::select! {
-                    changed = derived.changed() => changed,
-                    changed = membership.changed() => changed,
+                    changed = snapshots.changed() => changed,
                     changed = forks.changed() => changed,
                     changed = lookups.changed() => changed,
                     changed = intake.changed() => changed,

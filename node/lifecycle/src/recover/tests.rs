@@ -316,12 +316,16 @@ fn incomplete_backup_needs_confirmation_to_restore() {
     let reader = store::open_reader(&county.home).unwrap();
     let derived = kreisnetz_replica::derived::derive(&reader).unwrap();
     let charter = charter_file::load(&county.home).unwrap();
-    let membership =
-        kreisnetz_replica::derived::MembershipView::from_charter(identity.publisher(), charter);
+    let snapshot = kreisnetz_replica::Snapshot::new(
+        reader,
+        derived,
+        identity.publisher(),
+        charter,
+        Default::default(),
+    );
     let bundle = kreisnetz_bundle::Reader::open(fs::File::open(&path).unwrap()).unwrap();
-    let check = kreisnetz_replica::bundle::Importer::new(&reader, (&derived, &membership), None);
+    let check = kreisnetz_replica::bundle::Importer::new(snapshot, None);
     assert_eq!(check.run(bundle).unwrap().catalogs.refused, 1);
-    drop(reader);
 
     fs::remove_dir_all(county.home.root()).unwrap();
     let recover = |from: &PathBuf, drop: &[&str]| {

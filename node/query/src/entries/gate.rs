@@ -84,7 +84,7 @@ impl QueryView {
     /// Returns why the release of `wanted` must not be taken: an objection to it, or an open
     /// warning about it. The code is `recalled`, `withdrawn` or `blocked`.
     pub fn refusal(&self, subject: &Subject, wanted: &Holding) -> Result<Option<Failure>, Failure> {
-        let objections = self.catalogs().objections(subject, &wanted.release())?;
+        let objections = self.objections(subject, &wanted.release())?;
         let held = self.derived.holdings.of_entry(subject, &self.derived);
         let is_warned = held.iter().any(|held| held.warns_of(wanted));
 

@@ -45,7 +45,7 @@ impl QueryView {
         subject: &Subject,
         release: &Release,
     ) -> Result<bool, Failure> {
-        let objections = self.catalogs().objections(subject, release)?;
+        let objections = self.objections(subject, release)?;
         Ok(objections.iter().any(Objection::is_recall))
     }
 

@@ -21,6 +21,7 @@ use kreisnetz_catalog::admission::Register;
 use kreisnetz_entries::schema::{self, Listing};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::PublisherId;
+use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::address_book::NODE_SLUG;
 use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::derived::{Derived, MembershipView, NOBODY};
@@ -35,8 +36,6 @@ use crate::{Gallery, QueryView, StartData};
 /// this node.
 const WARNINGS: [WarningKind; 2] = [WarningKind::Content, WarningKind::Mirrored];
 
-type State = (Arc<Derived>, Arc<MembershipView>);
-
 /// The files that a node offers in public.
 pub trait Offer: fmt::Debug + Send + Sync {
     /// Whether all files of `asset` are stored, and may be offered. `is_own` is set if the node's own
@@ -49,7 +48,7 @@ pub struct PublicViews {
     /// `None` offers no files.
     offer: Option<Arc<dyn Offer>>,
     /// Cache of the last call: the local state, and the public state derived from it.
-    latest: Mutex<Option<(State, State)>>,
+    latest: Mutex<Option<(Snapshot, Snapshot)>>,
 }
 
 /// A snapshot of the catalogs that is safe to show to the public.
@@ -73,14 +72,11 @@ impl PublicViews {
     pub fn of(&self, local: QueryView) -> Result<PublicView, Failure> {
         let mut latest = self.latest.lock().unwrap_or_else(PoisonError::into_inner);
         latest.take_if(|(state, _)| !is_current(state, &local));
-        let (_, (derived, membership)) = latest.get_or_insert_with(|| {
-            let public = public_state(&local.derived, &local.membership);
-            (state_of(&local), public)
-        });
+        let (_, public) =
+            latest.get_or_insert_with(|| (local.snapshot.clone(), public_state(&local)));
 
         let view = QueryView {
-            derived: Arc::clone(derived),
-            membership: Arc::clone(membership),
+            snapshot: public.clone(),
             ..local.clone()
         };
         Ok(PublicView {
@@ -91,12 +87,9 @@ impl PublicViews {
     }
 }
 
-fn state_of(view: &QueryView) -> State {
-    (Arc::clone(&view.derived), Arc::clone(&view.membership))
-}
-
-fn is_current((derived, membership): &State, view: &QueryView) -> bool {
-    Arc::ptr_eq(derived, &view.derived) && Arc::ptr_eq(membership, &view.membership)
+fn is_current(cached: &Snapshot, local: &Snapshot) -> bool {
+    Arc::ptr_eq(&cached.derived, &local.derived)
+        && Arc::ptr_eq(&cached.membership, &local.membership)
 }
 
 fn listed_leaves(view: &QueryView, publisher: PublisherId) -> Result<Vec<Leaf>, Failure> {
@@ -111,18 +104,22 @@ fn listed_leaves(view: &QueryView, publisher: PublisherId) -> Result<Vec<Leaf>, 
 
 /// Returns the state without an own county, and without the publishers that are no members. Local
 /// blocks still apply.
-fn public_state(derived: &Derived, local: &MembershipView) -> State {
-    let register = Arc::clone(&local.register);
-    let membership = MembershipView::new(NOBODY, Arc::clone(&local.charter), register);
+fn public_state(local: &Snapshot) -> Snapshot {
+    let register = Arc::clone(&local.membership.register);
+    let membership = MembershipView::new(NOBODY, Arc::clone(&local.membership.charter), register);
 
-    let mut derived = derived.clone();
+    let mut derived = Derived::clone(&local.derived);
     derived.holdings = Arc::default();
     derived.redirect(&membership);
     derived.publishers.retain(|id, known| {
         known.received = Arc::default();
         membership.is_member_or_own(id)
     });
-    (Arc::new(derived), Arc::new(membership))
+    Snapshot {
+        derived: Arc::new(derived),
+        membership: Arc::new(membership),
+        ..local.clone()
+    }
 }
 
 impl PublicView {

@@ -58,7 +58,7 @@ impl QueryView {
             }
 
             let release = holding.release();
-            let in_force = self.catalogs().objections(subject, &release)?;
+            let in_force = self.objections(subject, &release)?;
             let version = release.name().map(Into::into);
             for cause in &warning.causes {
                 let message =
@@ -85,7 +85,7 @@ impl QueryView {
         let held = self.derived.holdings.of_entry(subject, &self.derived);
         let mut warned = held.iter().filter(|holding| holding.warning.is_some());
         let is_warned = warned.any(|holding| holding.release().name() == offered.name());
-        if is_warned || !self.catalogs().objections(subject, &offered)?.is_empty() {
+        if is_warned || !self.objections(subject, &offered)?.is_empty() {
             return Ok(None);
         }
         Ok(offered.name().map(Into::into))

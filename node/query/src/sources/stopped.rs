@@ -9,20 +9,17 @@ use kreisnetz_api::{AnswerSource, Moment, moment_of};
 use kreisnetz_catalog::Chain;
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_identity::{PublisherId, Timestamp};
+use kreisnetz_replica::Snapshot;
 use kreisnetz_search::{Index, Searcher};
-use kreisnetz_store::StoreReader;
 
 use crate::QueryView;
 use kreisnetz_home::reader::last_sync;
 use kreisnetz_home::store::{open_reader, read_failure, read_own_identity};
 use kreisnetz_home::{Home, HomeLock, charter_file};
-use kreisnetz_replica::derived::{
-    Catalogs, Derived, Holdings, MembershipView, NOBODY, derive_cached,
-};
+use kreisnetz_replica::derived::{Derived, NOBODY, derive_cached};
 use kreisnetz_replica::index::{
-    IndexContext, IndexView, index_in_memory, index_on_disk, load_synonyms, watermark,
+    IndexView, index_in_memory, index_on_disk, load_synonyms, watermark,
 };
-use kreisnetz_replica::storage::compute_membership;
 
 /// Opens the store of a stopped node for reading, repairing it after a crash.
 ///
@@ -49,37 +46,20 @@ pub fn open_stopped(
 
     let reader = reader.with_hidden(charter.blocked_entries.clone());
     let reader = reader.map_err(read_failure)?;
-    let mut derived = derive_cached(&reader, home)?;
-    let membership = compute_membership(own, charter, policy, &mut derived);
-    let catalogs = Catalogs {
-        reader: &reader,
-        derived: &derived,
-        membership: &membership,
-    };
-    derived.holdings = Arc::new(Holdings::load(home, catalogs, now)?);
-    let derived = Arc::new(derived);
-    let membership = Arc::new(membership);
+    let derived = derive_cached(&reader, home)?;
+    let snapshot = Snapshot::new(reader, derived, own, charter, policy).with_holdings(home, now)?;
+    let index = index_on_demand(home.clone(), snapshot.clone());
 
-    let index = index_on_demand(
-        home.clone(),
-        reader.clone(),
-        Arc::clone(&derived),
-        Arc::clone(&membership),
-    );
     // The age of the store's file says nothing, because a failed sync also writes to it.
-    let own = membership.own;
     let as_of = last_sync(home)
-        .max(newest_head(&derived, now, |id| *id != own))
-        .or_else(|| newest_head(&derived, now, |id| *id == own));
+        .max(newest_head(&snapshot.derived, now, |id| *id != own))
+        .or_else(|| newest_head(&snapshot.derived, now, |id| *id == own));
     let as_of = moment_of(as_of.unwrap_or(now));
 
     Ok(QueryView {
-        reader,
+        snapshot,
         index,
         blobs: home.blobs().into(),
-        derived,
-        operator: membership.own,
-        membership,
         now,
         as_of,
         source: AnswerSource::Store,
@@ -87,14 +67,9 @@ pub fn open_stopped(
 }
 
 /// Returns an index that is opened, and if necessary updated, on first use.
-fn index_on_demand(
-    home: Home,
-    reader: StoreReader,
-    derived: Arc<Derived>,
-    membership: Arc<MembershipView>,
-) -> IndexView {
+fn index_on_demand(home: Home, snapshot: Snapshot) -> IndexView {
     IndexView::on_demand(move |progress| {
-        if let Some(searcher) = open_current_index(&home.index(), &derived) {
+        if let Some(searcher) = open_current_index(&home.index(), &snapshot.derived) {
             return Ok(searcher);
         }
         // A node that is starting must not wait for this command.
@@ -102,20 +77,15 @@ fn index_on_demand(
             progress.send_replace(reached);
             HomeLock::require_no_writer(&home).map_err(|_| Failure::from(ErrorCode::NodeStarting))
         };
-        let context = IndexContext {
-            reader: &reader,
-            derived: &derived,
-            membership: &membership,
-        };
 
         // The open store keeps a node away from the index, and this lock keeps other commands away.
         if let Ok(Some(_lock)) = HomeLock::try_acquire_for_command(&home)
-            && let Ok(searcher) = index_on_disk(&home.index(), &context, on_progress)
+            && let Ok(searcher) = index_on_disk(&home.index(), &snapshot, on_progress)
         {
             return Ok(searcher);
         }
         // The home may be read-only, or its disk full.
-        let searcher = index_in_memory(&context, on_progress)?;
+        let searcher = index_in_memory(&snapshot, on_progress)?;
         Ok(searcher.with_synonyms(load_synonyms(&home.index())))
     })
 }

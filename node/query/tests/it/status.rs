@@ -392,21 +392,14 @@ fn full_store_and_short_memory_name_the_largest_county() {
     };
     world.publish(UELZEN, (0..4_000).map(entry).collect());
     let reports = |catalogs: u8, node: &RuntimeStatus| {
-        let (mut derived, membership) = world.state(Policy::default());
+        let mut snapshot = world.snapshot(Policy::default());
+        let derived = std::sync::Arc::make_mut(&mut snapshot.derived);
         let uelzen = derived.publishers[&world.id(UELZEN)].clone();
         let copies = (1..catalogs).map(|id| (PublisherId::from_bytes([id; 32]), uelzen.clone()));
         derived.publishers.extend(copies);
-        let reader = world.store.reader().clone();
         let blobs = world.home().blobs().into();
         let index = IndexView::from_searcher(Index::in_memory().unwrap().searcher());
-        let view = QueryView::new(
-            reader,
-            index,
-            blobs,
-            derived.into(),
-            membership.into(),
-            START,
-        );
+        let view = QueryView::new(snapshot, index, blobs, START);
         let mut checks = status(&world, &view, Some(node)).checks;
         checks.retain(|check| {
             Language::English

@@ -26,9 +26,10 @@ use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_store::StoreReader;
 
+use crate::Snapshot;
 use crate::bundle::spool::Spool;
 use crate::bundle::{chunks, summary};
-use crate::derived::{Derived, MembershipView};
+use crate::derived::MembershipView;
 use crate::storage::{ImportOutcome, ImportPart};
 use kreisnetz_home::store::read_failure;
 
@@ -55,9 +56,8 @@ struct Pending {
 
 /// An import in progress.
 pub struct Importer<'a> {
-    store: &'a StoreReader,
-    derived: &'a Derived,
-    membership: MembershipView,
+    /// The state before the import. Its membership follows the imported vouches.
+    snapshot: Snapshot,
     /// The inputs of the membership, including the identities and vouches imported so far.
     register: Register,
     /// Publishers that are not admitted yet, each with the offset of its catalog in `spool`.
@@ -73,20 +73,14 @@ pub struct Importer<'a> {
 
 impl<'a> Importer<'a> {
     /// Starts an import. If `store_batch` is `None`, the bundle is only checked.
-    pub fn new(
-        store: &'a StoreReader,
-        (derived, membership): (&'a Derived, &'a MembershipView),
-        store_batch: Option<&'a mut StoreBatch<'a>>,
-    ) -> Self {
+    pub fn new(snapshot: Snapshot, store_batch: Option<&'a mut StoreBatch<'a>>) -> Self {
         let data = ImportData {
             check: store_batch.is_none(),
             ..ImportData::default()
         };
         Self {
-            store,
-            derived,
-            membership: membership.clone(),
-            register: membership.current_register(derived),
+            register: snapshot.membership.current_register(&snapshot.derived),
+            snapshot,
             deferred: Vec::new(),
             spool: Spool::default(),
             store_batch,
@@ -119,7 +113,9 @@ impl<'a> Importer<'a> {
     /// Imports the entire bundle. If reading fails, the catalogs verified so far are still stored.
     pub fn run(mut self, mut reader: Reader<impl Read>) -> Result<ImportData, Failure> {
         if self.data.check {
-            let charter = self.charter.insert(Chain::clone(&self.membership.charter));
+            let charter = self
+                .charter
+                .insert(Chain::clone(&self.snapshot.membership.charter));
             charter.extend(
                 reader
                     .charter()
@@ -159,7 +155,7 @@ impl<'a> Importer<'a> {
         opening: &CatalogHeader,
     ) -> Result<(), Failure> {
         let publisher = Some(opening.publisher);
-        let (identity, head) = match opening.verify(self.store.network()) {
+        let (identity, head) = match opening.verify(self.snapshot.reader.network()) {
             Ok((identity, head)) => (Arc::new(identity), head),
             Err(refusal) => {
                 self.reject(publisher, None, refusal.code());
@@ -167,14 +163,18 @@ impl<'a> Importer<'a> {
             }
         };
 
-        let is_own = opening.publisher == self.membership.own;
+        let is_own = opening.publisher == self.snapshot.membership.own;
         self.register
             .set_identity(opening.publisher, Profile::from_identity(&identity));
-        if !self.membership.is_member_or_own(&opening.publisher) {
+        if !self
+            .snapshot
+            .membership
+            .is_member_or_own(&opening.publisher)
+        {
             return self.defer(reader, identity, head);
         }
 
-        let known = self.derived.publisher(&opening.publisher);
+        let known = self.snapshot.derived.publisher(&opening.publisher);
         let held = known.and_then(|known| known.head.as_ref());
         let Some(held) = held.filter(|held| held.rank() >= head.rank()) else {
             let expected = ImportOutcome::Stored(head.clone());
@@ -188,7 +188,7 @@ impl<'a> Importer<'a> {
         if is_lower && !may_be_fork {
             let old = summary::old(
                 &identity,
-                &self.membership,
+                &self.snapshot.membership,
                 head.position(),
                 held.position(),
             );
@@ -211,7 +211,7 @@ impl<'a> Importer<'a> {
         head: Verified<Head>,
     ) -> Result<(), Failure> {
         let publisher = identity.publisher();
-        if self.membership.is_blocked(&publisher) || self.spool.is_full() {
+        if self.snapshot.membership.is_blocked(&publisher) || self.spool.is_full() {
             self.reject(
                 Some(publisher),
                 Some(&identity),
@@ -232,7 +232,9 @@ impl<'a> Importer<'a> {
 
         match verified {
             Ok(update) => {
-                let offset = self.spool.push(self.store.network(), &identity, &update);
+                let offset = self
+                    .spool
+                    .push(self.snapshot.reader.network(), &identity, &update);
                 self.deferred
                     .push((identity, offset.map_err(spool_failure)?));
             }
@@ -245,14 +247,17 @@ impl<'a> Importer<'a> {
     fn import_deferred(&mut self) -> Result<(), Failure> {
         let mut waiting = std::mem::take(&mut self.deferred);
         while !waiting.is_empty() {
-            self.membership = MembershipView::new(
-                self.membership.own,
-                Arc::clone(&self.membership.charter),
+            self.snapshot.membership = Arc::new(MembershipView::new(
+                self.snapshot.membership.own,
+                Arc::clone(&self.snapshot.membership.charter),
                 Arc::new(self.register.clone()),
-            );
-            let (admitted, rest): (Vec<_>, Vec<_>) = waiting
-                .into_iter()
-                .partition(|(identity, _)| self.membership.is_member_or_own(&identity.publisher()));
+            ));
+            let (admitted, rest): (Vec<_>, Vec<_>) =
+                waiting.into_iter().partition(|(identity, _)| {
+                    self.snapshot
+                        .membership
+                        .is_member_or_own(&identity.publisher())
+                });
             waiting = rest;
             if admitted.is_empty() {
                 break;
@@ -280,7 +285,7 @@ impl<'a> Importer<'a> {
         let parse = |leaf: &Leaf| {
             let (digest, _) = leaf.entry()?;
             let received = update.entries().get(&digest).cloned();
-            let bytes = received.or_else(|| self.store.entry(&digest).ok().flatten())?;
+            let bytes = received.or_else(|| self.snapshot.reader.entry(&digest).ok().flatten())?;
             Vouch::from_entry(&Entry::parse(&bytes).ok()?)
         };
         let leaves = update.leaves().iter();
@@ -297,12 +302,18 @@ impl<'a> Importer<'a> {
     ) -> Result<(), Failure> {
         let publisher = head.publisher;
         let bytes = head.bytes;
-        let held = self.store.catalog(&publisher).map_err(read_failure)?;
+        let held = self
+            .snapshot
+            .reader
+            .catalog(&publisher)
+            .map_err(read_failure)?;
         let blocked = self.blocked_slugs(&publisher)?;
 
         let body = reader.read_body(head).map_err(source_failure)?;
         let own = match &body {
-            Body::Complete(delta) if publisher == self.membership.own => Some(delta.clone()),
+            Body::Complete(delta) if publisher == self.snapshot.membership.own => {
+                Some(delta.clone())
+            }
             _ => None,
         };
         let unblocked = match &body {
@@ -349,7 +360,11 @@ impl<'a> Importer<'a> {
 
     /// Returns the publisher's blocked slugs, including those that a dry run has not installed.
     fn blocked_slugs(&self, publisher: &PublisherId) -> Result<BTreeSet<Slug>, Failure> {
-        let mut blocked = self.store.blocked_slugs(publisher).map_err(read_failure)?;
+        let mut blocked = self
+            .snapshot
+            .reader
+            .blocked_slugs(publisher)
+            .map_err(read_failure)?;
         if let Some(charter) = &self.charter {
             let named = charter
                 .blocked_entries
@@ -361,10 +376,12 @@ impl<'a> Importer<'a> {
     }
 
     /// Returns the slugs of the publisher's entries that have not returned since their block ended.
-    fn unblocked_slugs(&self, publisher: &PublisherId) -> BTreeSet<&'a Slug> {
-        let omitted = self.derived.omitted.iter();
+    fn unblocked_slugs(&self, publisher: &PublisherId) -> BTreeSet<&Slug> {
+        let omitted = self.snapshot.derived.omitted.iter();
         omitted
-            .filter(|(id, slug)| id == publisher && !self.membership.charter.blocks_entry(id, slug))
+            .filter(|(id, slug)| {
+                id == publisher && !self.snapshot.membership.charter.blocks_entry(id, slug)
+            })
             .map(|(_, slug)| slug)
             .collect()
     }
@@ -380,7 +397,11 @@ impl<'a> Importer<'a> {
             Body::Complete(delta) => delta,
             Body::Refused(refusal) => return Err(refusal),
         };
-        let ever_blocked = self.membership.charter.ever_blocked(&delta.head.publisher);
+        let ever_blocked = self
+            .snapshot
+            .membership
+            .charter
+            .ever_blocked(&delta.head.publisher);
         if self.data.check
             && let Some(slug) = delta
                 .absent_slugs()
@@ -390,7 +411,7 @@ impl<'a> Importer<'a> {
             return Err(Refusal::Catalog(CatalogError::MissingEntry(slug.clone())));
         }
 
-        let stored_entry = |digest: &_| self.store.entry(digest).ok().flatten();
+        let stored_entry = |digest: &_| self.snapshot.reader.entry(digest).ok().flatten();
         delta
             .verify_tolerating(held, blocked, &ever_blocked, stored_entry)
             .map_err(Refusal::Catalog)
@@ -417,7 +438,7 @@ impl<'a> Importer<'a> {
                     }
                     self.data.catalogs.stored += 1;
                     self.data.records += part.entries;
-                    let stored = summary::stored(&part.identity, &self.membership, &head);
+                    let stored = summary::stored(&part.identity, &self.snapshot.membership, &head);
                     self.data.stored.push(stored);
                 }
                 ImportOutcome::AlreadyStored if part.has_unblocked => {
@@ -440,7 +461,7 @@ impl<'a> Importer<'a> {
             "rejected a catalog from a bundle"
         );
         self.data.catalogs.refused += 1;
-        let refused = summary::refused(id, identity, &self.membership, reason);
+        let refused = summary::refused(id, identity, &self.snapshot.membership, reason);
         self.data.refused.push(refused);
     }
 }

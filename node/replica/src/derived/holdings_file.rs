@@ -7,7 +7,8 @@ use kreisnetz_blobs::Purpose;
 use kreisnetz_home::{Home, SECRET_MODE, io_failure, is_absent, read_file, replace};
 use kreisnetz_identity::Timestamp;
 
-use super::{Catalogs, Holding, Holdings, Subject, in_use};
+use super::{Holding, Holdings, Subject, in_use};
+use crate::Snapshot;
 
 /// Maximum size of the file. A holding takes about 250 bytes.
 const FILE_BYTES_MAX: usize = 64 << 20;
@@ -17,12 +18,12 @@ impl Holdings {
     ///
     /// A damaged file is set aside, so that the node still starts and receives recalls. `status`
     /// reports it.
-    pub fn load(home: &Home, catalogs: Catalogs<'_>, now: Timestamp) -> Result<Self, Failure> {
+    pub fn load(home: &Home, snapshot: &Snapshot, now: Timestamp) -> Result<Self, Failure> {
         let mut holdings = match read(home)? {
             Some(holdings) => holdings,
-            None => Self::from_adoptions(home, catalogs)?,
+            None => Self::from_adoptions(home, snapshot)?,
         };
-        holdings.review(catalogs, now)?;
+        holdings.review(snapshot, now)?;
         Ok(holdings)
     }
 
@@ -34,9 +35,9 @@ impl Holdings {
     }
 
     /// Works out the holdings of a home that has no record of them.
-    fn from_adoptions(home: &Home, catalogs: Catalogs<'_>) -> Result<Self, Failure> {
+    fn from_adoptions(home: &Home, snapshot: &Snapshot) -> Result<Self, Failure> {
         let mut holdings = Self::default();
-        if holdings.add_used(catalogs)?.is_empty() {
+        if holdings.add_used(snapshot)?.is_empty() {
             return Ok(holdings);
         }
 
@@ -53,11 +54,11 @@ impl Holdings {
         }
 
         // Whether files were saved is not recorded, so assume it of every adoption that may have some.
-        let derived = catalogs.derived;
+        let derived = &snapshot.derived;
         for (subject, all) in &mut holdings.0 {
             let adoption = in_use(
                 derived,
-                catalogs.membership.own,
+                snapshot.membership.own,
                 &derived.resolve_subject(subject),
             );
             for holding in all {

@@ -4,20 +4,12 @@ use std::collections::BTreeSet;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::release::Release;
-use kreisnetz_store::StoreReader;
 
 use super::erasure::is_erased;
-use super::{Derived, MembershipView, Objection, Subject};
+use super::{Objection, Subject};
+use crate::Snapshot;
 
-/// The catalogs and the membership at one moment.
-#[derive(Clone, Copy, Debug)]
-pub struct Catalogs<'a> {
-    pub reader: &'a StoreReader,
-    pub derived: &'a Derived,
-    pub membership: &'a MembershipView,
-}
-
-impl Catalogs<'_> {
+impl Snapshot {
     /// Returns all objections to `release` of the entry `subject`, recalls first.
     pub fn objections(
         &self,
@@ -26,14 +18,14 @@ impl Catalogs<'_> {
     ) -> Result<BTreeSet<Objection>, Failure> {
         // A county's new identity also speaks for what its earlier one has published.
         let current = self.derived.resolve_subject(subject);
-        let recalls = self.derived.recalls_of(&current, self.membership);
+        let recalls = self.derived.recalls_of(&current, &self.membership);
         let mut objections: BTreeSet<_> = recalls
             .filter(|recall| recall.covers(release))
             .map(|recall| Objection::Recall(recall.entry.1.clone()))
             .collect();
 
         for subject @ (publisher, slug) in BTreeSet::from([subject, &current]) {
-            if is_erased(self.reader, subject)? {
+            if is_erased(&self.reader, subject)? {
                 objections.insert(Objection::Erasure);
             }
             if self.membership.charter.blocks_entry(publisher, slug) {

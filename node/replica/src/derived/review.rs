@@ -8,7 +8,8 @@ use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::Timestamp;
 use kreisnetz_store::StoreReader;
 
-use super::{Adoption, Catalogs, Derived, Holding, Holdings, Objection, Subject, pinned_entry};
+use super::{Adoption, Derived, Holding, Holdings, Objection, Subject, pinned_entry};
+use crate::Snapshot;
 
 impl Holdings {
     /// Returns the holdings of `subject` under all identities of its publisher.
@@ -22,18 +23,18 @@ impl Holdings {
     }
 
     /// Adds what our own catalog says we use, and raises a warning for each new objection.
-    pub fn review(&mut self, catalogs: Catalogs<'_>, now: Timestamp) -> Result<(), Failure> {
-        let used = self.add_used(catalogs)?;
+    pub fn review(&mut self, snapshot: &Snapshot, now: Timestamp) -> Result<(), Failure> {
+        let used = self.add_used(snapshot)?;
         for (subject, all) in &mut self.0 {
-            let current = catalogs.derived.resolve_subject(subject);
+            let current = snapshot.derived.resolve_subject(subject);
             let is_used = used.contains(&current);
             // A use that has ended without saving any files has left nothing behind.
             for holding in all.iter_mut().filter(|held| is_used || held.has_files) {
                 let release = holding.release();
-                let objections = standing_objections(catalogs, subject, holding)?;
+                let objections = standing_objections(snapshot, subject, holding)?;
                 holding.notice(objections, now);
                 if let Some(warning) = &mut holding.warning {
-                    let mut recalls = catalogs.derived.recalls_of(&current, catalogs.membership);
+                    let mut recalls = snapshot.derived.recalls_of(&current, &snapshot.membership);
                     warning.is_about_files |=
                         recalls.any(|recall| recall.condemns_files_of(&release));
                 }
@@ -48,7 +49,7 @@ impl Holdings {
         &mut self,
         selected: &[(Subject, Holding)],
         resolution: Resolution,
-        catalogs: Catalogs<'_>,
+        snapshot: &Snapshot,
     ) -> Result<(), Failure> {
         for (subject, holding) in selected {
             let all = self.0.entry(subject.clone()).or_default();
@@ -71,16 +72,16 @@ impl Holdings {
         self.0.retain(|_, all| !all.is_empty());
 
         // What is still in use gets a holding again, which only later objections concern.
-        self.add_used(catalogs)?;
-        let resolve = |subject| catalogs.derived.resolve_subject(subject);
+        self.add_used(snapshot)?;
+        let resolve = |subject| snapshot.derived.resolve_subject(subject);
         let answered: BTreeSet<_> = selected
             .iter()
             .map(|(subject, _)| resolve(subject))
             .collect();
         for (subject, all) in &mut self.0 {
-            if answered.contains(&catalogs.derived.resolve_subject(subject)) {
+            if answered.contains(&snapshot.derived.resolve_subject(subject)) {
                 for holding in all {
-                    holding.seen = standing_objections(catalogs, subject, holding)?;
+                    holding.seen = standing_objections(snapshot, subject, holding)?;
                 }
             }
         }
@@ -88,18 +89,15 @@ impl Holdings {
     }
 
     /// Gives each entry that we use at least one holding, and returns these entries.
-    pub(super) fn add_used(
-        &mut self,
-        catalogs: Catalogs<'_>,
-    ) -> Result<BTreeSet<Subject>, Failure> {
-        let derived = catalogs.derived;
-        let own = catalogs.membership.own;
+    pub(super) fn add_used(&mut self, snapshot: &Snapshot) -> Result<BTreeSet<Subject>, Failure> {
+        let derived = &snapshot.derived;
+        let own = snapshot.membership.own;
 
         let rows = derived.model.catalog(own);
         let mut used: BTreeSet<_> = rows.flat_map(|row| derived.bases_of(row)).collect();
         for (subject, adoption) in derived.adoptions_by(own) {
             if adoption.stage != Stage::Ended && !adoption.names_product() {
-                self.add_stated(adoption, catalogs.reader)?;
+                self.add_stated(adoption, &snapshot.reader)?;
                 used.insert(subject.clone());
             }
         }
@@ -135,15 +133,15 @@ impl Holdings {
 /// After a restore, the publisher's catalog is missing for a while. If its recalls were forgotten
 /// in that time, they would return as new ones and reopen warnings that the user has resolved.
 fn standing_objections(
-    catalogs: Catalogs<'_>,
+    snapshot: &Snapshot,
     subject: &Subject,
     holding: &Holding,
 ) -> Result<BTreeSet<Objection>, Failure> {
-    let mut objections = catalogs.objections(subject, &holding.release())?;
+    let mut objections = snapshot.objections(subject, &holding.release())?;
 
-    let (publisher, _) = catalogs.derived.resolve_subject(subject);
-    let is_awaited = catalogs.derived.head(&publisher).is_none()
-        && !catalogs.membership.blocks_catalog(&publisher);
+    let (publisher, _) = snapshot.derived.resolve_subject(subject);
+    let is_awaited = snapshot.derived.head(&publisher).is_none()
+        && !snapshot.membership.blocks_catalog(&publisher);
     if is_awaited {
         let is_from_catalog = |seen: &&Objection| seen.is_recall() || **seen == Objection::Erasure;
         objections.extend(holding.seen.iter().filter(is_from_catalog).cloned());

@@ -12,10 +12,10 @@ use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::schema;
 use kreisnetz_entries::task::Task;
 use kreisnetz_entries::vocabulary::{ReportType, Stage};
-use kreisnetz_identity::PublisherId;
 
 use super::read_model::RowList;
-use super::{Adoption, Amounts, Derived, Key, KnownPublisher, MembershipView, Row, Subject};
+use super::{Adoption, Amounts, Key, KnownPublisher, Row, Subject};
+use crate::Snapshot;
 
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum SolutionId<'a> {
@@ -26,36 +26,26 @@ pub enum SolutionId<'a> {
 /// The read model as one reader may see it.
 #[derive(Clone, Copy, Debug)]
 pub struct Solutions<'a> {
-    derived: &'a Derived,
-    membership: &'a MembershipView,
-    /// The publisher whose mirrors count as ours.
-    operator: &'a PublisherId,
+    snapshot: &'a Snapshot,
+}
+
+impl Snapshot {
+    pub const fn solutions(&self) -> Solutions<'_> {
+        Solutions { snapshot: self }
+    }
 }
 
 impl<'a> Solutions<'a> {
-    pub const fn new(derived: &'a Derived, membership: &'a MembershipView) -> Self {
-        Self {
-            derived,
-            membership,
-            operator: &membership.own,
-        }
-    }
-
-    /// Shows the mirrors of `operator`, even to a reader without an identity, as on its public page.
-    pub const fn operated_by(self, operator: &'a PublisherId) -> Self {
-        Self { operator, ..self }
-    }
-
     /// Whether `row` is a member's or ours, and is not blocked.
     pub fn is_visible(self, row: &Row) -> bool {
         // No blocked publisher is a member, so only the entry itself can be blocked.
-        self.membership.is_member_or_own(row.publisher())
-            && !self.membership.blocks_entry(&row.subject)
+        self.snapshot.membership.is_member_or_own(row.publisher())
+            && !self.snapshot.membership.blocks_entry(&row.subject)
     }
 
     /// Returns the [listed](Self::listed) rows that have `key`.
     pub fn rows_with(self, key: &Key) -> impl Iterator<Item = &'a Row> + use<'a> {
-        self.listed(self.derived.model.with_key(key))
+        self.listed(self.snapshot.derived.model.with_key(key))
     }
 
     /// Like [`Self::shown`], but also leaves out the uses of products that have no mirror.
@@ -81,7 +71,7 @@ impl<'a> Solutions<'a> {
 
     /// Returns all visible mirrors of a product, except those that their directory has delisted.
     pub fn mirrors(self, key: &ProductKey) -> impl Iterator<Item = &'a Row> + use<'a> {
-        let rows = self.derived.model.mirrors_of(key).iter();
+        let rows = self.snapshot.derived.model.mirrors_of(key).iter();
         rows.filter(move |row| self.is_visible(row))
     }
 
@@ -90,7 +80,7 @@ impl<'a> Solutions<'a> {
     fn shown_mirrors(self, key: &ProductKey) -> Vec<&'a Row> {
         if let Some(ours) = self
             .mirrors(key)
-            .find(|row| row.publisher() == self.operator)
+            .find(|row| *row.publisher() == self.snapshot.operator)
         {
             return vec![ours];
         }
@@ -126,7 +116,7 @@ impl<'a> Solutions<'a> {
     /// Returns the mirrors that stand for the products called `name`, whoever their vendor is.
     pub fn mirrors_named(self, name: &str) -> impl Iterator<Item = &'a Row> + use<'a> {
         let wanted = ProductKey::new(name, None);
-        let products = self.derived.model.products();
+        let products = self.snapshot.derived.model.products();
         products
             .filter(move |key| key.name() == wanted.name())
             .flat_map(move |key| self.shown_mirrors(key))
@@ -134,7 +124,7 @@ impl<'a> Solutions<'a> {
 
     /// Like [`Self::of_row`], but the entry need not exist.
     pub fn of_entry(self, subject: &Subject) -> Solution<'a> {
-        match self.derived.model.row(subject) {
+        match self.snapshot.derived.model.row(subject) {
             Some(row) => self.of_row(row),
             None => self.entry(subject.clone()),
         }
@@ -150,7 +140,10 @@ impl<'a> Solutions<'a> {
 
     /// Returns the solutions that `row` adopts, runs on or is about.
     pub fn referred_to_by(self, row: &'a Row) -> impl Iterator<Item = Solution<'a>> {
-        let targets = row.about.iter().zip(self.derived.model.targets_of(row));
+        let targets = row
+            .about
+            .iter()
+            .zip(self.snapshot.derived.model.targets_of(row));
         targets.map(move |(named, target)| match named.product() {
             Some(key) => self.product(key),
             None => self.entry(target),
@@ -170,12 +163,12 @@ impl<'a> Solutions<'a> {
     }
 
     fn product(self, key: &'a ProductKey) -> Solution<'a> {
-        let rows = self.derived.model.about_product(key);
+        let rows = self.snapshot.derived.model.about_product(key);
         self.solution(SolutionId::Product(key), rows)
     }
 
     fn entry(self, subject: Subject) -> Solution<'a> {
-        let rows = self.derived.model.referring_to(&subject);
+        let rows = self.snapshot.derived.model.referring_to(&subject);
         self.solution(SolutionId::Entry(subject), rows)
     }
 
@@ -188,7 +181,7 @@ impl<'a> Solutions<'a> {
     }
 
     fn author(self, row: &Row) -> Option<&'a KnownPublisher> {
-        self.derived.publisher(row.publisher())
+        self.snapshot.derived.publisher(row.publisher())
     }
 }
 
@@ -210,7 +203,7 @@ impl<'a> Solution<'a> {
         let all = self.all;
         let (own, mirrors) = match &self.id {
             SolutionId::Product(key) => (None, all.shown_mirrors(key)),
-            SolutionId::Entry(subject) => (all.derived.model.row(subject), Vec::new()),
+            SolutionId::Entry(subject) => (all.snapshot.derived.model.row(subject), Vec::new()),
         };
         // An entry that has become a mirror must not bring its users to the product.
         let own = own.filter(|row| row.product.is_none() && all.is_visible(row));
@@ -282,7 +275,7 @@ impl<'a> Solution<'a> {
             .map(|(known, row)| Use { known, row })
             .collect();
 
-        let derived = self.all.derived;
+        let derived = &self.all.snapshot.derived;
         let adopted = |one: &Use<'a>| derived.adopted_by(one.row).unwrap_or(&one.row.subject);
         uses.sort_by_cached_key(|one| {
             let ags = one.known.identity.ags();

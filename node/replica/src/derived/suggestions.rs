@@ -7,9 +7,9 @@ use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::text::slugify;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_store::StoreReader;
 
-use super::{Derived, MembershipView, NamingError};
+use super::NamingError;
+use crate::Snapshot;
 
 const SUGGESTIONS_MAX: usize = 5;
 /// Maximum number of fuzzy comparisons per lookup. After that, only exact matches are found.
@@ -36,18 +36,11 @@ struct Candidate {
     reference: String,
 }
 
-/// Suggests existing entries for a mistyped or incomplete reference.
-pub struct Suggester<'a> {
-    pub reader: &'a StoreReader,
-    pub derived: &'a Derived,
-    pub membership: &'a MembershipView,
-}
-
-impl Suggester<'_> {
+impl Snapshot {
     /// Returns the error for an `input` that is no reference.
     pub fn malformed(&self, input: &str) -> Failure {
         let message = msg!("error-usage-reference", ref = input);
-        self.failure(input, ErrorCode::Usage, message)
+        self.failure_with_suggestions(input, ErrorCode::Usage, message)
     }
 
     /// Returns the error for an `input` that names no entry. `name` is its full form.
@@ -57,7 +50,7 @@ impl Suggester<'_> {
         } else {
             msg!("error-not_found-bare", typed = input)
         };
-        self.failure(input, ErrorCode::NotFound, message)
+        self.failure_with_suggestions(input, ErrorCode::NotFound, message)
     }
 
     /// Adds suggestions to `failure` if it says that the publisher in `input` was not found.
@@ -69,7 +62,7 @@ impl Suggester<'_> {
     }
 
     /// Returns a failure that suggests entries like `input`, or else a search for it.
-    fn failure(&self, input: &str, code: ErrorCode, message: Message) -> Failure {
+    fn failure_with_suggestions(&self, input: &str, code: ErrorCode, message: Message) -> Failure {
         let mut failure = Failure::new(code, message);
         if let Some(slug) = slug_of(input) {
             failure = failure.hint(msg!("hint-not_found-words", words = slug.replace('-', " ")));
@@ -78,7 +71,7 @@ impl Suggester<'_> {
     }
 
     fn add_suggestions(&self, input: &str, failure: Failure) -> Failure {
-        let suggestions = self.references(input);
+        let suggestions = self.similar_references(input);
         failure
             .with_suggestions(suggestions.clone())
             .with_cause(Cause::UnknownEntry {
@@ -89,12 +82,12 @@ impl Suggester<'_> {
     }
 
     /// Returns up to five references, best match first. Skips unreadable catalogs.
-    pub fn references(&self, input: &str) -> Vec<String> {
+    pub fn similar_references(&self, input: &str) -> Vec<String> {
         let Some((county, query)) = split_reference(input) else {
             return Vec::new();
         };
 
-        let named = self.publisher(county.unwrap_or(&query));
+        let named = self.nearest_publisher(county.unwrap_or(&query));
         let mut publishers: Vec<_> = self
             .derived
             .publishers
@@ -158,10 +151,10 @@ impl Suggester<'_> {
     }
 
     /// Resolves a publisher name, falling back to the most similar one.
-    fn publisher(&self, name: &str) -> Option<PublisherId> {
-        let found = match self.membership.resolve(self.derived, name) {
+    fn nearest_publisher(&self, name: &str) -> Option<PublisherId> {
+        let found = match self.membership.resolve(&self.derived, name) {
             Err(NamingError::Unknown { nearest }) => {
-                self.membership.resolve(self.derived, &nearest?)
+                self.membership.resolve(&self.derived, &nearest?)
             }
             found => found,
         };

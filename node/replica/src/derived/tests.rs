@@ -19,10 +19,9 @@ use proptest::prelude::*;
 use serde_json::json;
 
 use super::update::apply_update;
-use super::{Derived, MembershipView, cache, derive, derive_cached, rows_touched};
-use crate::index::IndexContext;
+use super::{Derived, cache, derive, derive_cached, rows_touched};
+use crate::Snapshot;
 use crate::index::updater::IndexUpdater;
-use crate::storage::compute_membership;
 
 const CELLE: &str = "03351";
 
@@ -30,8 +29,7 @@ const CELLE: &str = "03351";
 struct Node {
     world: World,
     folder: tempfile::TempDir,
-    derived: Derived,
-    membership: MembershipView,
+    snapshot: Snapshot,
 }
 
 impl Node {
@@ -41,14 +39,13 @@ impl Node {
         for publisher in PUBLISHERS {
             world.publish(publisher, vec![county(90_000)]);
         }
-        let (derived, membership) = rebuilt(&world);
+        let snapshot = rebuilt(&world);
         let folder = tempfile::tempdir().unwrap();
         std::fs::create_dir(folder.path().join("index")).unwrap();
         Self {
             world,
             folder,
-            derived,
-            membership,
+            snapshot,
         }
     }
 
@@ -56,10 +53,10 @@ impl Node {
         let update = self.world.sign_next(publisher, changes, START);
         self.world.store.put(&update).unwrap();
 
-        let mut derived = self.derived.clone();
+        let mut derived = Derived::clone(&self.snapshot.derived);
         apply_update(&update, &mut derived, self.world.store.reader()).unwrap();
         derived.relink();
-        self.derived = derived;
+        self.snapshot.derived = Arc::new(derived);
     }
 
     fn home(&self) -> Home {
@@ -69,22 +66,18 @@ impl Node {
     fn cached(&self) -> Derived {
         derive_cached(self.world.store.reader(), &self.home()).unwrap()
     }
-
-    fn context(&self) -> IndexContext<'_> {
-        IndexContext {
-            reader: self.world.store.reader(),
-            derived: &self.derived,
-            membership: &self.membership,
-        }
-    }
 }
 
-fn rebuilt(world: &World) -> (Derived, MembershipView) {
-    let mut derived = derive(world.store.reader()).unwrap();
+fn rebuilt(world: &World) -> Snapshot {
+    let reader = world.store.reader();
     let charter = Arc::clone(&world.charter);
-    let membership =
-        compute_membership(world.id(LUECHOW), charter, Policy::default(), &mut derived);
-    (derived, membership)
+    Snapshot::new(
+        reader.clone(),
+        derive(reader).unwrap(),
+        world.id(LUECHOW),
+        charter,
+        Policy::default(),
+    )
 }
 
 fn for_task(change: Change, task: &str) -> Change {
@@ -144,6 +137,7 @@ impl Step {
         let (publisher, target) = self.target;
         let target = (node.world.id(PUBLISHERS[publisher]), slug(SLUGS[target]));
         let key = node
+            .snapshot
             .derived
             .model
             .row(&target)
@@ -160,6 +154,7 @@ impl Step {
             Content::Withdrawal => {
                 let own = (node.world.id(PUBLISHERS[self.publisher]), slug(name));
                 return node
+                    .snapshot
                     .derived
                     .model
                     .row(&own)
@@ -184,8 +179,8 @@ proptest! {
                 continue;
             };
             node.publish(PUBLISHERS[step.publisher], vec![change]);
-            let (expected, _) = rebuilt(&node.world);
-            prop_assert_eq!(&node.derived.model, &expected.model);
+            let expected = rebuilt(&node.world).derived;
+            prop_assert_eq!(&node.snapshot.derived.model, &expected.model);
             let cached = node.cached();
             prop_assert!(cached.model.rows().eq(expected.model.rows()));
         }
@@ -232,12 +227,12 @@ fn changed_use_writes_one_document() {
     let mut node = using_session(3);
     let folder = tempfile::tempdir().unwrap();
     let mut updater = IndexUpdater::open(folder.path()).unwrap();
-    updater.compare(&node.context()).unwrap();
-    while updater.step(&node.context()).unwrap() {}
+    updater.compare(&node.snapshot).unwrap();
+    while updater.step(&node.snapshot).unwrap() {}
 
     let ended = with_field(session(200), "stage", "ended".into());
     node.publish(UELZEN, vec![ended]);
-    updater.compare(&node.context()).unwrap();
+    updater.compare(&node.snapshot).unwrap();
     assert_eq!(updater.pending(), 1);
 }
 
@@ -251,7 +246,7 @@ fn damaged_rows_are_derived_again() {
 
     for damaged in [&changed[..], &intact[..intact.len() / 2], &[]] {
         std::fs::write(node.home().rows(), damaged).unwrap();
-        assert_eq!(node.cached().model, node.derived.model);
+        assert_eq!(node.cached().model, node.snapshot.derived.model);
         assert_eq!(std::fs::read(node.home().rows()).unwrap(), intact);
     }
 }

@@ -5,19 +5,17 @@
 //! keeps running.
 
 use super::updater::Leftovers;
+use crate::Snapshot;
 use std::path::PathBuf;
-use std::sync::Arc;
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
 use jiff::civil::Date;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_store::StoreReader;
 use tokio::sync::watch;
 
 use super::backlog::{Backlog, Work};
-use super::updater::{IndexContext, IndexError, IndexUpdater, catch_panic};
-use crate::derived::{Derived, MembershipView};
+use super::updater::{IndexError, IndexUpdater, catch_panic};
 use crate::index::view::{IndexState, IndexView};
 use kreisnetz_home::clock::Clock;
 use kreisnetz_home::disk_space::is_full;
@@ -42,9 +40,7 @@ pub(crate) struct Indexer {
     pub(crate) updater: Option<IndexUpdater>,
     pub view: watch::Sender<IndexView>,
     pub(crate) backlog: Backlog,
-    pub reader: StoreReader,
-    pub derived: watch::Receiver<Arc<Derived>>,
-    pub membership: watch::Receiver<Arc<MembershipView>>,
+    pub snapshots: watch::Receiver<Snapshot>,
     pub clock: Clock,
     /// Number of failures since the last successful commit.
     pub failures: u32,
@@ -126,7 +122,7 @@ impl Indexer {
             let is_busy = updater.pending() > 0 || !updater.is_complete();
             match self.backlog.next(compared, is_busy) {
                 Work::Compare(upto) => {
-                    self.with_context(|context| updater.compare(context))?;
+                    self.with_snapshot(|snapshot| updater.compare(snapshot))?;
                     compared = upto;
                 }
                 Work::Step => {}
@@ -134,13 +130,13 @@ impl Indexer {
                 Work::Shutdown { is_indexed } => {
                     // New words can wait for the next search, but erased ones must go now.
                     if !is_indexed {
-                        self.with_context(|context| updater.compare(context))?;
+                        self.with_snapshot(|snapshot| updater.compare(snapshot))?;
                     }
                     return updater.purge_erased();
                 }
             }
 
-            let has_more = self.with_context(|context| updater.step(context))?;
+            let has_more = self.with_snapshot(|snapshot| updater.step(snapshot))?;
             if !has_more {
                 self.finish_run(&mut updater, compared, &mut purges)?;
             }
@@ -176,7 +172,7 @@ impl Indexer {
             IndexUpdater::open
         };
         let mut updater = open(&self.folder)?;
-        self.with_context(|context| updater.compare(context))?;
+        self.with_snapshot(|snapshot| updater.compare(snapshot))?;
         tracing::info!(
             event = "index_opened",
             entries = updater.pending(),
@@ -188,21 +184,12 @@ impl Indexer {
         Ok(updater)
     }
 
-    fn with_context<T>(
+    fn with_snapshot<T>(
         &self,
-        work: impl FnOnce(&IndexContext<'_>) -> Result<T, IndexError>,
+        work: impl FnOnce(&Snapshot) -> Result<T, IndexError>,
     ) -> Result<T, IndexError> {
-        // `derived` stays locked while the membership is read, so that both are from one moment.
-        let locked = self.derived.borrow();
-        let derived = Arc::clone(&*locked);
-        let membership = self.membership.borrow().clone();
-        drop(locked);
-
-        work(&IndexContext {
-            reader: &self.reader,
-            derived: &derived,
-            membership: &membership,
-        })
+        let snapshot = self.snapshots.borrow().clone();
+        work(&snapshot)
     }
 }
 

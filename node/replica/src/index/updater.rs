@@ -5,6 +5,7 @@
 //! be remembered between two runs. Scheduling is left to the `indexer` module.
 
 use super::document::document;
+use crate::Snapshot;
 use crate::derived::erasure::is_deletion;
 use crate::derived::update::readable_entry;
 use crate::derived::{Derived, KnownPublisher, MembershipView, Subject};
@@ -19,7 +20,6 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_home::{is_absent, read_file};
 use kreisnetz_search::{Contents, DocumentId, SearchError};
 use kreisnetz_search::{Index, OpenError, Searcher, Synonyms, WriteError, Writer};
-use kreisnetz_store::StoreReader;
 use std::any::Any;
 use std::collections::HashSet;
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher, Hash};
@@ -175,14 +175,6 @@ pub fn load_synonyms(index: &Path) -> Synonyms {
     built_in.merge(own)
 }
 
-/// Inputs for one round of indexing.
-#[derive(Debug)]
-pub struct IndexContext<'a> {
-    pub reader: &'a StoreReader,
-    pub derived: &'a Derived,
-    pub membership: &'a MembershipView,
-}
-
 /// Returns a hash of all heads and blocks, which shows whether the index of a stopped node is up to
 /// date. Never 0.
 pub fn watermark(derived: &Derived) -> u64 {
@@ -255,8 +247,8 @@ impl IndexUpdater {
     }
 
     /// Whether the index has all catalogs.
-    pub(crate) fn is_current(&self, context: &IndexContext<'_>) -> bool {
-        self.committed == watermark(context.derived)
+    pub(crate) fn is_current(&self, snapshot: &Snapshot) -> bool {
+        self.committed == watermark(&snapshot.derived)
     }
 
     /// Returns the number of documents that are still to be written or removed.
@@ -269,16 +261,16 @@ impl IndexUpdater {
     }
 
     /// Finds the documents that are missing, out of date or no longer wanted.
-    pub(crate) fn compare(&mut self, context: &IndexContext<'_>) -> Result<(), IndexError> {
-        let derived = context.derived;
-        let membership = context.membership;
+    pub(crate) fn compare(&mut self, snapshot: &Snapshot) -> Result<(), IndexError> {
+        let derived = &snapshot.derived;
+        let membership = &snapshot.membership;
         let mut contents = self.index.searcher().contents()?;
 
         let mut outdated = Vec::new();
         let mut skipped = HashSet::new();
         let publishers = derived.publishers.keys();
         for publisher in publishers.filter(|id| !derived.former.contains_key(id)) {
-            for leaf in context.reader.leaves(publisher).map_err(read_failure)? {
+            for leaf in snapshot.reader.leaves(publisher).map_err(read_failure)? {
                 let subject = (*publisher, leaf.slug().clone());
                 if is_deleted(&subject, &leaf, membership) {
                     continue;
@@ -315,14 +307,14 @@ impl IndexUpdater {
     }
 
     /// Indexes and commits some of the pending entries. Returns whether more remain.
-    pub(crate) fn step(&mut self, context: &IndexContext<'_>) -> Result<bool, IndexError> {
-        self.step_reporting(context, |_| Ok(()))
+    pub(crate) fn step(&mut self, snapshot: &Snapshot) -> Result<bool, IndexError> {
+        self.step_reporting(snapshot, |_| Ok(()))
     }
 
     /// Like [`Self::step`]. `on_progress` receives the number of entries that remain.
     fn step_reporting(
         &mut self,
-        context: &IndexContext<'_>,
+        snapshot: &Snapshot,
         on_progress: impl Fn(usize) -> Result<(), Failure>,
     ) -> Result<bool, IndexError> {
         if self.pending() == 0 && self.committed == self.compared {
@@ -337,7 +329,7 @@ impl IndexUpdater {
             if index % PROGRESS_DOCUMENTS == 0 {
                 on_progress(self.outdated.len() + taken.len() - index)?;
             }
-            self.add_document(entry, context)?;
+            self.add_document(entry, snapshot)?;
         }
 
         let has_more = !self.outdated.is_empty();
@@ -370,12 +362,8 @@ impl IndexUpdater {
     }
 
     /// Writes the document of an entry, or remembers that it has none.
-    fn add_document(
-        &mut self,
-        outdated: &Outdated,
-        context: &IndexContext<'_>,
-    ) -> Result<(), IndexError> {
-        let Some((known, entry)) = indexable_entry(&outdated.subject, context)? else {
+    fn add_document(&mut self, outdated: &Outdated, snapshot: &Snapshot) -> Result<(), IndexError> {
+        let Some((known, entry)) = indexable_entry(&outdated.subject, snapshot)? else {
             self.skipped.insert(outdated.fingerprint);
             return Ok(());
         };
@@ -436,32 +424,32 @@ pub struct IndexProgress {
 
 /// Builds an in-memory index of the entire store. An error from `on_progress` aborts the build.
 pub fn index_in_memory(
-    context: &IndexContext<'_>,
+    snapshot: &Snapshot,
     on_progress: impl Fn(IndexProgress) -> Result<(), Failure>,
 ) -> Result<Searcher, Failure> {
     let index = Index::in_memory().map_err(IndexError::from)?;
     let updater = IndexUpdater::new(index, Synonyms::built_in())?;
-    Ok(complete(updater, context, on_progress)?)
+    Ok(complete(updater, snapshot, on_progress)?)
 }
 
 /// Brings the index in `folder` up to date while no node is running. The caller must keep other
 /// writers away. An error from `on_progress` ends the work, and what was committed remains.
 pub fn index_on_disk(
     folder: &Path,
-    context: &IndexContext<'_>,
+    snapshot: &Snapshot,
     on_progress: impl Fn(IndexProgress) -> Result<(), Failure>,
 ) -> Result<Searcher, Failure> {
-    let work = || complete(IndexUpdater::open(folder)?, context, on_progress);
+    let work = || complete(IndexUpdater::open(folder)?, snapshot, on_progress);
     Ok(catch_panic(work)?)
 }
 
 fn complete(
     mut updater: IndexUpdater,
-    context: &IndexContext<'_>,
+    snapshot: &Snapshot,
     on_progress: impl Fn(IndexProgress) -> Result<(), Failure>,
 ) -> Result<Searcher, IndexError> {
     on_progress(IndexProgress::default())?;
-    updater.compare(context)?;
+    updater.compare(snapshot)?;
     let total = updater.outdated.len() as u64;
     let report = |remaining| {
         on_progress(IndexProgress {
@@ -469,7 +457,7 @@ fn complete(
             total,
         })
     };
-    while updater.step_reporting(context, report)? {}
+    while updater.step_reporting(snapshot, report)? {}
     updater.purge_erased()?;
     updater.finish()?;
     Ok(updater.searcher())
@@ -491,12 +479,12 @@ fn fingerprint_of(subject: &Subject, leaf: &Leaf) -> Option<u64> {
 /// Returns the entry, if it should be indexed.
 fn indexable_entry<'a>(
     subject: &Subject,
-    context: &IndexContext<'a>,
+    snapshot: &'a Snapshot,
 ) -> Result<Option<(&'a KnownPublisher, Entry)>, Failure> {
-    let Some(known) = context.derived.publisher(&subject.0) else {
+    let Some(known) = snapshot.derived.publisher(&subject.0) else {
         return Ok(None);
     };
-    let Some((_, entry)) = readable_entry(known, subject, context.reader)? else {
+    let Some((_, entry)) = readable_entry(known, subject, &snapshot.reader)? else {
         return Ok(None);
     };
     let is_delisted = entry.mirror().is_some_and(|mirror| mirror.is_delisted());

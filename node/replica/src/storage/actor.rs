@@ -50,11 +50,7 @@ impl Storage {
     /// Starts the storage and index threads. They exit cleanly when the last handle is dropped, or
     /// with an error if the disk fails.
     pub fn start(mut self) -> Result<(StorageHandle, JoinHandle<Result<(), Failure>>), Failure> {
-        let (handle, queue) = StorageHandle::new(
-            self.store.reader().clone(),
-            self.membership.subscribe(),
-            self.own(),
-        );
+        let (handle, queue) = StorageHandle::new(self.snapshot.subscribe());
 
         let storage = handle.downgrade();
         let wake = move || {
@@ -167,7 +163,7 @@ impl Storage {
             };
         }
 
-        let charter = Arc::clone(&self.membership.borrow().charter);
+        let charter = Arc::clone(&self.membership().charter);
         match verify(self.store.reader(), &charter, delta).map(Box::new) {
             Ok(checked) => self.put_verified(Put { checked, reply }, batch),
             Err(outcome) => respond(reply, *outcome),
@@ -217,11 +213,7 @@ impl Storage {
     /// Deletes a publisher's identity unless it is still in use.
     pub(super) fn forget_identity(&mut self, publisher: &PublisherId) -> Result<(), Failure> {
         let is_bare = |known: &KnownPublisher| known.head.is_none() && *publisher != self.own();
-        let is_removable = self
-            .derived
-            .borrow()
-            .publisher(publisher)
-            .is_some_and(is_bare)
+        let is_removable = self.derived().publisher(publisher).is_some_and(is_bare)
             && !self.admission.is_referenced(publisher);
         if !is_removable {
             return Ok(());
@@ -232,8 +224,9 @@ impl Storage {
             .remove_identity(publisher)
             .map_err(|error| store::storage_failure(&error))?;
         if is_removed {
-            self.derived
-                .send_modify(|derived| drop(Arc::make_mut(derived).publishers.remove(publisher)));
+            self.snapshot.send_modify(|now| {
+                drop(Arc::make_mut(&mut now.derived).publishers.remove(publisher))
+            });
             self.admission.forget(publisher);
         }
         Ok(())
@@ -241,27 +234,20 @@ impl Storage {
 
     /// Recomputes the membership and makes the result visible to all readers.
     pub(crate) fn readmit(&mut self) -> Result<Arc<MembershipView>, Failure> {
-        let before = self.membership.borrow().clone();
+        let before = self.membership();
         let after = Arc::new(self.admission.view(before.own));
         let has_changed = before.admission != after.admission;
 
-        let has_outdated_disputes = self
-            .derived
-            .borrow()
-            .has_outdated_disputes(&after.admission);
-        if has_outdated_disputes {
-            self.modify_derived(|derived| derived.mark_disputes(&after.admission));
+        let mut next = self.snapshot.borrow().clone();
+        next.membership = Arc::clone(&after);
+        if next.derived.has_outdated_disputes(&after.admission) {
+            Arc::make_mut(&mut next.derived).mark_disputes(&after.admission);
         }
         if has_changed {
-            self.modify_derived(|derived| derived.redirect(&after));
+            Arc::make_mut(&mut next.derived).redirect(&after);
         }
+        self.replace_snapshot(next)?;
 
-        let derived = self.derived.borrow().clone();
-        let holdings = self.review_holdings(&derived, &after)?;
-        if holdings != derived.holdings {
-            self.modify_derived(|derived| derived.holdings = holdings);
-        }
-        self.membership.send_replace(Arc::clone(&after));
         if has_changed {
             admission::log_changes(&before.admission, &after.admission);
         }

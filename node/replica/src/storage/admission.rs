@@ -20,10 +20,10 @@ pub(crate) struct AdmissionTracker {
 }
 
 impl AdmissionTracker {
-    pub(crate) fn new(charter: Arc<Chain>, policy: Policy, derived: &Derived) -> Self {
+    pub(crate) fn new(membership: &MembershipView) -> Self {
         Self {
-            register: Arc::new(derived.register(&charter, policy)),
-            charter,
+            register: Arc::clone(&membership.register),
+            charter: Arc::clone(&membership.charter),
             changes: watch::channel(0).0,
         }
     }
@@ -98,20 +98,6 @@ impl AdmissionTracker {
     pub(crate) fn view(&self, own: PublisherId) -> MembershipView {
         MembershipView::new(own, Arc::clone(&self.charter), Arc::clone(&self.register))
     }
-}
-
-/// Computes the network's membership and marks disputed members in `derived`. For use when no
-/// storage thread is running.
-pub fn compute_membership(
-    own: PublisherId,
-    charter: Arc<Chain>,
-    policy: Policy,
-    derived: &mut Derived,
-) -> MembershipView {
-    let membership = AdmissionTracker::new(charter, policy, derived).view(own);
-    derived.mark_disputes(&membership.admission);
-    derived.redirect(&membership);
-    membership
 }
 
 /// Logs the publishers that became members, lost their membership or became disputed.

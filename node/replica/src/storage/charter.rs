@@ -19,7 +19,7 @@ impl Storage {
             return respond(reply, Err(ErrorCode::DiskFull.into()));
         }
 
-        let current = self.membership.borrow().charter.clone();
+        let current = self.membership().charter.clone();
         let chain = match update.store(&current, &self.charter_file) {
             Ok(Some(chain)) => chain,
             // The store is unaffected by a failure here, so the thread continues.

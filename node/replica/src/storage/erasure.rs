@@ -47,7 +47,7 @@ impl Storage {
             self.readmit()?;
         }
         self.update_former_members()?;
-        let holdings = Arc::clone(&self.derived.borrow().holdings);
+        let holdings = Arc::clone(&self.derived().holdings);
         self.save_holdings_if_possible(&holdings)?;
 
         if self.disk_space.can_write() {
@@ -85,7 +85,7 @@ impl Storage {
 
     /// Returns whether any entry was deleted or has returned.
     fn update_blocks(&mut self, received: Vec<Vec<u8>>) -> Result<bool, Failure> {
-        let charter = Arc::clone(&self.membership.borrow().charter);
+        let charter = Arc::clone(&self.membership().charter);
         let changed = self.store.set_blocked(&charter.blocked_entries, received);
         let changed = changed.map_err(|error| storage_failure(&error))?;
         self.erasure.charter = Some(charter.digest());
@@ -107,18 +107,18 @@ impl Storage {
     /// Whether another publisher's catalog is refused, because it is blocked or the node is full.
     pub(super) fn refuses(&self, update: &VerifiedUpdate) -> bool {
         let head = update.head();
-        let derived = self.derived.borrow();
+        let derived = self.derived();
         let stored = derived.head(&head.publisher);
         let grows =
             stored.is_none_or(|stored| head.bytes > stored.bytes + GROWTH_WHEN_FULL_BYTES_MAX);
-        let is_blocked = self.membership.borrow().blocks_catalog(&head.publisher);
+        let is_blocked = self.membership().blocks_catalog(&head.publisher);
         is_blocked || (grows && derived.is_full())
     }
 
     fn has_unapplied_blocks(&self) -> bool {
-        let charter = Arc::clone(&self.membership.borrow().charter);
+        let charter = Arc::clone(&self.membership().charter);
         let is_applied = self.erasure.charter == Some(charter.digest());
-        !is_applied && charter.blocked_entries != *self.derived.borrow().omitted
+        !is_applied && charter.blocked_entries != *self.derived().omitted
     }
 
     fn delete_catalog(&mut self, publisher: &PublisherId, reason: &str) -> Result<(), Failure> {
@@ -134,8 +134,8 @@ impl Storage {
 
     /// Unloads the catalogs of publishers that are no longer members, and loads those of readmitted ones.
     pub(super) fn update_former_members(&mut self) -> Result<(), Failure> {
-        let derived = self.derived.borrow().clone();
-        let membership = self.membership.borrow().clone();
+        let derived = self.derived();
+        let membership = self.membership();
         let reloaded = &mut self.erasure.reloaded;
         reloaded.retain(|_, at| at.elapsed() < RELOADED_MIN);
 
@@ -193,12 +193,12 @@ impl Storage {
 
     /// Deletes the catalogs of former members after a year, or if space is short.
     fn expire_former_members(&mut self) -> Result<(), Failure> {
-        let derived = self.derived.borrow().clone();
+        let derived = self.derived();
         if derived.former.is_empty() {
             return Ok(());
         }
 
-        let (earliest, _) = time_bounds(&derived, &self.membership.borrow(), self.clock.now());
+        let (earliest, _) = time_bounds(&derived, &self.membership(), self.clock.now());
         let is_low_on_space = self.disk_space.level() != SpaceLevel::Plenty;
         let day = |time: Timestamp| time.as_seconds() / DAY;
         let mut former: Vec<_> = derived.former.iter().collect();

@@ -144,7 +144,7 @@ impl Storage {
 
     fn warn_if_moved(&self) {
         if let Some(signer) = &self.signer
-            && let Some(head) = self.derived.borrow().head(&signer.publisher())
+            && let Some(head) = self.derived().head(&signer.publisher())
             && !head.has_delegation(signer.delegation())
         {
             tracing::warn!(

@@ -11,14 +11,15 @@ use kreisnetz_catalog::{Conflict, Delta, Head, Leaf, Position};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_protocol::StoreOutcome;
-use kreisnetz_store::{HeadInspection, StoreReader};
+use kreisnetz_store::HeadInspection;
 use tokio::sync::{Semaphore, mpsc, oneshot, watch};
 
 use super::command::{Command, Put, PutIdentity};
 use super::state::{Step, Storage, respond, respond_or_stop};
 use super::verify::verify;
 use super::{ImportOutcome, ImportPart, PublishCommand, PublishedHead};
-use crate::derived::{Catalogs, Holding, Holdings, MembershipView, Subject};
+use crate::Snapshot;
+use crate::derived::{Holding, Holdings, MembershipView, Subject};
 use kreisnetz_home::charter_file::Update;
 use kreisnetz_home::disk_space::SpaceLevel;
 use kreisnetz_home::store::storage_failure;
@@ -72,25 +73,20 @@ impl WriteGroup {
 #[derive(Clone, Debug)]
 pub struct StorageHandle {
     commands: mpsc::Sender<Command>,
-    reader: StoreReader,
     verifying: Arc<Semaphore>,
-    membership: watch::Receiver<Arc<MembershipView>>,
+    snapshots: watch::Receiver<Snapshot>,
     own: PublisherId,
 }
 
 impl StorageHandle {
-    pub(crate) fn new(
-        reader: StoreReader,
-        membership: watch::Receiver<Arc<MembershipView>>,
-        own: PublisherId,
-    ) -> (Self, mpsc::Receiver<Command>) {
+    pub(crate) fn new(snapshots: watch::Receiver<Snapshot>) -> (Self, mpsc::Receiver<Command>) {
+        let own = snapshots.borrow().own_id();
         let (commands, queue) = mpsc::channel(COMMANDS_MAX);
         (
             Self {
                 commands,
-                reader,
                 verifying: Arc::new(Semaphore::new(VERIFYING_MAX)),
-                membership,
+                snapshots,
                 own,
             },
             queue,
@@ -107,8 +103,8 @@ impl StorageHandle {
         }
         let verified = {
             let _permit = self.verifying.acquire().await.map_err(|_| StorageStopped)?;
-            let reader = self.reader.clone();
-            let charter = Arc::clone(&self.membership.borrow().charter);
+            let reader = self.snapshots.borrow().reader.clone();
+            let charter = Arc::clone(&self.snapshots.borrow().membership.charter);
             spawn_blocking(move || verify(&reader, &charter, *delta).map(Box::new)).await
         };
         match verified {
@@ -289,15 +285,15 @@ impl StorageHandle {
         selected: Vec<(Subject, Holding)>,
         resolution: Resolution,
     ) -> Result<(), Failure> {
-        self.change_holdings(move |holdings, catalogs| {
-            holdings.resolve(&selected, resolution, catalogs)
+        self.change_holdings(move |holdings, snapshot| {
+            holdings.resolve(&selected, resolution, snapshot)
         })
         .await
     }
 
     async fn change_holdings(
         &self,
-        change: impl FnOnce(&mut Holdings, Catalogs<'_>) -> Result<(), Failure> + Send + 'static,
+        change: impl FnOnce(&mut Holdings, &Snapshot) -> Result<(), Failure> + Send + 'static,
     ) -> Result<(), Failure> {
         self.write(|storage| storage.change_holdings(change)).await
     }
@@ -394,16 +390,20 @@ mod tests {
 
     use super::*;
 
-    fn membership(network: NetworkId) -> watch::Receiver<Arc<MembershipView>> {
-        let charter = Arc::new(kreisnetz_catalog::charter::Chain::unfounded(
-            network, "test",
+    fn snapshots(store: &Store) -> watch::Receiver<Snapshot> {
+        let reader = store.reader().clone();
+        let charter = Arc::new(kreisnetz_catalog::Chain::unfounded(
+            reader.network(),
+            "test",
         ));
-        let register = Arc::new(kreisnetz_catalog::admission::Register::default());
-        watch::channel(Arc::new(MembershipView::new(
-            PublisherId::from_bytes([1; 32]),
+        let own = PublisherId::from_bytes([1; 32]);
+        watch::channel(Snapshot::new(
+            reader,
+            Default::default(),
+            own,
             charter,
-            register,
-        )))
+            Policy::default(),
+        ))
         .1
     }
 
@@ -412,11 +412,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let network = NetworkId::derive("ended", &[1; 16]);
         let store = Store::create(&folder.path().join("store.redb"), network).unwrap();
-        let (handle, queue) = StorageHandle::new(
-            store.reader().clone(),
-            membership(network),
-            PublisherId::from_bytes([1; 32]),
-        );
+        let (handle, queue) = StorageHandle::new(snapshots(&store));
         drop(queue);
         handle.stopped().await;
         assert!(
@@ -432,11 +428,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let network = NetworkId::derive("hangs", &[1; 16]);
         let store = Store::create(&folder.path().join("store.redb"), network).unwrap();
-        let (handle, mut queue) = StorageHandle::new(
-            store.reader().clone(),
-            membership(network),
-            PublisherId::from_bytes([1; 32]),
-        );
+        let (handle, mut queue) = StorageHandle::new(snapshots(&store));
         assert!(!handle.responds_within(Duration::from_millis(10)).await);
         // A dropped command ends the wait just as a reply does.
         let worker = std::thread::spawn(move || while queue.blocking_recv().is_some() {});

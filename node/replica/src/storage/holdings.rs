@@ -5,44 +5,34 @@ use std::sync::Arc;
 use kreisnetz_api::failure::Failure;
 
 use super::Storage;
-use crate::derived::{Catalogs, Derived, Holdings, MembershipView};
+use crate::Snapshot;
+use crate::derived::Holdings;
 
 impl Storage {
-    /// Makes `derived` visible together with the warnings that it raises.
-    pub(super) fn replace_derived(&mut self, mut derived: Derived) -> Result<(), Failure> {
-        let membership = self.membership.borrow().clone();
-        derived.holdings = self.review_holdings(&derived, &membership)?;
-        self.derived.send_replace(Arc::new(derived));
-        Ok(())
-    }
-
-    /// Reviews the holdings of `derived`, and saves them if they differ from the file.
-    pub(super) fn review_holdings(
-        &mut self,
-        derived: &Derived,
-        membership: &MembershipView,
-    ) -> Result<Arc<Holdings>, Failure> {
-        let mut holdings = Holdings::clone(&derived.holdings);
-        holdings.review(self.catalogs(derived, membership), self.clock.now())?;
+    /// Makes `next` visible together with the warnings that it raises.
+    pub(super) fn replace_snapshot(&mut self, mut next: Snapshot) -> Result<(), Failure> {
+        let mut holdings = Holdings::clone(&next.derived.holdings);
+        holdings.review(&next, self.clock.now())?;
 
         // A full disk must not stop the node, and shows in `status`. The next sweep tries again.
         let holdings = Arc::new(holdings);
         self.save_holdings_if_possible(&holdings)?;
-        Ok(holdings)
+        if holdings != next.derived.holdings {
+            Arc::make_mut(&mut next.derived).holdings = holdings;
+        }
+        self.snapshot.send_replace(next);
+        Ok(())
     }
 
     /// Applies a user's `change`, and makes it durable.
     pub(super) fn change_holdings(
         &mut self,
-        change: impl FnOnce(&mut Holdings, Catalogs<'_>) -> Result<(), Failure>,
+        change: impl FnOnce(&mut Holdings, &Snapshot) -> Result<(), Failure>,
     ) -> Result<(), Failure> {
-        let derived = self.derived.borrow().clone();
-        let membership = self.membership.borrow().clone();
-        let catalogs = self.catalogs(&derived, &membership);
-
-        let mut holdings = Holdings::clone(&derived.holdings);
-        change(&mut holdings, catalogs)?;
-        holdings.review(catalogs, self.clock.now())?;
+        let snapshot = self.snapshot.borrow().clone();
+        let mut holdings = Holdings::clone(&snapshot.derived.holdings);
+        change(&mut holdings, &snapshot)?;
+        holdings.review(&snapshot, self.clock.now())?;
 
         let holdings = Arc::new(holdings);
         self.save_holdings(&holdings)?;
@@ -64,17 +54,5 @@ impl Storage {
         holdings.save(&self.home)?;
         self.saved_holdings = Arc::clone(holdings);
         Ok(())
-    }
-
-    fn catalogs<'a>(
-        &'a self,
-        derived: &'a Derived,
-        membership: &'a MembershipView,
-    ) -> Catalogs<'a> {
-        Catalogs {
-            reader: self.store.reader(),
-            derived,
-            membership,
-        }
     }
 }

@@ -13,12 +13,13 @@ use tokio::sync::watch;
 use super::erasure_state::ErasureState;
 use super::open_files::OpenFiles;
 use super::{Storage, StoreView};
+use crate::Snapshot;
+use crate::derived::NOBODY;
 use crate::derived::update::derive_cached;
-use crate::derived::{Catalogs, Holdings, NOBODY};
 use crate::index::IndexView;
 use crate::index::backlog::Backlog;
 use crate::index::indexer::Indexer;
-use crate::index::updater::{IndexContext, IndexError, IndexUpdater, catch_panic};
+use crate::index::updater::{IndexError, IndexUpdater, catch_panic};
 use crate::storage::admission::AdmissionTracker;
 use crate::storage::pinned_entries::pinned_versions;
 use kreisnetz_home::clock::Clock;
@@ -62,49 +63,34 @@ pub fn open_with_lag(
     let signer = read_signer(home, store.reader())?;
     let own = signer.as_ref().map_or(NOBODY, Signer::publisher);
 
-    let mut derived = derive_cached(store.reader(), home)?;
-    let admission = AdmissionTracker::new(charter, policy, &derived);
-    let membership = Arc::new(admission.view(own));
-    derived.mark_disputes(&membership.admission);
-    derived.redirect(&membership);
-    let catalogs = Catalogs {
-        reader: store.reader(),
-        derived: &derived,
-        membership: &membership,
-    };
-    derived.holdings = Arc::new(Holdings::load(home, catalogs, clock.now())?);
+    let reader = store.reader().clone();
+    let derived = derive_cached(&reader, home)?;
+    let snapshot = Snapshot::new(reader.clone(), derived, own, charter, policy)
+        .with_holdings(home, clock.now())?;
+    let admission = AdmissionTracker::new(&snapshot.membership);
 
     // Restore any missing pins. A pin can be missing after a crash between signing and pinning, or
     // if the adoption was recovered from the network.
     store
-        .set_pinned(&pinned_versions(&derived, own))
+        .set_pinned(&pinned_versions(&snapshot.derived, own))
         .map_err(|fault| store::storage_failure(&fault))?;
 
-    let reader = store.reader().clone();
-    let context = IndexContext {
-        reader: &reader,
-        derived: &derived,
-        membership: &membership,
-    };
     let backlog = Backlog::default();
-    let updater = open_index_if_possible(&home.index(), &context, lag_max)?;
+    let updater = open_index_if_possible(&home.index(), &snapshot, lag_max)?;
     let pending = updater.as_ref().map_or(0, IndexUpdater::pending);
     // The local policy may have changed while the node was off.
     backlog.record(1 + pending as u64);
 
     let (view, index) = watch::channel(IndexView::new(updater.as_ref(), backlog.clone()));
     let (forks, forks_rx) = watch::channel(());
-    let (derived, derived_rx) = watch::channel(Arc::new(derived));
-    let (membership, membership_rx) = watch::channel(membership);
+    let (snapshot, snapshots) = watch::channel(snapshot);
     let indexer = Indexer {
         folder: home.index(),
         failures: if updater.is_some() { 0 } else { 1 },
         updater,
         view,
         backlog: backlog.clone(),
-        reader: reader.clone(),
-        derived: derived_rx.clone(),
-        membership: membership_rx.clone(),
+        snapshots: snapshots.clone(),
         clock,
     };
 
@@ -115,8 +101,7 @@ pub fn open_with_lag(
         forks,
         indexer: Some(indexer),
         backlog,
-        derived,
-        membership,
+        snapshot,
         admission,
         clock,
         tidied_on: jiff::civil::Date::MIN,
@@ -135,8 +120,7 @@ pub fn open_with_lag(
         reader,
         blobs: home.blobs().into(),
         index,
-        derived: derived_rx,
-        membership: membership_rx,
+        snapshots,
         admission: admission_rx,
         forks: forks_rx,
         files: storage.files.clone(),
@@ -157,10 +141,10 @@ fn read_signer(home: &Home, reader: &StoreReader) -> Result<Option<Signer>, Fail
 /// Like [`open_index`], but returns `None` if the index fails. Only an unreadable store is an error.
 fn open_index_if_possible(
     folder: &Path,
-    context: &IndexContext<'_>,
+    snapshot: &Snapshot,
     lag_max: usize,
 ) -> Result<Option<IndexUpdater>, Failure> {
-    match catch_panic(|| open_index(folder, context, lag_max)) {
+    match catch_panic(|| open_index(folder, snapshot, lag_max)) {
         Ok(updater) => Ok(Some(updater)),
         Err(IndexError::Store(failure)) => Err(failure),
         Err(error @ IndexError::Index(_)) => {
@@ -174,7 +158,7 @@ fn open_index_if_possible(
 /// updating is left to the index thread.
 fn open_index(
     folder: &Path,
-    context: &IndexContext<'_>,
+    snapshot: &Snapshot,
     lag_max: usize,
 ) -> Result<IndexUpdater, IndexError> {
     if is_full(folder) {
@@ -184,8 +168,8 @@ fn open_index(
     }
 
     let mut updater = IndexUpdater::open(folder)?;
-    if !updater.is_current(context) {
-        updater.compare(context)?;
+    if !updater.is_current(snapshot) {
+        updater.compare(snapshot)?;
     }
 
     let pending = updater.pending();
@@ -196,7 +180,7 @@ fn open_index(
             "index is behind; catching up in the background"
         );
     } else {
-        while updater.step(context)? {}
+        while updater.step(snapshot)? {}
         updater.finish()?;
     }
     Ok(updater)

@@ -58,7 +58,7 @@ impl Storage {
     ///
     /// Call this before signing, because an entry's publisher may replace it at any moment.
     pub fn pin_referenced(&mut self, changes: &[Change]) -> Result<(), Failure> {
-        let derived = self.derived.borrow().clone();
+        let derived = self.derived();
         let own = self.own();
         let mut pinned = pinned_versions(&derived, own);
         let before = pinned.len();
@@ -89,7 +89,7 @@ impl Storage {
 
     /// Unpins versions that our entries no longer reference.
     pub(crate) fn unpin_unreferenced(&mut self) -> Result<(), Failure> {
-        let versions = pinned_versions(&self.derived.borrow(), self.own());
+        let versions = pinned_versions(&self.derived(), self.own());
         self.store
             .set_pinned(&versions)
             .map(|_| ())

@@ -58,7 +58,7 @@ impl Storage {
     /// Returns the epoch and sequence number of our next head.
     pub(super) fn next_position(&self) -> Result<Position, Failure> {
         let signer = self.signer.as_ref().ok_or_else(store::needs_identity)?;
-        let derived = self.derived.borrow();
+        let derived = self.derived();
         let seq = match derived.head(&signer.publisher()) {
             Some(head) if !head.has_delegation(signer.delegation()) => {
                 return Err(failure(PublishError::DelegationChanged {
@@ -78,7 +78,7 @@ impl Storage {
     fn check_publishable(&self, based_on: Option<Rank>) -> Result<(), Failure> {
         self.next_position()?;
 
-        let current = self.derived.borrow().head(&self.own()).map(Ranked::rank);
+        let current = self.derived().head(&self.own()).map(Ranked::rank);
         if current != based_on {
             return Err(unexpected_head(
                 based_on.map(Rank::position),

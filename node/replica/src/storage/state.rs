@@ -14,6 +14,7 @@ use tokio::sync::{oneshot, watch};
 use super::admission::AdmissionTracker;
 use super::erasure_state::ErasureState;
 use super::open_files::OpenFiles;
+use crate::Snapshot;
 use crate::derived::Silence;
 use crate::derived::update::{apply_update, update_entry};
 use crate::derived::{
@@ -41,8 +42,7 @@ pub struct Storage {
     pub(crate) forks: watch::Sender<()>,
     pub(crate) indexer: Option<Indexer>,
     pub(crate) backlog: Backlog,
-    pub(crate) derived: watch::Sender<Arc<Derived>>,
-    pub(crate) membership: watch::Sender<Arc<MembershipView>>,
+    pub(crate) snapshot: watch::Sender<Snapshot>,
     pub(crate) admission: AdmissionTracker,
     pub(crate) clock: Clock,
     /// The date on which the daily tasks last ran.
@@ -59,13 +59,28 @@ impl Storage {
         self.signer.as_ref().map_or(NOBODY, Signer::publisher)
     }
 
+    pub(crate) fn derived(&self) -> Arc<Derived> {
+        Arc::clone(&self.snapshot.borrow().derived)
+    }
+
+    pub(crate) fn membership(&self) -> Arc<MembershipView> {
+        Arc::clone(&self.snapshot.borrow().membership)
+    }
+
+    pub(super) fn snapshot_with(&self, derived: Derived) -> Snapshot {
+        Snapshot {
+            derived: Arc::new(derived),
+            ..self.snapshot.borrow().clone()
+        }
+    }
+
     /// Applies newly stored identities and catalogs to the derived state, and notifies the indexer.
     pub(crate) fn apply_stored<'a>(
         &mut self,
         identities: impl IntoIterator<Item = Arc<Identity>>,
         stored: impl IntoIterator<Item = &'a VerifiedUpdate>,
     ) -> Result<(), Failure> {
-        let mut derived = Derived::clone(&self.derived.borrow());
+        let mut derived = Derived::clone(&self.derived());
         let mut changed_publishers: BTreeSet<PublisherId> = BTreeSet::new();
         for identity in identities {
             changed_publishers.insert(identity.publisher());
@@ -85,9 +100,8 @@ impl Storage {
         }
 
         derived.relink();
-        self.replace_derived(derived)?;
-        self.admission
-            .update(&changed_publishers, &self.derived.borrow());
+        self.replace_snapshot(self.snapshot_with(derived))?;
+        self.admission.update(&changed_publishers, &self.derived());
         self.record_changes(changes);
         self.run_daily_tasks()
     }
@@ -116,7 +130,7 @@ impl Storage {
         subjects: &[Subject],
         deleted: Option<&PublisherId>,
     ) -> Result<(), Failure> {
-        let mut derived = Derived::clone(&self.derived.borrow());
+        let mut derived = Derived::clone(&self.derived());
         let reader = self.store.reader();
         derived.omitted = Arc::new(reader.omitted_entries().map_err(store::read_failure)?);
         for subject in subjects {
@@ -140,9 +154,9 @@ impl Storage {
         }
         derived.relink();
 
-        self.replace_derived(derived)?;
+        self.replace_snapshot(self.snapshot_with(derived))?;
         let publishers: BTreeSet<_> = subjects.iter().map(|(publisher, _)| *publisher).collect();
-        self.admission.update(&publishers, &self.derived.borrow());
+        self.admission.update(&publishers, &self.derived());
         self.record_changes(1 + subjects.len());
         self.forks.send_replace(());
         Ok(())
@@ -175,9 +189,9 @@ impl Storage {
     }
 
     pub(crate) fn modify_derived(&self, change: impl FnOnce(&mut Derived)) {
-        let mut derived = Derived::clone(&self.derived.borrow());
+        let mut derived = Derived::clone(&self.derived());
         change(&mut derived);
-        self.derived.send_replace(Arc::new(derived));
+        self.snapshot.send_replace(self.snapshot_with(derived));
     }
 }
 

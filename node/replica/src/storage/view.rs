@@ -8,6 +8,7 @@ use kreisnetz_store::StoreReader;
 use tokio::sync::watch;
 
 use super::OpenFiles;
+use crate::Snapshot;
 use crate::derived::{Derived, MembershipView};
 use crate::index::IndexView;
 
@@ -17,8 +18,7 @@ pub struct StoreView {
     pub reader: StoreReader,
     pub blobs: Arc<Path>,
     pub index: watch::Receiver<IndexView>,
-    pub derived: watch::Receiver<Arc<Derived>>,
-    pub membership: watch::Receiver<Arc<MembershipView>>,
+    pub(super) snapshots: watch::Receiver<Snapshot>,
     pub admission: watch::Receiver<u64>,
     pub forks: watch::Receiver<()>,
     pub files: OpenFiles,
@@ -36,17 +36,27 @@ impl StoreView {
         self.index.borrow().clone()
     }
 
+    pub fn snapshot(&self) -> Snapshot {
+        self.snapshots.borrow().clone()
+    }
+
     /// Returns the current derived state.
     pub fn derived(&self) -> Arc<Derived> {
-        self.derived.borrow().clone()
+        self.snapshots.borrow().derived.clone()
     }
 
     pub fn membership(&self) -> Arc<MembershipView> {
-        self.membership.borrow().clone()
+        self.snapshots.borrow().membership.clone()
     }
 
-    pub fn membership_changes(&self) -> watch::Receiver<Arc<MembershipView>> {
-        self.membership.clone()
+    /// Waits until the membership has been computed again since `seen`.
+    pub async fn membership_after(&self, seen: &Arc<MembershipView>) {
+        let mut snapshots = self.changes();
+        let is_newer = |now: &Snapshot| !Arc::ptr_eq(&now.membership, seen);
+        let has_stopped = snapshots.wait_for(is_newer).await.is_err();
+        if has_stopped {
+            std::future::pending().await
+        }
     }
 
     /// Returns a receiver that is notified when an identity or a vouch changes.
@@ -59,8 +69,8 @@ impl StoreView {
         self.forks.clone()
     }
 
-    /// Subscribes to changes of the derived state.
-    pub fn changes(&self) -> watch::Receiver<Arc<Derived>> {
-        self.derived.clone()
+    /// Subscribes to changes of the catalogs and of the membership.
+    pub fn changes(&self) -> watch::Receiver<Snapshot> {
+        self.snapshots.clone()
     }
 }

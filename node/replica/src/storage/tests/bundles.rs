@@ -72,12 +72,9 @@ fn import_admits_by_vouches_in_the_bundle() {
     let bytes = bundle([&partner, &voucher, &stranger]);
 
     for is_check in [true, false] {
-        let derived = node.view.derived();
-        let membership = node.view.membership();
         let mut store_batch = |parts| runtime.block_on(node.storage.import(parts));
         let importer = Importer::new(
-            &node.view.reader,
-            (&derived, &membership),
+            node.view.snapshot(),
             (!is_check).then_some(&mut store_batch),
         );
         let reader = Importer::open(&node.view.reader, bytes.as_slice()).unwrap();
