@@ -16,6 +16,7 @@ pub mod county;
 pub mod draft;
 pub mod encoding;
 pub mod entry;
+mod entry_key;
 mod entry_ref;
 pub mod kind;
 pub mod language;
@@ -41,6 +42,7 @@ pub mod vocabulary;
 mod vouch;
 mod writer;
 
+pub use entry_key::EntryKey;
 pub use local_node::LocalNode;
 pub use product::ProductKey;
 pub use slug::{Slug, SlugError};

@@ -6,6 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_catalog::Leaf;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Digest, PublisherId};
 use redb::{ReadableTable, WriteTransaction};
@@ -15,8 +16,6 @@ use crate::tables::{BLOCKED, ENTRIES, ENTRY_PLACES, Id, LAST_OWN, LEAVES, OWN_BL
 use crate::{
     ReadError, StorageError, Store, StoreReader, alarm, database, entries, erasure, superseded,
 };
-
-type Subject = (PublisherId, Slug);
 
 impl Store {
     /// Deletes all versions of the `blocked` entries, and lifts all other blocks. Returns the entries
@@ -30,9 +29,9 @@ impl Store {
     /// If storage fails. Nothing is written.
     pub fn set_blocked(
         &mut self,
-        blocked: &BTreeSet<Subject>,
+        blocked: &BTreeSet<EntryKey>,
         received: Vec<Vec<u8>>,
-    ) -> Result<Vec<Subject>, StorageError> {
+    ) -> Result<Vec<EntryKey>, StorageError> {
         let transaction = database::begin_write(self.database())?;
         let omitted = subjects(&transaction.open_table(BLOCKED)?)?;
         let mut available = own_blocked(&transaction.open_table(OWN_BLOCKED)?)?;
@@ -42,10 +41,15 @@ impl Store {
                 .map(|entry| (Digest::of(&entry), entry)),
         );
 
-        let mut changed: Vec<Subject> = blocked.difference(&omitted).cloned().collect();
-        for batch in changed.chunk_by(|(a, _), (b, _)| a == b) {
-            let (publisher, _) = &batch[0];
-            let slugs = batch.iter().map(|(_, slug)| slug.clone()).collect();
+        let mut changed: Vec<EntryKey> = blocked.difference(&omitted).cloned().collect();
+        for batch in
+            changed.chunk_by(|EntryKey { publisher: a, .. }, EntryKey { publisher: b, .. }| a == b)
+        {
+            let EntryKey { publisher, .. } = &batch[0];
+            let slugs = batch
+                .iter()
+                .map(|EntryKey { slug, .. }| slug.clone())
+                .collect();
             block(&transaction, publisher, &slugs)?;
         }
         for subject in omitted.difference(blocked) {
@@ -64,7 +68,7 @@ impl Store {
 impl StoreReader {
     /// Returns the entries that are blocked, or have not returned since their block ended. Their leaves
     /// appear as tombstones.
-    pub fn omitted_entries(&self) -> Result<BTreeSet<Subject>, ReadError> {
+    pub fn omitted_entries(&self) -> Result<BTreeSet<EntryKey>, ReadError> {
         let mut omitted = subjects(&self.begin()?.open_table(BLOCKED)?)?;
         omitted.extend(self.hidden_entries().iter().cloned());
         Ok(omitted)
@@ -135,7 +139,7 @@ fn keep_own(transaction: &WriteTransaction, leaves: &[Leaf]) -> Result<(), Stora
 /// did.
 fn unblock(
     transaction: &WriteTransaction,
-    (publisher, slug): &Subject,
+    EntryKey { publisher, slug }: &EntryKey,
     available: &BTreeMap<Digest, Vec<u8>>,
 ) -> Result<bool, StorageError> {
     let leaf = live_leaf(&transaction.open_table(LEAVES)?, publisher, slug)?;
@@ -167,12 +171,15 @@ fn live_leaf(
 
 fn subjects(
     blocked: &impl ReadableTable<(Id, &'static str), ()>,
-) -> Result<BTreeSet<Subject>, StorageError> {
+) -> Result<BTreeSet<EntryKey>, StorageError> {
     let mut subjects = BTreeSet::new();
     for row in blocked.iter()? {
         let (key, _) = row?;
         let (publisher, slug) = key.value();
-        subjects.insert((PublisherId::from_bytes(*publisher), decode_slug(slug)?));
+        subjects.insert(EntryKey::new(
+            PublisherId::from_bytes(*publisher),
+            decode_slug(slug)?,
+        ));
     }
     Ok(subjects)
 }

@@ -6,6 +6,7 @@ use std::path::Path;
 use std::sync::{Arc, PoisonError, RwLock};
 
 use kreisnetz_catalog::{Head, Leaf, LeafTree, Since, parse_head};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Digest, Identity, NetworkId, PublisherId, Timestamp, Verified};
 use redb::{ReadTransaction, ReadableTable};
@@ -38,7 +39,7 @@ pub struct StoreReader {
 
 #[derive(Default)]
 struct Hidden {
-    entries: BTreeSet<(PublisherId, Slug)>,
+    entries: BTreeSet<EntryKey>,
     /// Digests of the blocked entry versions.
     versions: BTreeSet<Digest>,
 }
@@ -75,13 +76,10 @@ impl StoreReader {
 
     /// Makes the reader hide data that is blocked but not yet deleted. Use this to read the store
     /// of a stopped node.
-    pub fn with_hidden(
-        mut self,
-        entries: BTreeSet<(PublisherId, Slug)>,
-    ) -> Result<Self, ReadError> {
+    pub fn with_hidden(mut self, entries: BTreeSet<EntryKey>) -> Result<Self, ReadError> {
         let mut versions = BTreeSet::new();
         for (publisher, slug, digest) in pins::versions(&self.begin()?.open_table(KEPT)?)? {
-            if entries.contains(&(publisher, slug)) {
+            if entries.contains(&EntryKey::new(publisher, slug)) {
                 versions.insert(digest);
             }
         }
@@ -89,7 +87,7 @@ impl StoreReader {
         Ok(self)
     }
 
-    pub(crate) fn hidden_entries(&self) -> &BTreeSet<(PublisherId, Slug)> {
+    pub(crate) fn hidden_entries(&self) -> &BTreeSet<EntryKey> {
         &self.hidden.entries
     }
 
@@ -269,8 +267,12 @@ impl StoreReader {
         publisher: &PublisherId,
     ) -> Result<BTreeSet<Slug>, ReadError> {
         let mut blocked = blocked_slugs(&transaction.open_table(BLOCKED)?, publisher)?;
-        let hidden = self.hidden.entries.iter().filter(|(id, _)| id == publisher);
-        blocked.extend(hidden.map(|(_, slug)| slug.clone()));
+        let hidden = self
+            .hidden
+            .entries
+            .iter()
+            .filter(|EntryKey { publisher: id, .. }| id == publisher);
+        blocked.extend(hidden.map(|EntryKey { slug, .. }| slug.clone()));
         Ok(blocked)
     }
 

@@ -14,6 +14,7 @@ use kreisnetz_api::{
     AdoptData, AdoptRequest, ApiResponse, HeldRelease, PublishData, UntrustedText, Warning,
 };
 use kreisnetz_catalog::{Content, Leaf, Position};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Entry, EntryRef, ManifestSummary};
 use kreisnetz_entries::kind::Kind;
@@ -22,7 +23,7 @@ use kreisnetz_entries::vocabulary::{AssetType, STAGE, Stage};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_query::naming_failure;
 use kreisnetz_replica::Snapshot;
-use kreisnetz_replica::derived::{self, Holding, KnownPublisher, Subject, successor_chain};
+use kreisnetz_replica::derived::{self, Holding, KnownPublisher, successor_chain};
 use kreisnetz_store::StoreReader;
 use toml::Table;
 
@@ -438,7 +439,7 @@ fn left_behind(snapshot: &Snapshot, before: Option<&Entry>, about: &EntryRef) ->
     if old == derived.resolve(about) {
         return None;
     }
-    let name = format!("{}/{}", derived.slug_of(&old.0), old.1);
+    let name = format!("{}/{}", derived.slug_of(&old.publisher), old.slug);
     Some(Warning::new(msg!("warning-adoption_moved", where = name)))
 }
 
@@ -462,7 +463,7 @@ pub(crate) fn select(
 
     let (subject, known) = resolve_provider(snapshot, &reference, input, request)
         .map_err(|failure| snapshot.for_publisher(input, failure))?;
-    let (_, slug) = &subject;
+    let EntryKey { slug, .. } = &subject;
     let name = format!("{}/{slug}", known.slug());
     // A handover may have changed the slug.
     let resolved: Reference = match reference.pin() {
@@ -508,7 +509,7 @@ pub(crate) fn select(
 /// Returns our adoption of `subject`, or else the one that moves to it.
 fn existing_adoption(
     planner: &Planner<'_>,
-    subject: &Subject,
+    subject: &EntryKey,
     values: &Values,
 ) -> Result<Option<Entry>, Failure> {
     let snapshot = &planner.snapshot;
@@ -528,7 +529,7 @@ fn existing_adoption(
 /// entry that it uses.
 fn adoption_of_predecessor(
     planner: &Planner<'_>,
-    successor: &Subject,
+    successor: &EntryKey,
     values: &Values,
 ) -> Result<Option<Entry>, Failure> {
     let derived = &planner.snapshot.derived;
@@ -563,7 +564,7 @@ fn resolve_provider<'v>(
     reference: &Reference,
     input: &str,
     request: &AdoptRequest,
-) -> Result<(Subject, &'v KnownPublisher), Failure> {
+) -> Result<(EntryKey, &'v KnownPublisher), Failure> {
     let own_entry_error =
         || Failure::new(ErrorCode::Usage, msg!("error-usage-own_entry", ref = input));
     let name = reference.publisher().ok_or_else(own_entry_error)?;
@@ -571,15 +572,18 @@ fn resolve_provider<'v>(
         .membership
         .resolve(&snapshot.derived, name)
         .map_err(|error| naming_failure(name, error))?;
-    let (id, slug) = snapshot
+    let EntryKey {
+        publisher: id,
+        slug,
+    } = snapshot
         .derived
-        .resolve_subject(&(id, reference.slug().clone()));
+        .resolve_subject(&EntryKey::new(id, reference.slug().clone()));
     let known = snapshot.derived.publisher(&id).unwrap_or(known);
     if id == snapshot.own_id() {
         return Err(own_entry_error());
     }
 
-    let subject = (id, slug);
+    let subject = EntryKey::new(id, slug);
     // An adoption can still be ended after its publisher has lapsed or was blocked.
     let is_ending = stage(request) == Some(Stage::Ended)
         && snapshot
@@ -737,8 +741,8 @@ fn reject_older(
     Ok(())
 }
 
-fn subject_of(about: &EntryRef) -> Subject {
-    (about.publisher(), about.slug().clone())
+fn subject_of(about: &EntryRef) -> EntryKey {
+    EntryKey::new(about.publisher(), about.slug().clone())
 }
 
 /// Returns the version for an adoption that is not updated. `current` refers to `entry`, which may

@@ -9,6 +9,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, PublishData, PublishRequest};
 use kreisnetz_catalog::Position;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Conformance, Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
@@ -17,7 +18,6 @@ use kreisnetz_entries::schema::ValidationContext;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::derived::Adoption;
-use kreisnetz_replica::derived::Subject;
 use kreisnetz_store::StoreReader;
 
 use super::plan::Plan;
@@ -31,7 +31,7 @@ use kreisnetz_replica::derived::{KnownPublisher, NamingError};
 #[derive(Default)]
 struct Outcome {
     /// All copies, including those from earlier runs, each after the name of its original.
-    entries: Vec<(Subject, Entry)>,
+    entries: Vec<(EntryKey, Entry)>,
     /// The entries that could not be copied.
     skipped: Vec<String>,
 }
@@ -46,7 +46,7 @@ impl<N: Announce> Authoring<N> {
         &self,
         from: String,
         request: PublishRequest,
-    ) -> Result<(ApiResponse<PublishData>, Vec<(Subject, Entry)>), Failure> {
+    ) -> Result<(ApiResponse<PublishData>, Vec<(EntryKey, Entry)>), Failure> {
         let dry_run = request.dry_run;
         let wait = request.wait;
         let shown = request.shown.clone();
@@ -214,7 +214,9 @@ impl Copier<'_> {
             if own_leaf.map_err(read_failure)?.is_some() {
                 if let Some((new, copy)) = self.live_entry(self.own, slug)? {
                     if is_selected {
-                        self.outcome.entries.push(((old, slug.clone()), copy));
+                        self.outcome
+                            .entries
+                            .push((EntryKey::new(old, slug.clone()), copy));
                     }
                     self.copied.insert(slug.clone(), (reference, new));
                 }
@@ -240,7 +242,7 @@ impl Copier<'_> {
                 .is_some_and(|adoption| {
                     let about = derived.resolve_subject(&adoption.target);
                     let mut adoptions = derived.adoptions_of(&about).into_iter();
-                    about.0 != self.snapshot.own_id()
+                    about.publisher != self.snapshot.own_id()
                         && adoptions.all(|adoption| adoption.adopter != self.snapshot.own_id())
                 }),
             _ => true,
@@ -314,7 +316,7 @@ impl Copier<'_> {
         self.change_set.put(&copy, None);
         self.outcome
             .entries
-            .push(((old.publisher(), old.slug().clone()), copy));
+            .push((EntryKey::new(old.publisher(), old.slug().clone()), copy));
         Ok(())
     }
 

@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{ContactInfo, Difference, Operation, PlannedFile, Problem, Publisher, Warning};
 use kreisnetz_catalog::{Change, Leaf, LeafTree, Position, Revision};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Manifest;
@@ -15,7 +16,7 @@ use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_home::store::{read_failure, revision_failure};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_replica::Snapshot;
-use kreisnetz_replica::derived::{Holding, Subject};
+use kreisnetz_replica::derived::Holding;
 
 use crate::PlanSources;
 
@@ -45,7 +46,7 @@ impl EntryChange {
 /// A version that the county uses. It is recorded locally and not published.
 #[derive(Clone, Debug)]
 pub(crate) struct VersionInUse {
-    pub(crate) subject: Subject,
+    pub(crate) subject: EntryKey,
     pub(crate) holding: Holding,
     /// Whether the county may also have another release, of which there is no record.
     pub(crate) is_assumed: bool,

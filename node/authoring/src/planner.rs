@@ -8,6 +8,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{Difference, DraftText, Problem, ProblemLevel};
 use kreisnetz_catalog::{Content, Position};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::draft::{self, Context, Draft, order};
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
 use kreisnetz_entries::kind::Kind;
@@ -555,7 +556,7 @@ impl Context for Planner<'_> {
     }
 
     fn is_recalled(&self, slug: &Slug, version: &str) -> bool {
-        let subject = (self.snapshot.own_id(), slug.clone());
+        let subject = EntryKey::new(self.snapshot.own_id(), slug.clone());
         self.snapshot.derived.is_recalled(
             &subject,
             &Release::named(Some(version)),

@@ -6,6 +6,7 @@ use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{ApiResponse, PublishData, RecallRequest, Warning};
 use kreisnetz_catalog::Position;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::Conformance;
 use kreisnetz_entries::entry::{Entry, EntryRef, Version};
 use kreisnetz_entries::kind::Kind;
@@ -438,9 +439,12 @@ fn cleared(
     text: &str,
 ) -> Result<Vec<TreeMap>, Failure> {
     let mut roots = Vec::new();
-    let subject = (snapshot.own_id(), slug);
+    let subject = EntryKey::new(snapshot.own_id(), slug);
     for recall in snapshot.derived.recalls_of(&subject, &snapshot.membership) {
-        let (author, recall_slug) = &recall.entry;
+        let EntryKey {
+            publisher: author,
+            slug: recall_slug,
+        } = &recall.entry;
         if is_meant(recall)
             && !recall.is_cleared
             && *author == snapshot.own_id()

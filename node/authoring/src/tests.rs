@@ -20,6 +20,7 @@ use kreisnetz_api::{AdoptRequest, DraftText, Operation, PublishRequest, Withdraw
 use kreisnetz_api::{Problem, PublishData, UndoRequest};
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::{Chain, Delta, Since};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::config::{Assets, Config};
@@ -674,7 +675,7 @@ async fn tracks_reuse_of_an_entry_through_its_stages() {
         StoreOutcome::Stored(_)
     ));
     let view = uelzen.authoring.sources.snapshot();
-    let subject = (view.own_id(), "buergerbus".parse().unwrap());
+    let subject = EntryKey::new(view.own_id(), "buergerbus".parse().unwrap());
     let counted = view.solutions().of_entry(&subject).users();
     let counted: Vec<_> = counted
         .iter()

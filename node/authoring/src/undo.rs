@@ -7,6 +7,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, Problem, ProblemLevel, PublishData, UndoRequest, Warning};
 use kreisnetz_catalog::{CATALOG_BYTES_MAX, Change, Position, is_erasure};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
@@ -132,7 +133,7 @@ fn revert(sources: &PlanSources, replaced: &Replaced, set: &mut ChangeSet) -> Re
     }
 
     let snapshot = sources.snapshot();
-    let subject = (snapshot.own_id(), slug.clone());
+    let subject = EntryKey::new(snapshot.own_id(), slug.clone());
     if snapshot
         .derived
         .is_recalled(&subject, &before.release(), &snapshot.membership)

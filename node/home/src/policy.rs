@@ -8,7 +8,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{Decision, LocalRule, TrustData};
 use kreisnetz_catalog::admission::Policy;
-use kreisnetz_entries::Slug;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_identity::PublisherId;
 use serde::Deserialize;
 use toml_edit::{Array, DocumentMut};
@@ -173,10 +173,12 @@ fn parse(text: &str) -> Result<(Policy, BTreeSet<String>), String> {
     Ok((policy, file.ignored))
 }
 
-fn parse_entry(key: &str) -> Result<(PublisherId, Slug), String> {
+fn parse_entry(key: &str) -> Result<EntryKey, String> {
     let (id, slug) = key.split_once('/').unwrap_or_default();
     let entry = id.parse().ok().zip(slug.parse().ok());
-    entry.ok_or_else(|| format!("\"{key}\" is not an id of 64 hex digits, a slash and a slug"))
+    entry
+        .map(EntryKey::from)
+        .ok_or_else(|| format!("\"{key}\" is not an id of 64 hex digits, a slash and a slug"))
 }
 
 fn parse_ids(texts: &BTreeSet<String>) -> Result<Vec<PublisherId>, String> {

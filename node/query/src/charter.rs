@@ -15,6 +15,7 @@ use kreisnetz_api::{
     CharterProposal, CharterRelation, CharterRequest, CharterStatus, Warning,
 };
 use kreisnetz_catalog::{Approval, Chain};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_identity::PublisherId;
 
 use crate::{Context, Query, QueryView, RuntimeStatus};
@@ -81,7 +82,10 @@ impl QueryView {
 
     /// Returns the nodes that a member has published.
     fn published_contacts(&self, id: &PublisherId) -> Result<Vec<Contact>, Failure> {
-        let Some(found) = self.live_entry(&(*id, NODE_SLUG.parse().map_err(Failure::internal)?))?
+        let Some(found) = self.live_entry(&EntryKey::new(
+            *id,
+            NODE_SLUG.parse().map_err(Failure::internal)?,
+        ))?
         else {
             return Ok(Vec::new());
         };
@@ -311,7 +315,11 @@ impl QueryView {
     fn live_blocked_slugs(&self) -> Vec<String> {
         let chain = &self.membership.charter;
         let own = self.membership.own;
-        if !chain.blocked_entries.iter().any(|(id, _)| *id == own) {
+        if !chain
+            .blocked_entries
+            .iter()
+            .any(|EntryKey { publisher: id, .. }| *id == own)
+        {
             return Vec::new();
         }
 

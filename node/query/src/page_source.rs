@@ -8,6 +8,7 @@ use kreisnetz_api::{
     UntrustedText,
 };
 use kreisnetz_api::{InboxItem, TaskData, TaskRequest, TasksData, TasksRequest};
+use kreisnetz_entries::EntryKey;
 
 use crate::{Context, Gallery, Query, QueryView, StartData};
 
@@ -138,7 +139,9 @@ impl QueryView {
         let (id, _) = self
             .searched()
             .find(|(_, known)| known.slug() == publisher)?;
-        let found = self.live_entry(&(*id, slug.parse().ok()?)).ok()??;
+        let found = self
+            .live_entry(&EntryKey::new(*id, slug.parse().ok()?))
+            .ok()??;
         Some(self.title(&found, language.tag()))
     }
 }

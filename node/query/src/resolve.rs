@@ -3,6 +3,7 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, Value, msg};
 use kreisnetz_catalog::{BLOCKED_REASON, Content, Head, Leaf, is_erasure};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::{Entry, EntryRef, SanitisedEntry, Status};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::{Pin, Reference};
@@ -11,7 +12,7 @@ use kreisnetz_identity::{PublisherId, Verified};
 
 use crate::QueryView;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{KnownPublisher, NamingError, Row, Subject, in_use};
+use kreisnetz_replica::derived::{KnownPublisher, NamingError, Row, in_use};
 
 /// Alias for the local catalog in control API paths.
 pub(crate) const SELF: &str = "self";
@@ -48,8 +49,8 @@ impl<'a> ResolvedEntry<'a> {
         self.entry.kind() == Some(Kind::Adoption)
     }
 
-    pub(crate) fn subject(&self) -> Subject {
-        (self.known.identity.publisher(), self.leaf.slug().clone())
+    pub(crate) fn subject(&self) -> EntryKey {
+        EntryKey::new(self.known.identity.publisher(), self.leaf.slug().clone())
     }
 }
 
@@ -121,7 +122,7 @@ impl QueryView {
     /// Resolves the publisher `name`, member or not, if we use its entry `slug`.
     fn publisher_of_adopted(&self, name: &str, slug: &Slug) -> Option<&KnownPublisher> {
         let known = self.any_publisher(name).ok()?;
-        let subject = (known.identity.publisher(), slug.clone());
+        let subject = EntryKey::new(known.identity.publisher(), slug.clone());
         let is_adopted = in_use(&self.derived, self.membership.own, &subject).is_some();
         is_adopted.then_some(known)
     }
@@ -133,10 +134,10 @@ impl QueryView {
         text: &str,
     ) -> Result<(&KnownPublisher, Reference), Failure> {
         let (known, reference) = self.parse_reference(text)?;
-        let named = (known.identity.publisher(), reference.slug().clone());
-        let (publisher, slug) = self.derived.resolve_subject(&named);
+        let named = EntryKey::new(known.identity.publisher(), reference.slug().clone());
+        let EntryKey { publisher, slug } = self.derived.resolve_subject(&named);
         Ok(match self.derived.publisher(&publisher) {
-            Some(current) if publisher != named.0 && reference.pin().is_none() => {
+            Some(current) if publisher != named.publisher && reference.pin().is_none() => {
                 (current, Reference::new(Some(publisher.to_string()), slug))
             }
             _ => (known, reference),
@@ -145,7 +146,7 @@ impl QueryView {
 
     /// Resolves a reference from a signed entry and formats it as `county/slug`.
     pub(crate) fn target_name(&self, reference: &EntryRef) -> String {
-        let (publisher, slug) = self.derived.resolve(reference);
+        let EntryKey { publisher, slug } = self.derived.resolve(reference);
         self.qualified_name(&publisher, &slug)
     }
 
@@ -153,13 +154,13 @@ impl QueryView {
     /// exist.
     ///
     /// Fails if `text` is a bare slug that exists only in other counties' catalogs.
-    pub(crate) fn subject(&self, text: &str) -> Result<Subject, Failure> {
+    pub(crate) fn subject(&self, text: &str) -> Result<EntryKey, Failure> {
         let (known, reference) = self.parse_reference(text)?;
-        let subject = (known.identity.publisher(), reference.slug().clone());
+        let subject = EntryKey::new(known.identity.publisher(), reference.slug().clone());
         if reference.publisher().is_none()
             && self
                 .reader
-                .leaf(&subject.0, &subject.1)
+                .leaf(&subject.publisher, &subject.slug)
                 .map_err(read_failure)?
                 .is_none()
         {
@@ -175,7 +176,7 @@ impl QueryView {
     pub fn is_blocked_entry(&self, text: &str) -> bool {
         match self.parse_reference(text) {
             Ok((known, reference)) => {
-                let subject = (known.identity.publisher(), reference.slug().clone());
+                let subject = EntryKey::new(known.identity.publisher(), reference.slug().clone());
                 self.membership.blocks(&subject)
             }
             Err(failure) => failure.code() == ErrorCode::Blocked,
@@ -193,9 +194,9 @@ impl QueryView {
             Err(failure) => return Ok(failure.code() == ErrorCode::Blocked),
         };
 
-        let subject = (known.identity.publisher(), reference.slug().clone());
+        let subject = EntryKey::new(known.identity.publisher(), reference.slug().clone());
         // The county keeps its own blocked entries.
-        if subject.0 != self.membership.own && self.membership.blocks(&subject) {
+        if subject.publisher != self.membership.own && self.membership.blocks(&subject) {
             return Ok(true);
         }
         if !kreisnetz_replica::derived::erasure::is_erased(&self.reader, &subject)? {
@@ -204,7 +205,7 @@ impl QueryView {
 
         // A foreign head is stored together with its alarm, so the alarm is read last.
         let trusted = self.reader.trusted_leaves().map_err(read_failure)?;
-        Ok(subject.0 != self.membership.own || trusted.is_none())
+        Ok(subject.publisher != self.membership.own || trusted.is_none())
     }
 
     /// Resolves `text` to a live entry. A bare name means an own slug, or else the only shown mirror
@@ -246,7 +247,11 @@ impl QueryView {
 
         let rows = self
             .searched()
-            .filter_map(|(id, _)| self.derived.model.row(&(*id, reference.slug().clone())))
+            .filter_map(|(id, _)| {
+                self.derived
+                    .model
+                    .row(&EntryKey::new(*id, reference.slug().clone()))
+            })
             .filter(|row| row.has_listed_kind());
         let mut rows = self.solutions().shown(rows);
         let first = rows.next()?;
@@ -294,8 +299,12 @@ impl QueryView {
         slug: &Slug,
         name: &str,
     ) -> Result<Option<Message>, Failure> {
-        let subject = (known.identity.publisher(), slug.clone());
-        let Some(leaf) = self.reader.leaf(&subject.0, slug).map_err(read_failure)? else {
+        let subject = EntryKey::new(known.identity.publisher(), slug.clone());
+        let Some(leaf) = self
+            .reader
+            .leaf(&subject.publisher, slug)
+            .map_err(read_failure)?
+        else {
             return Ok(None);
         };
         let Content::Withdrawn { reason } = leaf.content() else {
@@ -317,8 +326,10 @@ impl QueryView {
         name: &str,
     ) -> Result<ResolvedEntry<'a>, Failure> {
         let missing = || Failure::new(ErrorCode::NotFound, msg!("error-not_found-ref", ref = name));
-        self.membership
-            .require_unblocked(&(known.identity.publisher(), slug.clone()), name)?;
+        self.membership.require_unblocked(
+            &EntryKey::new(known.identity.publisher(), slug.clone()),
+            name,
+        )?;
         let head = known.head.as_ref().ok_or_else(missing)?;
         let leaf = self
             .reader
@@ -328,7 +339,7 @@ impl QueryView {
 
         let digest = match leaf.content() {
             Content::Withdrawn { reason } => {
-                let subject = (known.identity.publisher(), slug.clone());
+                let subject = EntryKey::new(known.identity.publisher(), slug.clone());
                 if self.derived.omitted.contains(&subject) && reason == BLOCKED_REASON {
                     return Err(Failure::new(
                         ErrorCode::Withdrawn,
@@ -361,15 +372,15 @@ impl QueryView {
     /// Looks up a member's entry. Returns `None` if it is missing, withdrawn or blocked.
     pub(crate) fn live_entry(
         &self,
-        subject: &Subject,
+        subject: &EntryKey,
     ) -> Result<Option<ResolvedEntry<'_>>, Failure> {
-        if !self.membership.is_member_or_own(&subject.0) {
+        if !self.membership.is_member_or_own(&subject.publisher) {
             return Ok(None);
         }
-        let Some(known) = self.derived.publisher(&subject.0) else {
+        let Some(known) = self.derived.publisher(&subject.publisher) else {
             return Ok(None);
         };
-        self.stored_entry(known, &subject.1)
+        self.stored_entry(known, &subject.slug)
     }
 
     /// Looks up a stored entry, even if its publisher is no longer a member.
@@ -398,20 +409,20 @@ impl QueryView {
         known: &'a KnownPublisher,
         slug: &Slug,
     ) -> Result<Option<ResolvedEntry<'a>>, Failure> {
-        self.valid_entry(&(known.identity.publisher(), slug.clone()))
+        self.valid_entry(&EntryKey::new(known.identity.publisher(), slug.clone()))
     }
 
     /// Looks up an entry that is valid and not withdrawn.
     pub(crate) fn valid_entry(
         &self,
-        subject: &Subject,
+        subject: &EntryKey,
     ) -> Result<Option<ResolvedEntry<'_>>, Failure> {
         let found = self.live_entry(subject)?;
         Ok(found.filter(|found| found.status.is_readable()))
     }
 
     pub(crate) fn reference_of(&self, row: &Row) -> String {
-        let (publisher, slug) = &row.subject;
+        let EntryKey { publisher, slug } = &row.subject;
         self.qualified_name(publisher, slug)
     }
 

@@ -20,6 +20,7 @@ use kreisnetz_api::{
     ApiResponse, ApiResult, CountyRequest, Offers, Programme, SearchData, SearchHit, SearchRequest,
     UntrustedText,
 };
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::{self, Listing};
 use kreisnetz_entries::task::{self, Task};
@@ -125,7 +126,10 @@ impl QueryView {
     fn named_row(&self, words: &str) -> Option<&Row> {
         let (publisher, slug) = words.trim().split_once('/')?;
         let publisher = self.publisher(publisher).ok()?.identity.publisher();
-        let row = self.derived.model.row(&(publisher, slug.parse().ok()?))?;
+        let row = self
+            .derived
+            .model
+            .row(&EntryKey::new(publisher, slug.parse().ok()?))?;
         self.solutions().is_visible(row).then_some(row)
     }
 

@@ -5,6 +5,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use kreisnetz_address::{Contact, PeerId};
 use kreisnetz_catalog::{Chain, Leaf, Rank, Ranked, Trustee};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::LocalNode;
 use kreisnetz_entries::entry::{Entry, PeerView};
 use kreisnetz_identity::{Digest, FIRST_EPOCH, PublisherId, Timestamp};
@@ -131,7 +132,8 @@ impl AddressBook {
             .adoptions_by(membership.own)
             .map(|(subject, _)| subject);
         let used = used.filter(|subject| in_use(&derived, membership.own, subject).is_some());
-        let providers: BTreeSet<PublisherId> = used.map(|(publisher, _)| *publisher).collect();
+        let providers: BTreeSet<PublisherId> =
+            used.map(|EntryKey { publisher, .. }| *publisher).collect();
         if providers.is_empty() {
             return BTreeMap::new();
         }

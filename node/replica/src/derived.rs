@@ -39,7 +39,6 @@ pub mod visits;
 mod vouches;
 
 pub use adoptions::{Adoption, Amounts, VersionInUse};
-pub use entry_map::Subject;
 pub use holdings::{HOLDINGS_MAX, Holding, Holdings, Objection, OpenWarning, pinned_entry};
 pub use known_publisher::KnownPublisher;
 pub use membership::{MembershipView, NOBODY};

@@ -10,6 +10,7 @@ use kreisnetz_api::FileOrigin;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_blobs::{BlobStore, FileSet, Limits, ManifestSummary, RoomError, WriteError};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::manifest::Hazard;
 use kreisnetz_entries::schema::licence::{self, Family};
@@ -17,11 +18,11 @@ use kreisnetz_home::Home;
 use kreisnetz_home::config::Assets as Settings;
 use kreisnetz_identity::{Digest, PublisherId};
 
-use crate::derived::{Holding, Subject};
+use crate::derived::Holding;
 
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct AssetFiles {
-    pub subject: Subject,
+    pub subject: EntryKey,
     pub summary: ManifestSummary,
     /// Whether the licence allows redistribution.
     pub is_free: bool,
@@ -31,13 +32,13 @@ impl AssetFiles {
     /// Returns the publisher and the manifest digest. This pair determines which nodes keep copies
     /// of the files.
     pub const fn key(&self) -> (PublisherId, Digest) {
-        (self.subject.0, self.summary.digest)
+        (self.subject.publisher, self.summary.digest)
     }
 
     pub fn set(&self) -> FileSet {
         FileSet {
-            publisher: self.subject.0,
-            slug: self.subject.1.clone(),
+            publisher: self.subject.publisher,
+            slug: self.subject.slug.clone(),
             manifest: self.summary.digest,
         }
     }
@@ -57,7 +58,7 @@ impl AssetFiles {
             files: summary.files(),
         };
         Some(Self {
-            subject: (publisher, entry.slug().clone()),
+            subject: EntryKey::new(publisher, entry.slug().clone()),
             summary: promised,
             is_free: licence
                 .is_some_and(|expression| licence::family(expression) != Family::NotOpen),
@@ -70,7 +71,7 @@ impl AssetFiles {
 pub struct NamedAsset {
     /// Entry reference, as `county/slug`.
     pub reference: String,
-    pub subject: Subject,
+    pub subject: EntryKey,
     /// The release, as it is recorded once its files are saved.
     pub holding: Holding,
     pub origin: FileOrigin,

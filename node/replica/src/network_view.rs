@@ -4,12 +4,14 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kreisnetz_address::PeerId;
-use kreisnetz_identity::Digest;
+use kreisnetz_entries::EntryKey;
+use kreisnetz_entries::Slug;
+use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_protocol::{Knowledge, View};
 use kreisnetz_store::{ReadError, StoreReader};
 
 use crate::address_book::AddressBook;
-use crate::derived::{Derived, MembershipView, Subject};
+use crate::derived::{Derived, MembershipView};
 
 /// Reads what the node holds now. Blocking.
 pub fn read(book: &AddressBook) -> View<PeerId> {
@@ -56,10 +58,10 @@ fn missing_entries(
     reader: &StoreReader,
     derived: &Derived,
     membership: &MembershipView,
-) -> Result<BTreeMap<Digest, Subject>, ReadError> {
+) -> Result<BTreeMap<Digest, (PublisherId, Slug)>, ReadError> {
     let mut missing = BTreeMap::new();
     let blocked = &membership.charter.blocked_entries;
-    for (publisher, slug) in derived.omitted.difference(blocked) {
+    for EntryKey { publisher, slug } in derived.omitted.difference(blocked) {
         if membership.is_member_or_own(publisher)
             && let Some(leaf) = reader.omitted_leaf(publisher, slug)?
             && let Some((digest, _)) = leaf.entry()

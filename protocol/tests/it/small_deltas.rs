@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use kreisnetz_catalog::{Chain, Change, Head, Leaf, Since, Terms};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_identity::{Digest, PublisherId, Verified};
 use kreisnetz_protocol::limits::{
     BATCH_CATALOGS_MAX, CATCH_UP_AFTER, CATCH_UP_NEWS_MS, CHANGE_BYTES_MAX, DELTAS_PER_TEN_SECONDS,
@@ -324,7 +325,11 @@ fn does_not_relay_blocked_entry() {
     let (mut uelzen, change) = before_a_change("second");
     let terms = Terms {
         name: "blocks".into(),
-        blocked_entries: [(change.head.publisher, "kuubu".parse().unwrap())].into(),
+        blocked_entries: [EntryKey::new(
+            change.head.publisher,
+            "kuubu".parse().unwrap(),
+        )]
+        .into(),
         ..Terms::default()
     };
     let chain = Arc::new(Chain::found(network(), terms).unwrap());

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kreisnetz_entries::Slug;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_identity::PublisherId;
 
 /// The publishers and entries that one node blocks.
@@ -10,7 +10,7 @@ use kreisnetz_identity::PublisherId;
 pub struct Policy {
     block: BTreeSet<PublisherId>,
     /// Entries that this node does not show. They have no effect on admission or replication.
-    hidden: BTreeSet<(PublisherId, Slug)>,
+    hidden: BTreeSet<EntryKey>,
 }
 
 impl Policy {
@@ -20,12 +20,12 @@ impl Policy {
         self
     }
 
-    pub fn hiding(mut self, entries: impl IntoIterator<Item = (PublisherId, Slug)>) -> Self {
+    pub fn hiding(mut self, entries: impl IntoIterator<Item = EntryKey>) -> Self {
         self.hidden.extend(entries);
         self
     }
 
-    pub const fn hidden(&self) -> &BTreeSet<(PublisherId, Slug)> {
+    pub const fn hidden(&self) -> &BTreeSet<EntryKey> {
         &self.hidden
     }
 

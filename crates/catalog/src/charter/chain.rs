@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Deref;
 
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::cose::CoseError;
 use kreisnetz_identity::{Digest, NetworkId, PublisherId, SecretKey};
@@ -147,8 +148,8 @@ impl Chain {
     pub fn ever_blocked(&self, publisher: &PublisherId) -> BTreeSet<Slug> {
         let blocked = self.versions().flat_map(|version| &version.blocked_entries);
         blocked
-            .filter(|(id, _)| id == publisher)
-            .map(|(_, slug)| slug.clone())
+            .filter(|EntryKey { publisher: id, .. }| id == publisher)
+            .map(|EntryKey { slug, .. }| slug.clone())
             .collect()
     }
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Ags, Class, Identity, PublisherId};
 
@@ -45,7 +46,7 @@ pub struct Terms {
     /// Publishers that are never members.
     pub blocked: BTreeSet<PublisherId>,
     /// Entries that no node shows or passes on. Only their publisher's node keeps them.
-    pub blocked_entries: BTreeSet<(PublisherId, Slug)>,
+    pub blocked_entries: BTreeSet<EntryKey>,
 }
 
 impl Terms {
@@ -73,7 +74,9 @@ impl Terms {
     /// whole publisher is blocked.
     pub fn blocks_entry(&self, publisher: &PublisherId, slug: &Slug) -> bool {
         !self.blocked_entries.is_empty()
-            && self.blocked_entries.contains(&(*publisher, slug.clone()))
+            && self
+                .blocked_entries
+                .contains(&EntryKey::new(*publisher, slug.clone()))
     }
 
     pub fn add_trustee(&mut self, trustee: Trustee) {

@@ -5,6 +5,7 @@ use std::ops::Deref;
 use std::sync::Arc;
 
 use kreisnetz_cbor::decode_extensible;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::cose::{self, CoseError, Payload as _, Unsupported};
 use kreisnetz_identity::{
@@ -166,7 +167,7 @@ impl Charter {
         let blocked_entries = terms
             .blocked_entries
             .into_iter()
-            .map(|(publisher, slug)| EntryField { slug, publisher })
+            .map(|EntryKey { publisher, slug }| EntryField { slug, publisher })
             .collect();
         let payload = Payload {
             v: VERSION,
@@ -234,7 +235,7 @@ impl Charter {
                 blocked_entries: payload
                     .blocked_entries
                     .into_iter()
-                    .map(|entry| (entry.publisher, entry.slug))
+                    .map(|entry| EntryKey::new(entry.publisher, entry.slug))
                     .collect(),
             },
         })))

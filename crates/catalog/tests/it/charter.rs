@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use ciborium::Value;
 use kreisnetz_catalog::{Chain, Charter, CharterError, Terms, Trustee};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_identity::{Class, Identity, cose};
 use kreisnetz_testkit::{key, network};
 use proptest::prelude::*;
@@ -226,7 +227,11 @@ fn malicious_fork_cannot_prevent_later_amendments() {
 
     let censoring = amended(&first, &[1], |terms| {
         terms.trustees.clear();
-        terms.blocked_entries = [(trustee(2).publisher(), "kuubu".parse().unwrap())].into();
+        terms.blocked_entries = [EntryKey::new(
+            trustee(2).publisher(),
+            "kuubu".parse().unwrap(),
+        )]
+        .into();
     });
     let third = renamed(&synced(&node, &censoring), &[2], "settled");
     assert!(third.rival().is_none() && third.blocked_entries.is_empty());

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use kreisnetz_catalog::{Change, Delta, Leaf, Since};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_identity::Digest;
 use kreisnetz_store::{PublishError, RepairOutcome, Store, repair};
 use kreisnetz_testkit::{START, entry, network, put, slug, withdraw};
@@ -80,7 +81,7 @@ impl Replica {
     }
 
     fn block(&mut self, name: &str) {
-        let blocked = [(uelzen().id(), slug(name))].into();
+        let blocked = [EntryKey::new(uelzen().id(), slug(name))].into();
         assert_eq!(
             self.store.set_blocked(&blocked, Vec::new()).unwrap().len(),
             1
@@ -226,7 +227,7 @@ fn blocked_entry_is_destroyed() {
 fn blocked_entry_does_not_prevent_publishing_others() {
     let uelzen = uelzen();
     let mut owner = store_with(&uelzen, &[put("kuubu", "1")]);
-    let blocked = BTreeSet::from([(uelzen.id(), slug("kuubu"))]);
+    let blocked = BTreeSet::from([EntryKey::new(uelzen.id(), slug("kuubu"))]);
     owner.set_blocked(&blocked, Vec::new()).unwrap();
     let refused = uelzen.publish(&mut owner, vec![put("kuubu", "2")]);
     assert!(matches!(refused, Err(PublishError::Blocked(_))));
@@ -252,7 +253,9 @@ fn blocked_entries_are_hidden_from_readers() {
     replica.pin("kuubu", MARKER);
     let id = uelzen().id();
     let reader = replica.store.reader().clone();
-    let reader = reader.with_hidden([(id, slug("kuubu"))].into()).unwrap();
+    let reader = reader
+        .with_hidden([EntryKey::new(id, slug("kuubu"))].into())
+        .unwrap();
     assert_eq!(reader.entry(&digest("kuubu", MARKER)).unwrap(), None);
     assert_eq!(
         reader.leaves(&id).unwrap().iter().find_map(Leaf::entry),

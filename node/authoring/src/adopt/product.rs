@@ -6,11 +6,11 @@
 use kreisnetz_api::AdoptRequest;
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_replica::Snapshot;
-use kreisnetz_replica::derived::Subject;
 use kreisnetz_replica::derived::update::readable_entry;
 use toml::Table;
 
@@ -29,7 +29,7 @@ pub(super) fn select(
     let Some(subject) = visible_subject(snapshot, reference) else {
         return Ok(None);
     };
-    let (publisher, _) = &subject;
+    let EntryKey { publisher, .. } = &subject;
     let Some(known) = snapshot.derived.publisher(publisher) else {
         return Ok(None);
     };
@@ -71,7 +71,7 @@ pub(super) fn select(
 }
 
 /// Resolves `reference`, unless it is blocked or its publisher is not a member.
-fn visible_subject(snapshot: &Snapshot, reference: &Reference) -> Option<Subject> {
+fn visible_subject(snapshot: &Snapshot, reference: &Reference) -> Option<EntryKey> {
     let membership = &snapshot.membership;
     let id = match reference.publisher() {
         None => snapshot.own_id(),
@@ -79,8 +79,8 @@ fn visible_subject(snapshot: &Snapshot, reference: &Reference) -> Option<Subject
     };
     let subject = snapshot
         .derived
-        .resolve_subject(&(id, reference.slug().clone()));
-    let (publisher, _) = &subject;
+        .resolve_subject(&EntryKey::new(id, reference.slug().clone()));
+    let EntryKey { publisher, .. } = &subject;
     let is_visible = membership.is_member_or_own(publisher) && !membership.blocks(&subject);
     is_visible.then_some(subject)
 }

@@ -1,5 +1,6 @@
 //! Resolves the references in a draft against the stored catalogs and the accepted drafts.
 
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::draft::{Context, RefError};
 use kreisnetz_entries::entry::{Entry, EntryRef};
@@ -44,7 +45,7 @@ impl Planner<'_> {
         reference: &Reference,
         pin: &Pin,
     ) -> Option<EntryRef> {
-        let subject = (*publisher, reference.slug().clone());
+        let subject = EntryKey::new(*publisher, reference.slug().clone());
         let named = referenced_versions(&self.snapshot.derived, self.snapshot.own_id(), &subject);
         let (seq, digest) = named.into_iter().flatten().find(|(seq, digest)| {
             let bytes = self.reader().entry(digest).ok().flatten();
@@ -94,7 +95,7 @@ impl Planner<'_> {
         if let Some(pin) = reference.pin() {
             return self.find_referenced_version(publisher, reference, pin);
         }
-        let subject = (*publisher, reference.slug().clone());
+        let subject = EntryKey::new(*publisher, reference.slug().clone());
         if referenced_versions(&self.snapshot.derived, self.snapshot.own_id(), &subject).is_empty()
         {
             return None;

@@ -2,6 +2,7 @@
 
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{Problem, ProblemKind, ProblemLevel};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::draft::Draft;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
@@ -95,7 +96,7 @@ impl Candidate<'_> {
 
     fn check_recalls(&self, release: &Release, before: Option<&Entry>) -> Option<Problem> {
         let snapshot = &self.planner.snapshot;
-        let subject = (snapshot.own_id(), self.entry.slug().clone());
+        let subject = EntryKey::new(snapshot.own_id(), self.entry.slug().clone());
         for recall in snapshot.derived.recalls_of(&subject, &snapshot.membership) {
             if !recall.is_cleared && self.has_files_of(recall, before) {
                 return Some(self.problem(ProblemLevel::Error, msg!("problem-files_recalled")));

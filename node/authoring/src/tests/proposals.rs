@@ -864,7 +864,7 @@ fn block_deletes_the_proposals_about_an_entry() {
     let waiting = proposals_about_guide(&maker, &user);
     user.publish(&use_of_guide(), &[("stage", "interest")], &[]);
     for office in [&maker, &user] {
-        let guide = (
+        let guide = kreisnetz_entries::EntryKey::new(
             maker.node.authoring.sources.own(),
             "termine".parse().unwrap(),
         );

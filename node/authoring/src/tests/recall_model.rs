@@ -6,11 +6,12 @@ use std::sync::Arc;
 
 use kreisnetz_api::{InboxRequest, RecallRequest, Resolution};
 use kreisnetz_catalog::Change;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::release::{DIGEST_FIELD, Release};
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_query::Requester;
-use kreisnetz_replica::derived::{HOLDINGS_MAX, Subject};
+use kreisnetz_replica::derived::HOLDINGS_MAX;
 use kreisnetz_replica::storage::PublishCommand;
 use proptest::prelude::*;
 
@@ -275,7 +276,10 @@ impl History {
             return;
         };
         if truth.current != self.truth.current {
-            let (maker, slug) = self.subject();
+            let EntryKey {
+                publisher: maker,
+                slug,
+            } = self.subject();
             let forged = own_entry(&self.maker, SLUG);
             let about = EntryRef::any_version(maker, slug);
             let recall = theft_recall(&about, Some(&forged), entries.first(), clock().today());
@@ -313,7 +317,7 @@ impl History {
         self.user = open_with(self.user.stop().await, |home, charter, clock| {
             let mut policy = Policy::default();
             if block == Some(Block::Publisher) {
-                policy = policy.blocking([subject.0]);
+                policy = policy.blocking([subject.publisher]);
             }
             let charter = kreisnetz_testkit::refounded(&charter, |terms| {
                 if block == Some(Block::Entry) {
@@ -530,8 +534,8 @@ impl History {
         self.user.authoring.sources.query()
     }
 
-    fn subject(&self) -> Subject {
-        (
+    fn subject(&self) -> EntryKey {
+        EntryKey::new(
             self.maker.authoring.sources.snapshot().own_id(),
             SLUG.parse().unwrap(),
         )

@@ -2,6 +2,7 @@
 
 use kreisnetz_api::RecallRequest;
 use kreisnetz_api::i18n::msg;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::release::Release;
 
 use super::*;
@@ -115,7 +116,7 @@ async fn recall_reaches_editions_that_have_left_the_history() {
     uelzen.authoring.recall(so_far).await.unwrap();
 
     let view = uelzen.authoring.sources.snapshot();
-    let subject = (view.own_id(), "konzept".parse().unwrap());
+    let subject = EntryKey::new(view.own_id(), "konzept".parse().unwrap());
     for edition in 0..=13 {
         let release = Release {
             digest: None,

@@ -7,6 +7,7 @@ use kreisnetz_api::FetchProgress;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_blobs::{Blob, BlobStore, FileSet, Purpose, WriteError};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_identity::Digest;
@@ -173,7 +174,7 @@ impl Assets {
         progress: &watch::Sender<FetchProgress>,
     ) -> Result<FetchOutcome, Failure> {
         // Own files with a stamp count as unsigned, and would outlast an erasure.
-        let cause = if asset.subject.0 == self.store_view.membership().own {
+        let cause = if asset.subject.publisher == self.store_view.membership().own {
             FetchCause::Keep(Purpose::Own)
         } else {
             FetchCause::Request
@@ -182,7 +183,7 @@ impl Assets {
         let mut search = Search::new(self, asset, Dials::All);
         search.progress = progress.clone();
 
-        let deadline = Instant::now() + self.spread_time_left(&asset.subject.0);
+        let deadline = Instant::now() + self.spread_time_left(&asset.subject.publisher);
         let mut pause = RETRY_INTERVAL;
         loop {
             let result = self.fetch(&search, selection, cause).await;
@@ -197,7 +198,7 @@ impl Assets {
                 return result;
             }
 
-            let slug = &asset.subject.1;
+            let slug = &asset.subject.slug;
             tracing::info!(event = "files_awaited", %slug, "no keeper has the new files yet; will ask again");
             sleep(pause).await;
             pause = RETRY_INTERVAL_MAX.min(pause * 2);
@@ -217,7 +218,7 @@ impl Assets {
                 changes.changed().await.map_err(Failure::internal)?;
             }
             let name = self.name(set);
-            let subject = (set.publisher, set.slug.clone());
+            let subject = EntryKey::new(set.publisher, set.slug.clone());
             self.store_view
                 .membership()
                 .require_unblocked(&subject, &name)?;
@@ -257,7 +258,7 @@ impl Assets {
             asset, progress, ..
         } = search;
         let id = asset.id();
-        let publisher = asset.subject.0;
+        let publisher = asset.subject.publisher;
         let owned = AssetFiles::clone(asset);
         self.run_blocking(move |assets| assets.admit(&owned, cause, 0))
             .await?;

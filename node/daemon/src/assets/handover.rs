@@ -252,7 +252,7 @@ impl Assets {
             let mut waiting = upload.unproven(&candidates, &connected);
             waiting.retain(|id| connected.contains(id) && !upload.without_room.contains(id));
             HandoverAsset {
-                slug: upload.asset.subject.1.to_string(),
+                slug: upload.asset.subject.slug.to_string(),
                 total_bytes: upload.asset.summary.bytes,
                 sent_bytes: upload.sent_bytes,
                 held_by: self.describe_holders(&upload.holders),

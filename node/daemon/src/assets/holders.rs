@@ -96,7 +96,7 @@ impl<'a> Search<'a> {
         let keepers = keepers_of(self.asset, &self.assets.candidates());
         let keepers: Vec<PublisherId> = keepers.iter().map(|keeper| keeper.member).collect();
         let mut users = self.assets.adopters(self.asset);
-        users.push(self.asset.subject.0);
+        users.push(self.asset.subject.publisher);
 
         let mut holders = Vec::new();
         for (rank, member) in keepers.iter().chain(&users).enumerate() {

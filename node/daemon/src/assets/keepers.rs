@@ -44,7 +44,7 @@ impl OwnRanks {
 }
 
 pub(super) fn keepers_of(asset: &AssetFiles, candidates: &[Keeper]) -> Vec<Keeper> {
-    keepers(&asset.summary.digest, &asset.subject.0, candidates)
+    keepers(&asset.summary.digest, &asset.subject.publisher, candidates)
 }
 
 impl Assets {

@@ -26,6 +26,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_blobs::{Audience, FileSet, Kept, Purpose, RequestStamp, Retention};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_catalog::{Rank, Ranked};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Entry, SanitisedEntry, Status};
 use kreisnetz_entries::schema::{self, Schema};
@@ -34,7 +35,7 @@ use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::{Digest, PublisherId, Timestamp};
 use kreisnetz_query::FilesStatus;
-use kreisnetz_replica::derived::{Derived, Subject};
+use kreisnetz_replica::derived::Derived;
 use kreisnetz_replica::files::AssetFiles;
 use kreisnetz_replica::storage::throttle;
 use tokio::time::{Instant, sleep};
@@ -76,9 +77,9 @@ struct OwnAdoptions {
     /// The adopted versions, each with whether it is public that we use it.
     sets: BTreeMap<Digest, bool>,
     /// The adopted entries of which we do not know the files.
-    unknown: BTreeSet<Subject>,
+    unknown: BTreeSet<EntryKey>,
     /// The entries of which we keep a version that is not publicly adopted.
-    private: BTreeSet<Subject>,
+    private: BTreeSet<EntryKey>,
 }
 
 /// The standing of one kept file set in the current round.
@@ -330,7 +331,7 @@ impl Assets {
         let accepts_new_duties = !self.is_ranking_incomplete();
         let mut purpose = |asset: &AssetFiles| {
             let id = asset.id();
-            if asset.subject.0 == own {
+            if asset.subject.publisher == own {
                 // What another machine has signed may come from a thief, so the quota applies.
                 let is_trusted = trusted.as_ref().is_none_or(|trusted| trusted.contains(&id));
                 return Some(if is_trusted {
@@ -473,7 +474,7 @@ impl Assets {
         }
 
         let OwnAdoptions { sets, unknown, .. } = &facts.adoptions;
-        let subject = (set.publisher, set.slug.clone());
+        let subject = EntryKey::new(set.publisher, set.slug.clone());
         let is_adopted =
             sets.contains_key(id) || (before == Purpose::Adopted && unknown.contains(&subject));
         is_adopted.then_some(Purpose::Adopted)
@@ -579,7 +580,11 @@ impl Assets {
             .retain(|id, _| derived.publishers.contains_key(id) && membership.is_member_or_own(id));
 
         let mut blocked: BTreeMap<_, BTreeSet<Slug>> = BTreeMap::new();
-        for (id, slug) in derived.omitted.union(&membership.charter.blocked_entries) {
+        for EntryKey {
+            publisher: id,
+            slug,
+        } in derived.omitted.union(&membership.charter.blocked_entries)
+        {
             blocked.entry(id).or_default().insert(slug.clone());
         }
 
@@ -600,7 +605,7 @@ impl Assets {
                 tracing::warn!(publisher = %id, "the assets of a publisher could not be read");
                 continue;
             };
-            assets.retain(|asset| !state.blocked.contains(&asset.subject.1));
+            assets.retain(|asset| !state.blocked.contains(&asset.subject.slug));
             known.insert(*id, (state, assets));
         }
     }

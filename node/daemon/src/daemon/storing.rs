@@ -9,6 +9,7 @@ use futures::FutureExt;
 use futures::future::BoxFuture;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::{Chain, Conflict, Delta, Head, Since};
+use kreisnetz_entries::Slug;
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_net::exchange::FrameSink;
@@ -22,7 +23,6 @@ use tokio::task::{JoinError, JoinSet};
 use tokio::time::{Instant, sleep_until};
 
 use kreisnetz_home::charter_file::Update;
-use kreisnetz_replica::derived::Subject;
 use kreisnetz_replica::storage::{StorageHandle, StorageStopped, StoreView, WriteGroup};
 
 /// Maximum number of response frames read ahead from the store.
@@ -263,7 +263,9 @@ impl CatalogServer {
                 self.send_catalog(&publisher, since, read, frames);
             }
             StoreRead::Entries(wanted) => {
-                let entries = wanted.iter().filter_map(|subject| self.read_entry(subject));
+                let entries = wanted
+                    .iter()
+                    .filter_map(|(publisher, slug)| self.read_entry(publisher, slug));
                 send_all(frames, ResponseFrames::entries(entries));
             }
             StoreRead::Loser { publisher, head } => {
@@ -274,7 +276,7 @@ impl CatalogServer {
     }
 
     /// Reads the current version of an entry. Returns `None` if it is withdrawn, blocked or unreadable.
-    fn read_entry(&self, (publisher, slug): &Subject) -> Option<Vec<u8>> {
+    fn read_entry(&self, publisher: &PublisherId, slug: &Slug) -> Option<Vec<u8>> {
         let reader = &self.store_view.reader;
         let (digest, _) = reader.leaf(publisher, slug).ok()??.entry()?;
         reader.entry(&digest).ok()?

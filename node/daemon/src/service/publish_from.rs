@@ -3,9 +3,9 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResult, PublishData, PublishRequest};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_home::blocking::spawn_blocking;
-use kreisnetz_replica::derived::Subject;
 use kreisnetz_replica::files::{AssetFiles, OwnFiles};
 use tokio::sync::watch;
 
@@ -44,7 +44,7 @@ pub(super) async fn run(
 }
 
 /// Fetches the files of `original`, and stores them as those of `copy`.
-async fn copy_files(node: &Node, original: Subject, copy: &Entry) -> Result<(), Failure> {
+async fn copy_files(node: &Node, original: EntryKey, copy: &Entry) -> Result<(), Failure> {
     let Some(own) = AssetFiles::from_entry(node.store_view.membership().own, copy) else {
         return Ok(());
     };
@@ -67,7 +67,7 @@ async fn copy_files(node: &Node, original: Subject, copy: &Entry) -> Result<(), 
     let manifest = fetched.await?.manifest;
 
     blocking(move || {
-        let (publisher, slug) = own.subject;
+        let EntryKey { publisher, slug } = own.subject;
         let files = OwnFiles::new(store.clone());
         files.import_with(publisher, &slug, &manifest, |file| {
             store.read(file).map_err(Failure::internal)

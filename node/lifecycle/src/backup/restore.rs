@@ -9,6 +9,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{BackupData, Moment};
 use kreisnetz_blobs::{BlobStore, Limits};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_home::HomeLock;
 use kreisnetz_replica::files::write_failure;
 
@@ -87,7 +88,7 @@ impl Restore {
         let mut store = store::create(home, &backup.identity)?;
         // `plan` has checked that the charter blocks these. The node applies its other blocks.
         let own = backup.identity.publisher();
-        let absent = absent_slugs(&catalog).map(|slug| (own, slug.clone()));
+        let absent = absent_slugs(&catalog).map(|slug| EntryKey::new(own, slug.clone()));
         let blocked = store.set_blocked(&absent.collect(), Vec::new());
         blocked.map_err(|error| store::storage_failure(&error))?;
         store.put(&catalog).map_err(Failure::internal)?;

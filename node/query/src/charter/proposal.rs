@@ -11,6 +11,7 @@ use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::charter::ADDRESSES_MAX;
 use kreisnetz_catalog::{Admission, Chain, Terms, Trustee};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_identity::{Class, Identity, NetworkId, PublisherId};
 
 use super::report::NameResolver;
@@ -120,7 +121,7 @@ impl TermsBuilder<'_> {
                 msg!("error-not_found-ref", ref = %name),
             )
         })?;
-        let entry = (self.names.resolve(publisher)?, slug);
+        let entry = EntryKey::new(self.names.resolve(publisher)?, slug);
         self.terms.blocked_entries.insert(entry);
         Ok(())
     }
@@ -138,14 +139,20 @@ impl TermsBuilder<'_> {
 
     fn unblock_entry(&mut self, name: &str, publisher: &str, slug: &str) -> Result<(), Failure> {
         let entries = self.terms.blocked_entries.iter();
-        let with_slug = entries.filter(|(_, blocked)| blocked.as_str() == slug);
+        let with_slug = entries.filter(|EntryKey { slug: blocked, .. }| blocked.as_str() == slug);
         let id = self
             .names
-            .resolve_among(publisher, with_slug.map(|(id, _)| *id))?
+            .resolve_among(
+                publisher,
+                with_slug.map(|EntryKey { publisher: id, .. }| *id),
+            )?
             .ok_or_else(|| not_blocked(name))?;
-        self.terms
-            .blocked_entries
-            .retain(|(other, blocked)| *other != id || blocked.as_str() != slug);
+        self.terms.blocked_entries.retain(
+            |EntryKey {
+                 publisher: other,
+                 slug: blocked,
+             }| *other != id || blocked.as_str() != slug,
+        );
         Ok(())
     }
 

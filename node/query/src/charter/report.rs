@@ -10,6 +10,7 @@ use kreisnetz_api::{
 };
 use kreisnetz_catalog::admission::Register;
 use kreisnetz_catalog::{Approval, Chain, Charter, Terms, Trustee};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_identity::{Identity, PublisherId};
 
 use crate::resolve::{SELF, naming_failure};
@@ -111,10 +112,15 @@ impl<'a> NameResolver<'a> {
             blocked_entries: chain
                 .blocked_entries
                 .iter()
-                .map(|(id, slug)| CharterEntry {
-                    party: self.party(*id),
-                    slug: slug.to_string(),
-                })
+                .map(
+                    |EntryKey {
+                         publisher: id,
+                         slug,
+                     }| CharterEntry {
+                        party: self.party(*id),
+                        slug: slug.to_string(),
+                    },
+                )
                 .collect(),
             predecessor: chain
                 .approval()
@@ -133,7 +139,11 @@ impl<'a> NameResolver<'a> {
     pub(super) fn apply(&self, terms: &Terms, register: &mut Register) {
         register.set_charter(terms);
         // A blocked entry may be a vouch.
-        let authors: BTreeSet<_> = terms.blocked_entries.iter().map(|(id, _)| *id).collect();
+        let authors: BTreeSet<_> = terms
+            .blocked_entries
+            .iter()
+            .map(|EntryKey { publisher: id, .. }| *id)
+            .collect();
         for author in authors {
             let vouches = self.derived.vouches.by_author(&author);
             let vouches = vouches.filter(|(slug, _)| !terms.blocks_entry(&author, slug));
@@ -199,7 +209,12 @@ const LISTS: [([Change; 2], ListItemsFn); 5] = [
     ([Change::EntryBlocked, Change::EntryUnblocked], |terms| {
         let entries = terms.blocked_entries.iter();
         entries
-            .map(|(id, slug)| (*id, Some(slug.to_string())))
+            .map(
+                |EntryKey {
+                     publisher: id,
+                     slug,
+                 }| (*id, Some(slug.to_string())),
+            )
             .collect()
     }),
     ([Change::TrusteeAdded, Change::TrusteeRemoved], |terms| {

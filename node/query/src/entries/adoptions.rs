@@ -5,6 +5,7 @@ use kreisnetz_api::{
     Admission, AdoptionItem, AdoptionsData, AdoptionsRequest, ApiResponse, ApiResult, Day,
     ProviderState, Publisher, PublisherKind, UntrustedText, choice, moment_of,
 };
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::AdoptionView;
 use kreisnetz_entries::release::Release;
 use kreisnetz_entries::vocabulary::{AssetType, STAGE, Stage};
@@ -13,7 +14,7 @@ use crate::resolve::ResolvedEntry;
 use crate::solutions::item::best_text;
 use crate::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{Adoption, Holding, Subject};
+use kreisnetz_replica::derived::{Adoption, Holding};
 
 /// Preferred language for adoption notes.
 const LANGUAGE: &str = "de";
@@ -78,7 +79,7 @@ impl QueryView {
 
     pub(crate) fn adoption_item(
         &self,
-        subject: &Subject,
+        subject: &EntryKey,
         adoption: &Adoption,
     ) -> Result<AdoptionItem, Failure> {
         let live = self.live_entry(subject)?;
@@ -87,7 +88,7 @@ impl QueryView {
         } else {
             live.as_ref()
         };
-        let own = self.live_entry(&(adoption.adopter, adoption.slug.clone()))?;
+        let own = self.live_entry(&EntryKey::new(adoption.adopter, adoption.slug.clone()))?;
         let own_entry = own.as_ref().map(|own| &own.entry);
         let view = own_entry.and_then(|entry| entry.adoption());
 
@@ -108,7 +109,7 @@ impl QueryView {
             None => upstream.and_then(|upstream| upstream.entry.asset()?.asset_type()),
         };
         let shown = mirror.map_or(subject, |row| &row.subject);
-        let reference = self.qualified_name(&shown.0, &shown.1);
+        let reference = self.qualified_name(&shown.publisher, &shown.slug);
         let publisher = self.upstream_publisher(shown);
         let (title, maker) = match (own_entry.and_then(|entry| entry.product()), upstream) {
             (Some(product), _) => (product.name.into(), product.vendor.map(Into::into)),
@@ -158,7 +159,7 @@ impl QueryView {
     /// Returns the state of an adopted entry at its publisher.
     fn provider_state(
         &self,
-        subject: &Subject,
+        subject: &EntryKey,
         adoption: &Adoption,
         upstream: Option<&ResolvedEntry<'_>>,
         is_recalled: bool,
@@ -176,7 +177,7 @@ impl QueryView {
             return Ok(upstream.entry.state().map(ProviderState::Published));
         }
 
-        let (publisher, slug) = subject;
+        let EntryKey { publisher, slug } = subject;
         let is_member = self.membership.is_member_or_own(publisher);
         if self.derived.head(publisher).is_some() && !is_member {
             return Ok(Some(ProviderState::NotAdmitted));
@@ -198,13 +199,13 @@ impl QueryView {
     }
 
     /// Returns the entry's publisher, or a placeholder if the publisher is unknown.
-    fn upstream_publisher(&self, subject: &Subject) -> Publisher {
-        self.derived.publisher(&subject.0).map_or_else(
+    fn upstream_publisher(&self, subject: &EntryKey) -> Publisher {
+        self.derived.publisher(&subject.publisher).map_or_else(
             || Publisher {
-                id: subject.0.to_string(),
+                id: subject.publisher.to_string(),
                 ags: None,
-                slug: subject.0.to_string(),
-                name: subject.0.to_string().into(),
+                slug: subject.publisher.to_string(),
+                name: subject.publisher.to_string().into(),
                 land: None,
                 kind: PublisherKind::Partner,
                 admission: Admission::Pending,

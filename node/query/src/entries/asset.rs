@@ -4,13 +4,14 @@ use kreisnetz_api::FileOrigin;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_blobs::{FileSet, ManifestSummary, read_manifest};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_identity::{Digest, PublisherId};
 
 use crate::QueryView;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{Holding, KnownPublisher, Subject, in_use, pinned_entry};
+use kreisnetz_replica::derived::{Holding, KnownPublisher, in_use, pinned_entry};
 use kreisnetz_replica::files::{AssetFiles, NamedAsset};
 use kreisnetz_replica::storage::referenced_versions;
 
@@ -27,7 +28,7 @@ impl QueryView {
     pub fn asset(&self, text: &str, digest: Option<Digest>) -> Result<NamedAsset, Failure> {
         let text = &self.qualify(text);
         let (current, reference) = self.current_reference(text)?;
-        let requested = (current.identity.publisher(), reference.slug().clone());
+        let requested = EntryKey::new(current.identity.publisher(), reference.slug().clone());
         let adoption = in_use(&self.derived, self.membership.own, &requested);
         let adopted_digest =
             adoption.and_then(|adoption| self.derived.holdings.adopted_digest(adoption));
@@ -36,7 +37,7 @@ impl QueryView {
             && self
                 .find_entry(text)
                 .is_err_and(|failure| failure.code() == ErrorCode::NotFound);
-        let digest = if self.membership.is_member_or_own(&requested.0) && !is_replaced {
+        let digest = if self.membership.is_member_or_own(&requested.publisher) && !is_replaced {
             digest
         } else {
             digest.or(adopted_digest)
@@ -46,16 +47,16 @@ impl QueryView {
         let is_adopted_version = digest.is_some() && digest == adopted_digest;
         let (known, slug) = if is_adopted_version
             && let Some(adoption) = adoption
-            && let Some(original) = self.derived.publisher(&adoption.target.0)
+            && let Some(original) = self.derived.publisher(&adoption.target.publisher)
         {
-            (original, &adoption.target.1)
+            (original, &adoption.target.slug)
         } else {
             (current, reference.slug())
         };
         let publisher = known.identity.publisher();
         let name = format!("{}/{slug}", known.slug());
 
-        let subject = (publisher, slug.clone());
+        let subject = EntryKey::new(publisher, slug.clone());
         self.membership.require_unblocked(&subject, &name)?;
 
         let entry = match &digest {
@@ -116,7 +117,7 @@ impl QueryView {
             FileOrigin::UnverifiedCopy
         };
         Ok(Some(NamedAsset {
-            reference: self.qualified_name(&subject.0, &subject.1),
+            reference: self.qualified_name(&subject.publisher, &subject.slug),
             subject: subject.clone(),
             holding: Holding::new(held.release(), held.manifest, held.pin),
             origin,
@@ -125,9 +126,9 @@ impl QueryView {
         }))
     }
 
-    fn adopted_holding(&self, text: &str) -> Option<(&Subject, &Holding)> {
+    fn adopted_holding(&self, text: &str) -> Option<(&EntryKey, &Holding)> {
         let (known, reference) = self.current_reference(&self.qualify(text)).ok()?;
-        let subject = (known.identity.publisher(), reference.slug().clone());
+        let subject = EntryKey::new(known.identity.publisher(), reference.slug().clone());
         let adoption = in_use(&self.derived, self.membership.own, &subject)?;
         let held = self.derived.holdings.adopted(adoption)?;
         let is_named = reference
@@ -136,10 +137,10 @@ impl QueryView {
         is_named.then_some((&adoption.target, held))
     }
 
-    fn stored_files(&self, subject: &Subject, digest: Digest) -> Option<AssetFiles> {
+    fn stored_files(&self, subject: &EntryKey, digest: Digest) -> Option<AssetFiles> {
         let set = FileSet {
-            publisher: subject.0,
-            slug: subject.1.clone(),
+            publisher: subject.publisher,
+            slug: subject.slug.clone(),
             manifest: digest,
         };
         let manifest = read_manifest(&self.blobs, &set.id()).ok()??;
@@ -221,7 +222,7 @@ impl QueryView {
         referenced_versions(
             &self.derived,
             self.membership.own,
-            &(*publisher, entry.slug().clone()),
+            &EntryKey::new(*publisher, entry.slug().clone()),
         )
         .iter()
         .flatten()

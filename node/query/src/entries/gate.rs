@@ -4,8 +4,9 @@ use std::ops::Deref;
 
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_identity::Digest;
-use kreisnetz_replica::derived::{Holding, Objection, Subject};
+use kreisnetz_replica::derived::{Holding, Objection};
 use kreisnetz_replica::files::NamedAsset;
 
 use crate::QueryView;
@@ -83,12 +84,16 @@ impl QueryView {
 
     /// Returns why the release of `wanted` must not be taken: an objection to it, or an open
     /// warning about it. The code is `recalled`, `withdrawn` or `blocked`.
-    pub fn refusal(&self, subject: &Subject, wanted: &Holding) -> Result<Option<Failure>, Failure> {
+    pub fn refusal(
+        &self,
+        subject: &EntryKey,
+        wanted: &Holding,
+    ) -> Result<Option<Failure>, Failure> {
         let objections = self.objections(subject, &wanted.release())?;
         let held = self.derived.holdings.of_entry(subject, &self.derived);
         let is_warned = held.iter().any(|held| held.warns_of(wanted));
 
-        let name = || self.qualified_name(&subject.0, &subject.1);
+        let name = || self.qualified_name(&subject.publisher, &subject.slug);
         let refusal = match objections.first() {
             Some(Objection::Recall(_)) => Failure::new(
                 ErrorCode::Recalled,

@@ -6,12 +6,12 @@
 use std::path::PathBuf;
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::vocabulary::AssetType;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::{Digest, PublisherId};
-use kreisnetz_replica::derived::Subject;
 use kreisnetz_replica::files::AssetFiles;
 
 use crate::QueryView;
@@ -85,7 +85,7 @@ impl QueryView {
                         .iter()
                         .any(|kind| kind.name() == leaf.kind())
             })
-            .map(|leaf| self.picture_source(&(publisher, leaf.slug().clone())))
+            .map(|leaf| self.picture_source(&EntryKey::new(publisher, leaf.slug().clone())))
             .filter_map(Result::transpose)
             .collect()
     }
@@ -93,18 +93,21 @@ impl QueryView {
     /// Returns the pictures that an entry declares, if the entry may be shown.
     pub(super) fn picture_source(
         &self,
-        subject: &Subject,
+        subject: &EntryKey,
     ) -> Result<Option<PictureSource>, Failure> {
         let found = self.live_entry(subject)?;
         let found = found.filter(|found| found.status.is_readable() && !self.is_recalled(found));
         let Some(found) = found else {
             return Ok(None);
         };
-        let Some(files) = AssetFiles::from_entry(subject.0, &found.entry) else {
+        let Some(files) = AssetFiles::from_entry(subject.publisher, &found.entry) else {
             return Ok(None);
         };
 
-        let mut key = format!("{}/{}\n{}", subject.0, subject.1, files.summary.digest);
+        let mut key = format!(
+            "{}/{}\n{}",
+            subject.publisher, subject.slug, files.summary.digest
+        );
         let mut paths = Vec::new();
         for file in found.entry.files() {
             let (Some(name), Some(path)) = (file.role(), file.path()) else {
@@ -140,7 +143,7 @@ impl QueryView {
 
     /// Returns an entry's picture folder and its list of pictures.
     fn stored_gallery(&self, publisher: &str, slug: &str) -> Option<(PathBuf, Gallery)> {
-        let subject = (publisher.parse().ok()?, slug.parse().ok()?);
+        let subject = EntryKey::new(publisher.parse().ok()?, slug.parse().ok()?);
         let source = self.picture_source(&subject).ok()??;
         let folder = self.picture_folder(&source);
         let stored = kreisnetz_home::read_file(&folder.join(GALLERY_FILE), GALLERY_BYTES_MAX).ok();

@@ -5,11 +5,11 @@
 
 use kreisnetz_api::Readme;
 use kreisnetz_blobs::{accept_manifest, read_complete, read_record};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::manifest::{MANIFEST_BYTES_MAX, Manifest, ManifestFile};
 use kreisnetz_entries::{encoding, readme};
 use kreisnetz_home::read_file;
 use kreisnetz_identity::Digest;
-use kreisnetz_replica::derived::Subject;
 
 use super::gate::PermittedAsset;
 use super::pictures::{MANIFEST_FILE, PictureSource, README_FILE};
@@ -49,7 +49,7 @@ impl QueryView {
     }
 
     /// Returns the list of files that was fetched with the README.
-    pub(super) fn prefetched_manifest(&self, subject: &Subject) -> Option<Manifest> {
+    pub(super) fn prefetched_manifest(&self, subject: &EntryKey) -> Option<Manifest> {
         let source = self.picture_source(subject).ok()??;
         let path = self.picture_folder(&source).join(MANIFEST_FILE);
         let bytes = read_file(&path, MANIFEST_BYTES_MAX as u64).ok()?;

@@ -8,6 +8,7 @@ use jiff::ToSpan;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::SuggestedCommand;
 use kreisnetz_api::{AllClear, InboxItem, InboxKind, Moment, RecallInfo, UntrustedText, moment_of};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::language::LangMap;
@@ -18,7 +19,7 @@ use crate::QueryView;
 use crate::news::inbox::message_id;
 use crate::resolve::ResolvedEntry;
 use crate::solutions::item::title;
-use kreisnetz_replica::derived::{Objection, Recall, Subject, in_use};
+use kreisnetz_replica::derived::{Objection, Recall, in_use};
 
 /// Maximum number of recalls reported for one entry.
 const RECALLS_MAX: usize = 5;
@@ -42,7 +43,7 @@ impl QueryView {
 
     pub(crate) fn is_release_recalled(
         &self,
-        subject: &Subject,
+        subject: &EntryKey,
         release: &Release,
     ) -> Result<bool, Failure> {
         let objections = self.objections(subject, release)?;
@@ -71,7 +72,7 @@ impl QueryView {
     /// Returns the reason for the newest active recall.
     pub(crate) fn recall_reason(
         &self,
-        subject: &Subject,
+        subject: &EntryKey,
     ) -> Result<Option<UntrustedText>, Failure> {
         for listed in self.list_recalls(subject, &[Release::UNKNOWN]) {
             if let Some((info, _)) = self.read_recall(subject, &listed.slug, "de")?
@@ -84,7 +85,7 @@ impl QueryView {
     }
 
     /// Lists the active and the recently lifted recalls that matter most to a user of `releases`.
-    fn list_recalls(&self, subject: &Subject, releases: &[Release]) -> Vec<Listed> {
+    fn list_recalls(&self, subject: &EntryKey, releases: &[Release]) -> Vec<Listed> {
         let is_relevant =
             |recall: &Recall| releases.iter().any(|release| recall.names_release(release));
         let recent = Some(self.today().saturating_sub(ALL_CLEAR_DAYS.days()));
@@ -104,7 +105,7 @@ impl QueryView {
         let mut listed = Vec::new();
         for recall in recalls.into_iter().take(RECALLS_MAX) {
             listed.push(Listed {
-                slug: recall.entry.1.clone(),
+                slug: recall.entry.slug.clone(),
                 is_relevant: is_relevant(recall),
             });
         }
@@ -115,15 +116,15 @@ impl QueryView {
     /// blocked.
     fn read_recall(
         &self,
-        subject: &Subject,
+        subject: &EntryKey,
         slug: &Slug,
         lang: &str,
     ) -> Result<Option<(RecallInfo, Moment)>, Failure> {
         let mut recalls = self.derived.recalls_of(subject, &self.membership);
-        let Some(recall) = recalls.find(|recall| recall.entry.1 == *slug) else {
+        let Some(recall) = recalls.find(|recall| recall.entry.slug == *slug) else {
             return Ok(None);
         };
-        let Some(known) = self.derived.publisher(&recall.entry.0) else {
+        let Some(known) = self.derived.publisher(&recall.entry.publisher) else {
             return Ok(None);
         };
         let Some(live) = self.stored_entry(known, slug)? else {
@@ -140,7 +141,7 @@ impl QueryView {
         };
         let day = |date: Option<jiff::civil::Date>| date.map_or(at.day(), Into::into);
         let info = RecallInfo {
-            reference: self.qualified_name(&subject.0, &subject.1),
+            reference: self.qualified_name(&subject.publisher, &subject.slug),
             title: self
                 .live_entry(subject)?
                 .map(|found| self.title(&found, lang)),
@@ -180,7 +181,7 @@ impl QueryView {
         let adoptions = derived.adoptions_by(own);
         for (subject, adoption) in adoptions.filter(|(_, adoption)| adoption.stage != Stage::Ended)
         {
-            let about = (own, adoption.slug.clone());
+            let about = EntryKey::new(own, adoption.slug.clone());
             items.extend(self.user_messages(
                 subject,
                 &self.held_releases(subject),
@@ -198,7 +199,7 @@ impl QueryView {
         Ok(items)
     }
 
-    fn held_releases(&self, subject: &Subject) -> Vec<Release> {
+    fn held_releases(&self, subject: &EntryKey) -> Vec<Release> {
         let held = self.derived.holdings.of_entry(subject, &self.derived);
         held.into_iter().map(|holding| holding.release()).collect()
     }
@@ -206,12 +207,12 @@ impl QueryView {
     /// Returns a message for each recall of `subject`, of which our entry `about` uses `releases`.
     fn user_messages(
         &self,
-        subject: &Subject,
+        subject: &EntryKey,
         releases: &[Release],
-        about: &Subject,
+        about: &EntryKey,
         lang: &str,
     ) -> Result<Vec<InboxItem>, Failure> {
-        if subject.0 == self.membership.own {
+        if subject.publisher == self.membership.own {
             return Ok(Vec::new());
         }
 
@@ -228,7 +229,7 @@ impl QueryView {
                 // The id stays, so that an update does not make the recall news again.
                 item.what = InboxKind::RecallOther;
             }
-            item.about = Some(self.qualified_name(&about.0, &about.1));
+            item.about = Some(self.qualified_name(&about.publisher, &about.slug));
             items.push(item);
         }
         Ok(items)
@@ -238,14 +239,14 @@ impl QueryView {
     /// longer be read.
     pub(crate) fn recall_message(
         &self,
-        subject: &Subject,
+        subject: &EntryKey,
         slug: &Slug,
         since: Moment,
         lang: &str,
     ) -> Result<InboxItem, Failure> {
         let (recall, at) = self.read_recall(subject, slug, lang)?.unzip();
-        let name = self.qualified_name(&subject.0, &subject.1);
-        let known = self.derived.publisher(&subject.0);
+        let name = self.qualified_name(&subject.publisher, &subject.slug);
+        let known = self.derived.publisher(&subject.publisher);
 
         let mut item = InboxItem {
             next: SuggestedCommand::new(["show", &name, "--versions"]),

@@ -18,6 +18,7 @@ use kreisnetz_api::{ExportRequest, Publisher};
 use kreisnetz_api::{InboxItem, TaskData, TaskRequest, TasksData, TasksRequest};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_catalog::admission::Register;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::schema::{self, Listing};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::PublisherId;
@@ -97,7 +98,9 @@ fn listed_leaves(view: &QueryView, publisher: PublisherId) -> Result<Vec<Leaf>, 
     leaves.retain(|leaf| {
         leaf.entry().is_some()
             && require_listed(leaf.kind()).is_ok()
-            && !view.membership.blocks(&(publisher, leaf.slug().clone()))
+            && !view
+                .membership
+                .blocks(&EntryKey::new(publisher, leaf.slug().clone()))
     });
     Ok(leaves)
 }
@@ -150,7 +153,7 @@ impl PublicView {
     /// entries, and the members that depend on their vouches.
     fn omitted_publishers(&self) -> Result<BTreeSet<PublisherId>, Failure> {
         let mut publishers = BTreeSet::new();
-        for (publisher, slug) in self.view.membership.hidden() {
+        for EntryKey { publisher, slug } in self.view.membership.hidden() {
             let leaf = self
                 .view
                 .reader
@@ -190,7 +193,7 @@ impl PublicView {
                 .as_ref()
                 .zip(asset.files.as_ref())
                 .is_some_and(|(offer, files)| {
-                    offer.includes(files, files.subject.0 == self.view.operator)
+                    offer.includes(files, files.subject.publisher == self.view.operator)
                 });
         if !is_offered {
             return Err(ErrorCode::NotFound.into());
@@ -317,7 +320,7 @@ impl PageSource for PublicView {
             .filter(|id| *id != self.view.operator)?;
         let found = self
             .view
-            .live_entry(&(id, NODE_SLUG.parse().ok()?))
+            .live_entry(&EntryKey::new(id, NODE_SLUG.parse().ok()?))
             .ok()??;
         Some(found.entry.node()?.page()?.into())
     }

@@ -8,13 +8,14 @@ use std::time::Duration;
 use kreisnetz_api::health::{CheckId, Checks, Component, no_peers_remedy};
 use kreisnetz_api::i18n::{Value, ago, instant, msg};
 use kreisnetz_api::{KeysStatus, moment_of};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_home::clock::ClockComparison;
 use kreisnetz_home::{Home, SpaceLevel};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_identity::Timestamp;
 use kreisnetz_protocol::Behind;
-use kreisnetz_replica::derived::{KnownPublisher, Subject};
+use kreisnetz_replica::derived::KnownPublisher;
 use kreisnetz_replica::index::IndexState;
 
 use crate::monitoring::status::Disk;
@@ -193,8 +194,8 @@ impl QueryView {
     }
 
     fn check_version(&self, checks: &mut Checks, node: Option<&RuntimeStatus>) {
-        let is_searched = |subject: &&Subject| {
-            self.membership.is_member_or_own(&subject.0) && !self.membership.blocks(subject)
+        let is_searched = |subject: &&EntryKey| {
+            self.membership.is_member_or_own(&subject.publisher) && !self.membership.blocks(subject)
         };
         let entries: Vec<_> = self
             .derived
@@ -202,7 +203,12 @@ impl QueryView {
             .iter()
             .filter(is_searched)
             .collect();
-        let names = self.names(&entries.iter().map(|(id, _)| *id).collect());
+        let names = self.names(
+            &entries
+                .iter()
+                .map(|EntryKey { publisher: id, .. }| *id)
+                .collect(),
+        );
         let entries = entries.len();
         let statements = node.map_or(0, |node| node.network.left_out);
         if entries + statements > 0 {
@@ -295,7 +301,7 @@ impl QueryView {
                 .is_some_and(|since| self.now.since(*since) >= BEHIND_MAX.as_secs())
         };
         let overdue: BTreeSet<_> = adoptions
-            .map(|((publisher, _), _)| *publisher)
+            .map(|(EntryKey { publisher, .. }, _)| *publisher)
             .filter(is_overdue)
             .collect();
         if !overdue.is_empty() {

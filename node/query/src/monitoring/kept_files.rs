@@ -6,6 +6,7 @@ use kreisnetz_api::KeptFiles;
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_blobs::{FileSet, Kept, Purpose};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::Digest;
 use kreisnetz_replica::derived::visits::{self, Visit};
@@ -166,7 +167,9 @@ impl QueryView {
         let own = self.membership.own;
         self.derived
             .adoptions_by(own)
-            .filter(|(_, adoption)| adoption.stage != Stage::Ended && adoption.target.0 != own)
+            .filter(|(_, adoption)| {
+                adoption.stage != Stage::Ended && adoption.target.publisher != own
+            })
             .filter_map(|(_, adoption)| self.derived.holdings.adopted_files(adoption))
             .map(|set| set.id())
             .collect()
@@ -193,7 +196,7 @@ impl QueryView {
     /// Whether the current version of its entry names the set.
     fn is_on_offer(&self, set: &FileSet) -> bool {
         let found = self
-            .live_entry(&(set.publisher, set.slug.clone()))
+            .live_entry(&EntryKey::new(set.publisher, set.slug.clone()))
             .ok()
             .flatten();
         found.and_then(|found| Some(found.entry.manifest()?.digest())) == Some(set.manifest)

@@ -7,10 +7,10 @@ use std::io::{BufRead, BufReader, ErrorKind};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::{Value, msg};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::{Home, io_failure, open_file};
 use kreisnetz_identity::Digest;
-use kreisnetz_replica::derived::Subject;
 use kreisnetz_replica::derived::erasure::is_erased;
 
 use crate::QueryView;
@@ -23,7 +23,7 @@ impl QueryView {
         let mut record = String::new();
         for (id, _) in self.searched() {
             for leaf in self.reader.leaves(id).map_err(read_failure)? {
-                let subject = (*id, leaf.slug().clone());
+                let subject = EntryKey::new(*id, leaf.slug().clone());
                 if leaf.entry().is_some() && !self.membership.blocks(&subject) {
                     let recalls = self.active_recalls(&subject);
                     record += &format!("{id} {} {recalls}\n", leaf.slug());
@@ -64,24 +64,24 @@ impl QueryView {
                 names.push("…".to_owned());
                 break;
             }
-            names.push(self.qualified_name(&subject.0, &subject.1));
+            names.push(self.qualified_name(&subject.publisher, &subject.slug));
         }
         Ok(names)
     }
 
     /// Whether `subject` was erased, blocked or recalled after a site recorded it with `recalls`.
-    fn is_outdated_in_site(&self, subject: &Subject, recalls: &str) -> Result<bool, Failure> {
+    fn is_outdated_in_site(&self, subject: &EntryKey, recalls: &str) -> Result<bool, Failure> {
         let is_gone = is_erased(&self.reader, subject)?;
         let active = self.active_recalls(subject);
         let has_new_recalls = !active.is_empty() && active != recalls;
         Ok(is_gone || self.membership.blocks(subject) || has_new_recalls)
     }
 
-    fn active_recalls(&self, subject: &Subject) -> String {
+    fn active_recalls(&self, subject: &EntryKey) -> String {
         let recalls = self.derived.recalls_of(subject, &self.membership);
         let active: Vec<_> = recalls
             .filter(|recall| !recall.is_cleared)
-            .map(|recall| (recall.entry.1.as_str(), &recall.versions))
+            .map(|recall| (recall.entry.slug.as_str(), &recall.versions))
             .collect();
         if active.is_empty() {
             return String::new();
@@ -90,8 +90,8 @@ impl QueryView {
     }
 }
 
-fn parse(line: &str) -> Option<(Subject, &str)> {
+fn parse(line: &str) -> Option<(EntryKey, &str)> {
     let mut words = line.split(' ');
-    let subject = (words.next()?.parse().ok()?, words.next()?.parse().ok()?);
+    let subject = EntryKey::new(words.next()?.parse().ok()?, words.next()?.parse().ok()?);
     Some((subject, words.next()?))
 }

@@ -13,6 +13,7 @@ use kreisnetz_api::{
 use kreisnetz_catalog::admission::{
     Membership, MembershipReason, UnmetRequirement, VOUCHES_RECOMMENDED, VouchStatus,
 };
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::{Class, PublisherId};
@@ -93,7 +94,7 @@ impl QueryView {
 
         let mut is_blocked = policy.blocks(&id);
         if let Some(slug) = &slug {
-            let is_hidden = policy.hidden().contains(&(id, slug.clone()));
+            let is_hidden = policy.hidden().contains(&EntryKey::new(id, slug.clone()));
             if !is_hidden && self.reader.leaf(&id, slug).map_err(read_failure)?.is_none() {
                 return Err(Failure::new(
                     ErrorCode::NotFound,

@@ -6,6 +6,7 @@ use kreisnetz_address::{Contact, Invitation};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResult, InvitationData, InvitationRequest};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_replica::address_book::{AddressBook, NODE_SLUG};
 
@@ -84,7 +85,7 @@ impl QueryView {
     fn member_contacts(&self, id: &PublisherId) -> Vec<Contact> {
         let charter = &self.membership.charter;
         let slug = NODE_SLUG.parse().ok();
-        let found = slug.and_then(|slug| self.live_entry(&(*id, slug)).ok().flatten());
+        let found = slug.and_then(|slug| self.live_entry(&EntryKey::new(*id, slug)).ok().flatten());
         let published = found
             .iter()
             .flat_map(|found| AddressBook::nodes(id, &found.entry, charter))

@@ -12,6 +12,7 @@ use kreisnetz_api::{
     VouchersRequest, midnight,
 };
 use kreisnetz_catalog::admission::{LAENDER_MIN, QUORUM, VOUCHES_RECOMMENDED};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_identity::{Digest, Identity, PublisherId};
@@ -53,7 +54,7 @@ impl QueryView {
 
     fn voucher(&self, candidate: &Candidate) -> Result<AskedMember, Failure> {
         let slug = Kind::County.name().parse().map_err(Failure::internal)?;
-        let profile = self.live_entry(&(candidate.id, slug))?;
+        let profile = self.live_entry(&EntryKey::new(candidate.id, slug))?;
         let mut addresses = self.published_addresses(&candidate.id)?;
         if let Some(trustee) = self.membership.charter.trustee(&candidate.id) {
             addresses.extend(trustee.addresses.iter().cloned());

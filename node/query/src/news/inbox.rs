@@ -14,6 +14,7 @@ use kreisnetz_api::{
     UntrustedText, midnight, moment_of,
 };
 use kreisnetz_catalog::{Content, Leaf};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::{Entry, Status};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task;
@@ -25,7 +26,7 @@ use crate::solutions::fair_share;
 use crate::solutions::item::{best_text, title};
 use crate::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{Adoption, KnownPublisher, Row, Subject};
+use kreisnetz_replica::derived::{Adoption, KnownPublisher, Row};
 
 /// Store key for the ids of read messages.
 pub const READ_IDS_KEY: &str = "inbox_read_1";
@@ -121,7 +122,7 @@ impl QueryView {
     pub fn all_messages(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
         let mut items = Vec::new();
         for (subject, adoption) in self.derived.adoptions_by(self.membership.own) {
-            if adoption.stage != Stage::Ended && subject.0 != self.membership.own {
+            if adoption.stage != Stage::Ended && subject.publisher != self.membership.own {
                 items.extend(self.upstream_message(subject, adoption, lang)?);
                 items.extend(self.notices(subject, adoption, lang)?);
             }
@@ -165,7 +166,7 @@ impl QueryView {
                 item.charter = self.charter_notice(item);
             } else if item.what != InboxKind::Questions
                 && let Ok(found) = self.find_entry(&item.reference)
-                && found.subject().0 != self.membership.own
+                && found.subject().publisher != self.membership.own
             {
                 item.contact = self.contact(&found, lang)?;
             }
@@ -185,11 +186,11 @@ impl QueryView {
     /// Returns the message that an adopted entry was changed or withdrawn.
     fn upstream_message(
         &self,
-        subject: &Subject,
+        subject: &EntryKey,
         adoption: &Adoption,
         lang: &str,
     ) -> Result<Option<InboxItem>, Failure> {
-        let (publisher, slug) = subject;
+        let EntryKey { publisher, slug } = subject;
         let Some(leaf) = self.reader.leaf(publisher, slug).map_err(read_failure)? else {
             return Ok(None);
         };
@@ -237,7 +238,7 @@ impl QueryView {
         // The tasks for which we use or plan something, each with the entry that says so.
         let mut tasks = BTreeMap::new();
         for leaf in self.reader.leaves(&id).map_err(read_failure)? {
-            let subject = (id, leaf.slug().clone());
+            let subject = EntryKey::new(id, leaf.slug().clone());
             let name = self.qualified_name(&id, leaf.slug());
             for (known, adoption) in self.adopters_of(&subject) {
                 items.extend(self.new_adoption_message(known, adoption, &leaf, &name, lang)?);
@@ -258,7 +259,7 @@ impl QueryView {
     }
 
     /// Returns the counties that have adopted the entry `subject` itself, and not just its product.
-    fn adopters_of(&self, subject: &Subject) -> Vec<(&KnownPublisher, &Adoption)> {
+    fn adopters_of(&self, subject: &EntryKey) -> Vec<(&KnownPublisher, &Adoption)> {
         if self
             .derived
             .adoptions_of(subject)
@@ -313,7 +314,9 @@ impl QueryView {
         name: &str,
         lang: &str,
     ) -> Result<Option<InboxItem>, Failure> {
-        let Some(live) = self.live_entry(&(adoption.adopter, adoption.slug.clone()))? else {
+        let Some(live) =
+            self.live_entry(&EntryKey::new(adoption.adopter, adoption.slug.clone()))?
+        else {
             return Ok(None);
         };
 
@@ -379,7 +382,7 @@ impl QueryView {
             .derived
             .model
             .targets()
-            .filter(|(publisher, _)| *publisher == own);
+            .filter(|EntryKey { publisher, .. }| *publisher == own);
         let subjects: BTreeSet<_> = used.map(|(subject, _)| subject).chain(published).collect();
 
         for subject in subjects {
@@ -398,7 +401,7 @@ impl QueryView {
     fn referrer_message(
         &self,
         referrer: &Row,
-        subject: &Subject,
+        subject: &EntryKey,
         lang: &str,
     ) -> Result<Option<InboxItem>, Failure> {
         let Some(found) = self.live_entry(&referrer.subject)? else {
@@ -417,11 +420,11 @@ impl QueryView {
             }
             _ => return Ok(None),
         };
-        let about = self.qualified_name(&subject.0, &subject.1);
+        let about = self.qualified_name(&subject.publisher, &subject.slug);
         Ok(Some(self.entry_message(what, &found, &about, lang)))
     }
 
-    fn is_request(&self, subject: &Subject) -> Result<bool, Failure> {
+    fn is_request(&self, subject: &EntryKey) -> Result<bool, Failure> {
         let found = self.live_entry(subject)?;
         Ok(found.is_some_and(|found| found.entry.kind() == Some(Kind::Request)))
     }

@@ -9,6 +9,7 @@ use kreisnetz_api::i18n::{Argument, SuggestedCommand, Value, msg};
 use kreisnetz_api::{
     BlockSource, InboxItem, InboxKind, Moment, UntrustedText, midnight, moment_of,
 };
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_replica::derived::Silence;
 
@@ -17,7 +18,7 @@ use crate::resolve::ResolvedEntry;
 use crate::solutions::usage::maintained_until;
 use kreisnetz_home::clock::day_of;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{Adoption, KnownPublisher, Subject, in_use, successor_chain};
+use kreisnetz_replica::derived::{Adoption, KnownPublisher, in_use, successor_chain};
 
 /// Adopters are warned this many days before maintenance ends.
 const WARNING_DAYS: i32 = 180;
@@ -26,7 +27,7 @@ const LISTED_MAX: usize = 10;
 
 /// Our adoption of an entry that is still published.
 struct LiveAdoption<'a> {
-    subject: &'a Subject,
+    subject: &'a EntryKey,
     adoption: &'a Adoption,
     live: ResolvedEntry<'a>,
     /// When the entry was last changed.
@@ -44,11 +45,11 @@ struct SupportLoss {
 impl QueryView {
     pub(crate) fn notices(
         &self,
-        subject: &Subject,
+        subject: &EntryKey,
         adoption: &Adoption,
         lang: &str,
     ) -> Result<Vec<InboxItem>, Failure> {
-        if adoption.stage == Stage::Ended || subject.0 == self.membership.own {
+        if adoption.stage == Stage::Ended || subject.publisher == self.membership.own {
             return Ok(Vec::new());
         }
         if self.membership.blocks(subject) {
@@ -150,7 +151,7 @@ impl QueryView {
     ) -> InboxItem {
         let live = &used.live;
         // Include the publisher id so that each identity change produces a new message.
-        let key = format!("{} {event}", used.subject.0);
+        let key = format!("{} {event}", used.subject.publisher);
         InboxItem {
             about: Some(self.qualified_name(&used.adoption.adopter, &used.adoption.slug)),
             title: Some(self.title(live, lang)),
@@ -159,7 +160,7 @@ impl QueryView {
     }
 
     /// Returns the latest successor of `subject` that is on offer.
-    fn successor(&self, subject: &Subject) -> Result<Option<Subject>, Failure> {
+    fn successor(&self, subject: &EntryKey) -> Result<Option<EntryKey>, Failure> {
         let chain = successor_chain(&self.derived, &self.reader, subject)?;
         for successor in chain.into_iter().rev() {
             let found = self.valid_entry(&successor)?;
@@ -175,13 +176,13 @@ impl QueryView {
         &self,
         adoption: &Adoption,
         name: &str,
-        successor: &Subject,
+        successor: &EntryKey,
     ) -> SuggestedCommand {
         let own = self.membership.own;
         let end = SuggestedCommand::new(["adopt", name, "--stage", "ended"]);
-        let target = self.qualified_name(&successor.0, &successor.1);
+        let target = self.qualified_name(&successor.publisher, &successor.slug);
         match in_use(&self.derived, own, successor) {
-            None if successor.0 == own => end,
+            None if successor.publisher == own => end,
             None => SuggestedCommand::new(["adopt", &target]),
             Some(other) if other.stage < adoption.stage => {
                 SuggestedCommand::new(["adopt", &target, "--stage", &adoption.stage.to_string()])
@@ -193,10 +194,10 @@ impl QueryView {
     /// Returns a notice if the publisher has recently ended a long silence during our adoption.
     fn return_notice(
         &self,
-        subject: &Subject,
+        subject: &EntryKey,
         adoption: &Adoption,
     ) -> Result<Option<InboxItem>, Failure> {
-        let silence = Silence::read(&self.reader, &subject.0).map_err(read_failure)?;
+        let silence = Silence::read(&self.reader, &subject.publisher).map_err(read_failure)?;
         let is_news = |silence: &Silence| {
             let day = day_of(silence.until);
             self.today() <= day.saturating_add(WARNING_DAYS.days()) && adoption.since <= Some(day)
@@ -205,9 +206,9 @@ impl QueryView {
             return Ok(None);
         };
 
-        let name = self.qualified_name(&subject.0, &subject.1);
+        let name = self.qualified_name(&subject.publisher, &subject.slug);
         let since = day_of(since);
-        let known = self.derived.publisher(&subject.0);
+        let known = self.derived.publisher(&subject.publisher);
         Ok(Some(InboxItem {
             about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
             next: SuggestedCommand::new(["show", &name]),
@@ -222,8 +223,12 @@ impl QueryView {
         }))
     }
 
-    fn blocked_notice(&self, subject: &Subject, adoption: &Adoption) -> Result<InboxItem, Failure> {
-        let (publisher, slug) = subject;
+    fn blocked_notice(
+        &self,
+        subject: &EntryKey,
+        adoption: &Adoption,
+    ) -> Result<InboxItem, Failure> {
+        let EntryKey { publisher, slug } = subject;
         let charter = &self.membership.charter;
         let by_charter =
             charter.blocked.contains(publisher) || charter.blocks_entry(publisher, slug);
@@ -253,17 +258,17 @@ impl QueryView {
     /// Returns a notice if the entry's publisher is no longer a member or was replaced.
     fn unavailable_notice(
         &self,
-        subject: &Subject,
+        subject: &EntryKey,
         adoption: &Adoption,
     ) -> Result<Option<InboxItem>, Failure> {
-        let Some(known) = self.derived.publisher(&subject.0) else {
+        let Some(known) = self.derived.publisher(&subject.publisher) else {
             return Ok(None);
         };
         let leaf = self
             .reader
-            .leaf(&subject.0, &subject.1)
+            .leaf(&subject.publisher, &subject.slug)
             .map_err(read_failure)?;
-        let is_gone = if self.membership.is_member_or_own(&subject.0) {
+        let is_gone = if self.membership.is_member_or_own(&subject.publisher) {
             let has_moved = adoption.target != *subject;
             has_moved && known.head.is_some() && leaf.is_none()
         } else {
@@ -274,16 +279,16 @@ impl QueryView {
             return Ok(None);
         }
 
-        let name = self.qualified_name(&subject.0, &subject.1);
+        let name = self.qualified_name(&subject.publisher, &subject.slug);
         // Membership changes have no date, so use the time at which the old publisher last signed a
         // head.
         let signed = self
             .derived
-            .publisher(&adoption.target.0)
+            .publisher(&adoption.target.publisher)
             .and_then(KnownPublisher::last_signed);
         let at = signed.map(moment_of).or(adoption.modified.map(midnight));
         let at = at.unwrap_or(self.as_of);
-        let key = adoption.target.0.to_string();
+        let key = adoption.target.publisher.to_string();
         let about = self.qualified_name(&adoption.adopter, &adoption.slug);
         Ok(Some(InboxItem {
             next: SuggestedCommand::new(["show", &about]),
@@ -340,7 +345,7 @@ impl QueryView {
     }
 
     /// Returns the email addresses of the other adopters, those in operation first.
-    fn other_adopter_emails(&self, subject: &Subject) -> Result<Vec<UntrustedText>, Failure> {
+    fn other_adopter_emails(&self, subject: &EntryKey) -> Result<Vec<UntrustedText>, Failure> {
         let solution = self.solutions().of_entry(subject);
         let mut counted = solution.users();
         counted.retain(|one| {

@@ -7,8 +7,9 @@ use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{
     HeldRelease, InboxItem, InboxKind, Moment, UNKNOWN_VERSION, UntrustedText, moment_of,
 };
+use kreisnetz_entries::EntryKey;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_replica::derived::{Holding, Objection, Subject};
+use kreisnetz_replica::derived::{Holding, Objection};
 
 use crate::QueryView;
 
@@ -26,11 +27,11 @@ impl QueryView {
     /// builds on.
     pub(crate) fn unresolved_about(
         &self,
-        subject: &Subject,
+        subject: &EntryKey,
         lang: &str,
     ) -> Result<Vec<InboxItem>, Failure> {
         let mut subjects = vec![subject.clone()];
-        if subject.0 == self.membership.own
+        if subject.publisher == self.membership.own
             && let Some(row) = self.derived.model.row(subject)
         {
             subjects.extend(self.derived.bases_of(row));
@@ -45,7 +46,7 @@ impl QueryView {
     pub(crate) fn add_warnings(
         &self,
         items: &mut Vec<InboxItem>,
-        is_wanted: impl Fn(&Subject) -> bool,
+        is_wanted: impl Fn(&EntryKey) -> bool,
         lang: &str,
     ) -> Result<(), Failure> {
         for (subject, holding) in self.derived.holdings.iter() {
@@ -77,7 +78,7 @@ impl QueryView {
     }
 
     /// Returns the version of `subject` that is on offer, if nothing speaks against it.
-    fn unaffected_version(&self, subject: &Subject) -> Result<Option<UntrustedText>, Failure> {
+    fn unaffected_version(&self, subject: &EntryKey) -> Result<Option<UntrustedText>, Failure> {
         let Some(live) = self.live_entry(subject)? else {
             return Ok(None);
         };
@@ -93,7 +94,7 @@ impl QueryView {
 
     fn cause_message(
         &self,
-        subject: &Subject,
+        subject: &EntryKey,
         cause: &Objection,
         since: Moment,
         lang: &str,
@@ -107,7 +108,7 @@ impl QueryView {
                 InboxKind::Blocked
             }
         };
-        let known = self.derived.publisher(&subject.0);
+        let known = self.derived.publisher(&subject.publisher);
         Ok(InboxItem {
             next: SuggestedCommand::new(["help", "resolve"]),
             ..self.message(kind, &self.current_name(subject), known, since, "")
@@ -120,7 +121,7 @@ impl QueryView {
     /// # Errors
     ///
     /// `not_found` if nothing of that name is recorded.
-    pub fn holdings_to_resolve(&self, text: &str) -> Result<Vec<(Subject, Holding)>, Failure> {
+    pub fn holdings_to_resolve(&self, text: &str) -> Result<Vec<(EntryKey, Holding)>, Failure> {
         let (name, version) = match text.split_once('@') {
             Some((name, version)) => (name, Some(version)),
             None => (text, None),
@@ -160,7 +161,7 @@ impl QueryView {
     }
 
     /// Returns all holdings of the entry or the publisher `name`. Both may be blocked or gone.
-    pub fn holdings_named(&self, name: &str) -> Vec<(Subject, Holding)> {
+    pub fn holdings_named(&self, name: &str) -> Vec<(EntryKey, Holding)> {
         let (county, slug) = match name.split_once('/') {
             Some((county, slug)) => (county, Some(slug)),
             None => (name, None),
@@ -175,16 +176,16 @@ impl QueryView {
         self.derived
             .holdings
             .iter()
-            .filter(|(held, _)| slug.is_none_or(|slug| slug == held.1.as_str()))
+            .filter(|(held, _)| slug.is_none_or(|slug| slug == held.slug.as_str()))
             .filter(|(held, _)| {
-                is_named(&held.0) || is_named(&self.derived.resolve_subject(held).0)
+                is_named(&held.publisher) || is_named(&self.derived.resolve_subject(held).publisher)
             })
             .map(|(subject, holding)| (subject.clone(), holding.clone()))
             .collect()
     }
 
     /// Describes `holdings`, each release once.
-    pub fn describe_holdings(&self, holdings: &[(Subject, Holding)]) -> Vec<HeldRelease> {
+    pub fn describe_holdings(&self, holdings: &[(EntryKey, Holding)]) -> Vec<HeldRelease> {
         let mut releases = Vec::new();
         for (subject, holding) in holdings {
             let release = HeldRelease {
@@ -199,8 +200,8 @@ impl QueryView {
         releases
     }
 
-    fn current_name(&self, subject: &Subject) -> String {
-        let (publisher, slug) = self.derived.resolve_subject(subject);
+    fn current_name(&self, subject: &EntryKey) -> String {
+        let EntryKey { publisher, slug } = self.derived.resolve_subject(subject);
         self.qualified_name(&publisher, &slug)
     }
 }

@@ -6,10 +6,11 @@
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task::Task;
 use kreisnetz_entries::vocabulary::{AssetType, Stage};
-use kreisnetz_replica::derived::{Key, Row, Solution, SolutionId, Solutions, Subject, Use};
+use kreisnetz_replica::derived::{Key, Row, Solution, SolutionId, Solutions, Use};
 use kreisnetz_search::{Match, SearchResults, Tier};
 
 use crate::QueryView;
@@ -160,7 +161,7 @@ impl QueryView {
     }
 
     /// Lets each solution inherit the matches of its adoptions, services, material and reports.
-    fn pass_to_roots<'a>(&'a self, candidates: &mut BTreeMap<&'a Subject, Candidate<'a>>) {
+    fn pass_to_roots<'a>(&'a self, candidates: &mut BTreeMap<&'a EntryKey, Candidate<'a>>) {
         let mut lineage = Lineage {
             solutions: self.solutions(),
             described: BTreeMap::new(),

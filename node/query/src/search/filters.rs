@@ -10,10 +10,10 @@ use kreisnetz_api::facets::{FACETS, FAMILIES, Facet};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::search_limits::FILTER_VALUES_MAX;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::schema::licence::{self, Family};
 use kreisnetz_entries::text::slugify;
 use kreisnetz_entries::{lenient, vocabulary};
-use kreisnetz_replica::derived::Subject;
 use serde_json::Value;
 
 use crate::QueryView;
@@ -34,7 +34,7 @@ pub(crate) struct Filters {
     pub(crate) licences: Vec<LicenceFilter>,
     pub(crate) updated_since: Option<Date>,
     /// The entries that stand for the uses of a publisher. A hit must be one of them.
-    pub(crate) adopted_by: Option<BTreeSet<Subject>>,
+    pub(crate) adopted_by: Option<BTreeSet<EntryKey>>,
     /// How many counties must use the solution.
     pub(crate) min_adopters: usize,
     pub(crate) has: Vec<Has>,

@@ -2,6 +2,7 @@
 
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, msg};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_replica::derived::Row;
 use kreisnetz_replica::index::{IndexState, IndexView};
 use kreisnetz_search::limits::{QUERY_BYTES_MAX, QUERY_WORDS_MAX};
@@ -49,7 +50,9 @@ impl QueryView {
             text: text.to_owned(),
             allowed_publishers: Some(self.searched().map(|(id, _)| *id.as_bytes()).collect()),
             excluded: blocked
-                .map(|(publisher, slug)| DocumentId::new(publisher.as_bytes(), slug.as_str()))
+                .map(|EntryKey { publisher, slug }| {
+                    DocumentId::new(publisher.as_bytes(), slug.as_str())
+                })
                 .collect(),
         };
         Ok(WordMatches {

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::mem::discriminant;
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::{PublisherId, Timestamp};
 use kreisnetz_replica::derived::{KnownPublisher, Row, SolutionId};
@@ -149,7 +150,7 @@ impl<'a> Ranker<'a> {
             slug.or_insert_with(|| one.known.slug());
         }
         ranked.sort_by_cached_key(|one| {
-            let (publisher, slug) = &one.row.subject;
+            let EntryKey { publisher, slug } = &one.row.subject;
             (Reverse(one.key), &slugs[publisher], slug)
         });
 

@@ -30,7 +30,7 @@ impl QueryView {
             // The publisher of a withdrawn entry still needs to see its adopters.
             Err(failure) if failure.code() == ErrorCode::Withdrawn => {
                 let subject = self.subject(&request.reference)?;
-                let reference = self.qualified_name(&subject.0, &subject.1);
+                let reference = self.qualified_name(&subject.publisher, &subject.slug);
                 let solution = self.solutions().of_entry(&subject);
                 (Some(solution), reference, CostSummary::default())
             }

@@ -4,6 +4,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
     ApiResult, CountyData, CountyRequest, PublisherRequest, ShowData, ShowRequest,
 };
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_identity::PublisherId;
 
@@ -38,7 +39,7 @@ impl QueryView {
 
     fn county_profile(&self, id: PublisherId, lang: &str) -> Result<Option<ShowData>, Failure> {
         let slug = Kind::County.name().parse().map_err(Failure::internal)?;
-        let row = self.derived.model.row(&(id, slug));
+        let row = self.derived.model.row(&EntryKey::new(id, slug));
         let Some(row) =
             row.filter(|row| row.kind == Some(Kind::County) && self.solutions().is_visible(row))
         else {

@@ -5,6 +5,7 @@ use kreisnetz_api::i18n::{Language, Message, msg};
 use kreisnetz_api::{
     AdoptionCounts, ApiResponse, Document, FileCounts, Freshness, UntrustedText, moment_of,
 };
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::language::LangMap;
 use kreisnetz_entries::vocabulary::{AssetType, MAIN_ROLES, Stage, State};
@@ -82,8 +83,14 @@ impl QueryView {
         language: &str,
     ) -> Option<(Message, Message)> {
         let adoption = found.entry.adoption()?;
-        let (provider, slug) = self.derived.resolve(adoption.about()?);
-        let adopted = self.live_entry(&(provider, slug.clone())).ok().flatten();
+        let EntryKey {
+            publisher: provider,
+            slug,
+        } = self.derived.resolve(adoption.about()?);
+        let adopted = self
+            .live_entry(&EntryKey::new(provider, slug.clone()))
+            .ok()
+            .flatten();
         let name = adopted.map_or_else(
             || self.qualified_name(&provider, &slug).into(),
             |adopted| title(&adopted.entry, language),

@@ -3,8 +3,9 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Day, Mirror, Warning, WarningKind};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::Entry;
-use kreisnetz_replica::derived::{Row, Solution, Subject};
+use kreisnetz_replica::derived::{Row, Solution};
 
 use crate::QueryView;
 use crate::resolve::ResolvedEntry;
@@ -17,7 +18,7 @@ impl QueryView {
     }
 
     /// Returns the mirror that stands for the product which the adoption `subject` names.
-    pub(crate) fn adopted_mirror(&self, subject: &Subject) -> Option<&Row> {
+    pub(crate) fn adopted_mirror(&self, subject: &EntryKey) -> Option<&Row> {
         let row = self
             .derived
             .model

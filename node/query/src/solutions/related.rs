@@ -4,10 +4,11 @@
 
 use kreisnetz_api::Related;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_entries::vocabulary::{AssetType, PAPER_ROLES};
-use kreisnetz_replica::derived::{Key, Row, Solution, Subject};
+use kreisnetz_replica::derived::{Key, Row, Solution};
 
 use crate::QueryView;
 use crate::resolve::ResolvedEntry;
@@ -72,7 +73,7 @@ impl QueryView {
     }
 
     /// Looks up an entry that is valid and current.
-    fn listable_entry(&self, subject: &Subject) -> Result<Option<ResolvedEntry<'_>>, Failure> {
+    fn listable_entry(&self, subject: &EntryKey) -> Result<Option<ResolvedEntry<'_>>, Failure> {
         let found = self.valid_entry(subject)?;
         Ok(found.filter(|found| !self.is_expired(found) && !found.entry.is_discontinued()))
     }

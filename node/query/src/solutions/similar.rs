@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{CountySize, DistanceComponents, SimilarCounty};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::county::County;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::similarity::{Distance, Profile};
@@ -21,7 +22,7 @@ impl QueryView {
     /// Returns the population that a publisher states, or else that of the official list.
     pub(crate) fn inhabitants(&self, known: &KnownPublisher) -> Result<Option<u64>, Failure> {
         let slug = Kind::County.name().parse().map_err(Failure::internal)?;
-        let entry = self.live_entry(&(known.identity.publisher(), slug))?;
+        let entry = self.live_entry(&EntryKey::new(known.identity.publisher(), slug))?;
         let stated = entry.and_then(|found| found.entry.county()?.population());
         Ok(stated.or(known.county().map(County::population)))
     }

@@ -6,6 +6,7 @@ use kreisnetz_api::{
     AdoptersRequest, AdoptionsRequest, InboxItem, InboxKind, InboxRequest, ProviderState,
     ShowRequest,
 };
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_wording::notices;
 use serde_json::json;
@@ -198,7 +199,7 @@ fn blocked_entry_is_not_reported_as_withdrawn() {
         } else {
             terms
                 .blocked_entries
-                .insert((uelzen, "kuubu".parse().unwrap()));
+                .insert(EntryKey::new(uelzen, "kuubu".parse().unwrap()));
         }
         world
             .store

@@ -26,7 +26,7 @@ fn adopted(members: &[&'static str]) -> (World, EntryRef) {
 }
 
 fn target(world: &World, reference: &EntryRef) -> PublisherId {
-    world.derived().resolve(reference).0
+    world.derived().resolve(reference).publisher
 }
 
 fn show(world: &World, reference: &str) -> ShowData {

@@ -20,6 +20,7 @@ use kreisnetz_bundle::{
 };
 use kreisnetz_catalog::admission::{Profile, Register};
 use kreisnetz_catalog::{CatalogError, Chain, Delta, Head, Leaf, LeafTree, Ranked, VerifiedUpdate};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::{Slug, Vouch};
@@ -369,8 +370,8 @@ impl<'a> Importer<'a> {
             let named = charter
                 .blocked_entries
                 .iter()
-                .filter(|(id, _)| id == publisher);
-            blocked.extend(named.map(|(_, slug)| slug.clone()));
+                .filter(|EntryKey { publisher: id, .. }| id == publisher);
+            blocked.extend(named.map(|EntryKey { slug, .. }| slug.clone()));
         }
         Ok(blocked)
     }
@@ -379,10 +380,15 @@ impl<'a> Importer<'a> {
     fn unblocked_slugs(&self, publisher: &PublisherId) -> BTreeSet<&Slug> {
         let omitted = self.snapshot.derived.omitted.iter();
         omitted
-            .filter(|(id, slug)| {
-                id == publisher && !self.snapshot.membership.charter.blocks_entry(id, slug)
-            })
-            .map(|(_, slug)| slug)
+            .filter(
+                |EntryKey {
+                     publisher: id,
+                     slug,
+                 }| {
+                    id == publisher && !self.snapshot.membership.charter.blocks_entry(id, slug)
+                },
+            )
+            .map(|EntryKey { slug, .. }| slug)
             .collect()
     }
 

@@ -4,13 +4,12 @@
 //! [`Solution`](super::Solution).
 
 use jiff::civil::Date;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::{Digest, PublisherId};
 use serde::{Deserialize, Serialize};
-
-use super::Subject;
 
 /// A county's statement about its use of an entry.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
@@ -23,7 +22,7 @@ pub struct Adoption {
     /// The modification date stated in the entry.
     pub modified: Option<Date>,
     /// The adopted entry, as named in the adoption. For the use of a product, the adoption itself.
-    pub target: Subject,
+    pub target: EntryKey,
     /// The version in use, if the adopter published it. Few do.
     version: Option<Box<VersionInUse>>,
     pub stage: Stage,
@@ -72,8 +71,8 @@ impl Adoption {
         }
 
         let target = match about {
-            Some(about) => (about.publisher(), about.slug().clone()),
-            None => (adopter, entry.slug().clone()),
+            Some(about) => EntryKey::new(about.publisher(), about.slug().clone()),
+            None => EntryKey::new(adopter, entry.slug().clone()),
         };
         let version = VersionInUse {
             pin: about.and_then(EntryRef::pin),
@@ -106,6 +105,6 @@ impl Adoption {
 
     /// Whether the adoption names an outside product, and not another publisher's entry.
     pub fn names_product(&self) -> bool {
-        self.target.0 == self.adopter
+        self.target.publisher == self.adopter
     }
 }

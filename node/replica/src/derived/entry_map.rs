@@ -3,11 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::PublisherId;
-
-/// The key of an entry: its publisher and its slug.
-pub type Subject = (PublisherId, Slug);
 
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub(super) struct EntryMap<T>(BTreeMap<PublisherId, Arc<BTreeMap<Slug, T>>>);
@@ -19,15 +17,15 @@ impl<T> Default for EntryMap<T> {
 }
 
 impl<T: Clone> EntryMap<T> {
-    pub(super) fn get(&self, (publisher, slug): &Subject) -> Option<&T> {
+    pub(super) fn get(&self, EntryKey { publisher, slug }: &EntryKey) -> Option<&T> {
         self.0.get(publisher)?.get(slug)
     }
 
-    pub(super) fn insert(&mut self, (publisher, slug): Subject, value: T) {
+    pub(super) fn insert(&mut self, EntryKey { publisher, slug }: EntryKey, value: T) {
         Arc::make_mut(self.0.entry(publisher).or_default()).insert(slug, value);
     }
 
-    pub(super) fn remove(&mut self, (publisher, slug): &Subject) -> Option<T> {
+    pub(super) fn remove(&mut self, EntryKey { publisher, slug }: &EntryKey) -> Option<T> {
         let catalog = self
             .0
             .get_mut(publisher)

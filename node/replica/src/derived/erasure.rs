@@ -8,10 +8,11 @@ use std::collections::BTreeSet;
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_catalog::{BLOCKED_REASON, is_erasure};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_store::StoreReader;
 
-use super::{MembershipView, Subject};
+use super::MembershipView;
 use kreisnetz_home::store::read_failure;
 
 /// Whether withdrawing an entry for this `reason` also deletes its stored content.
@@ -20,24 +21,27 @@ pub fn is_deletion(reason: &str) -> bool {
 }
 
 /// Whether an entry has been erased by its publisher.
-pub fn is_erased(reader: &StoreReader, (publisher, slug): &Subject) -> Result<bool, Failure> {
+pub fn is_erased(
+    reader: &StoreReader,
+    EntryKey { publisher, slug }: &EntryKey,
+) -> Result<bool, Failure> {
     let leaf = reader.leaf(publisher, slug).map_err(read_failure)?;
     Ok(leaf.is_some_and(|leaf| leaf.is_erased()))
 }
 
 impl MembershipView {
     /// Whether an entry is blocked, by itself or with its whole catalog.
-    pub fn blocks(&self, subject: &Subject) -> bool {
-        self.blocks_entry(subject) || self.blocks_catalog(&subject.0)
+    pub fn blocks(&self, subject: &EntryKey) -> bool {
+        self.blocks_entry(subject) || self.blocks_catalog(&subject.publisher)
     }
 
     /// Whether an entry is blocked by itself, by the charter or by the local policy.
-    pub fn blocks_entry(&self, subject: &Subject) -> bool {
+    pub fn blocks_entry(&self, subject: &EntryKey) -> bool {
         self.charter.blocked_entries.contains(subject) || self.hidden().contains(subject)
     }
 
     /// Returns the entries that the local policy hides. They are still stored and replicated.
-    pub fn hidden(&self) -> &BTreeSet<Subject> {
+    pub fn hidden(&self) -> &BTreeSet<EntryKey> {
         self.register.policy().hidden()
     }
 
@@ -47,12 +51,12 @@ impl MembershipView {
     }
 
     /// Fails if the entry is blocked. `name` is shown in the error.
-    pub fn require_unblocked(&self, subject: &Subject, name: &str) -> Result<(), Failure> {
+    pub fn require_unblocked(&self, subject: &EntryKey, name: &str) -> Result<(), Failure> {
         let blocked =
             |message| Failure::new(ErrorCode::Blocked, message).with_cause(Cause::BlockedEntry);
-        if self.blocks_catalog(&subject.0) {
+        if self.blocks_catalog(&subject.publisher) {
             let publisher = name.split('/').next().unwrap_or(name);
-            Err(self.admission_failure(&subject.0, publisher))
+            Err(self.admission_failure(&subject.publisher, publisher))
         } else if self.charter.blocked_entries.contains(subject) {
             Err(blocked(msg!("error-blocked-entry", ref = name)))
         } else if self.hidden().contains(subject) {

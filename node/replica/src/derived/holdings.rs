@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_blobs::FileSet;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::release::Release;
@@ -15,7 +16,7 @@ use kreisnetz_identity::{Digest, Timestamp};
 use kreisnetz_store::StoreReader;
 use serde::{Deserialize, Serialize};
 
-use super::{Adoption, Subject, VersionInUse};
+use super::{Adoption, VersionInUse};
 
 /// Maximum number of holdings of one entry.
 pub const HOLDINGS_MAX: usize = 16;
@@ -182,10 +183,10 @@ impl Holding {
 
 /// The holdings of each entry, the oldest first. An entry is named by the identity that signed it.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
-pub struct Holdings(pub(super) BTreeMap<Subject, Vec<Holding>>);
+pub struct Holdings(pub(super) BTreeMap<EntryKey, Vec<Holding>>);
 
 impl Holdings {
-    pub fn iter(&self) -> impl Iterator<Item = (&Subject, &Holding)> {
+    pub fn iter(&self) -> impl Iterator<Item = (&EntryKey, &Holding)> {
         let entries = self.0.iter();
         entries.flat_map(|(subject, all)| all.iter().map(move |holding| (subject, holding)))
     }
@@ -198,7 +199,7 @@ impl Holdings {
 
     /// Returns the files that `adoption` keeps, if they are known. Their entry may be gone.
     pub fn adopted_files(&self, adoption: &Adoption) -> Option<FileSet> {
-        let (publisher, slug) = adoption.target.clone();
+        let EntryKey { publisher, slug } = adoption.target.clone();
         Some(FileSet {
             publisher,
             slug,
@@ -222,7 +223,7 @@ impl Holdings {
     }
 
     /// Adds a holding, unless it is recorded already.
-    pub fn add(&mut self, subject: &Subject, new: &Holding) {
+    pub fn add(&mut self, subject: &EntryKey, new: &Holding) {
         let all = self.0.entry(subject.clone()).or_default();
         if let Some(known) = all.iter_mut().find(|known| known.has_same_content(new)) {
             known.has_files |= new.has_files;
@@ -243,7 +244,7 @@ impl Holdings {
 
     /// Adds a holding as the one that our adoption means. The earlier one stays until the user says
     /// that it is gone.
-    pub fn adopt(&mut self, subject: &Subject, new: &Holding) {
+    pub fn adopt(&mut self, subject: &EntryKey, new: &Holding) {
         self.add(subject, new);
         let all = self.0.entry(subject.clone()).or_default();
         let adopted = all.iter().position(|known| known.has_same_content(new));

@@ -4,10 +4,11 @@ use std::fs;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_blobs::Purpose;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_home::{Home, SECRET_MODE, io_failure, is_absent, read_file, replace};
 use kreisnetz_identity::Timestamp;
 
-use super::{Holding, Holdings, Subject, in_use};
+use super::{Holding, Holdings, in_use};
 use crate::Snapshot;
 
 /// Maximum size of the file. A holding takes about 250 bytes.
@@ -44,7 +45,7 @@ impl Holdings {
         // After an erasure or a restore, only the blob store knows which files were adopted.
         let kept = kreisnetz_blobs::read_all(&home.blobs()).unwrap_or_default();
         for kept in kept.into_values() {
-            let subject = (kept.set.publisher, kept.set.slug);
+            let subject = EntryKey::new(kept.set.publisher, kept.set.slug);
             if kept.retention.purpose == Purpose::Adopted
                 && let Some([holding]) = holdings.0.get_mut(&subject).map(Vec::as_mut_slice)
             {
@@ -77,7 +78,7 @@ fn read(home: &Home) -> Result<Option<Holdings>, Failure> {
         Err(error) if is_absent(path, &error) => return Ok(None),
         read => read.map_err(|error| io_failure(path, &error))?,
     };
-    match kreisnetz_cbor::decode::<Vec<(Subject, Vec<Holding>)>>(&bytes, FILE_BYTES_MAX) {
+    match kreisnetz_cbor::decode::<Vec<(EntryKey, Vec<Holding>)>>(&bytes, FILE_BYTES_MAX) {
         Ok(list) => Ok(Some(Holdings(list.into_iter().collect()))),
         Err(error) => {
             tracing::warn!(event = "holdings_damaged", path = %path.display(), %error, "the record of the saved releases is damaged");

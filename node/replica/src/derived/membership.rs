@@ -157,7 +157,8 @@ mod tests {
     fn view(policy: Policy, blocked_entry: Option<&str>) -> MembershipView {
         let founders = [Arc::clone(County::new(1).identity())];
         let chain = refounded(&charter("testnet", &founders, 1), |terms| {
-            let blocked = blocked_entry.map(|name| (id(2), slug(name)));
+            let blocked =
+                blocked_entry.map(|name| kreisnetz_entries::EntryKey::new(id(2), slug(name)));
             terms.blocked_entries.extend(blocked);
         });
         let mut register = Register::new(&chain);

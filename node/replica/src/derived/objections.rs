@@ -3,17 +3,18 @@
 use std::collections::BTreeSet;
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::release::Release;
 
+use super::Objection;
 use super::erasure::is_erased;
-use super::{Objection, Subject};
 use crate::Snapshot;
 
 impl Snapshot {
     /// Returns all objections to `release` of the entry `subject`, recalls first.
     pub fn objections(
         &self,
-        subject: &Subject,
+        subject: &EntryKey,
         release: &Release,
     ) -> Result<BTreeSet<Objection>, Failure> {
         // A county's new identity also speaks for what its earlier one has published.
@@ -21,10 +22,10 @@ impl Snapshot {
         let recalls = self.derived.recalls_of(&current, &self.membership);
         let mut objections: BTreeSet<_> = recalls
             .filter(|recall| recall.covers(release))
-            .map(|recall| Objection::Recall(recall.entry.1.clone()))
+            .map(|recall| Objection::Recall(recall.entry.slug.clone()))
             .collect();
 
-        for subject @ (publisher, slug) in BTreeSet::from([subject, &current]) {
+        for subject @ EntryKey { publisher, slug } in BTreeSet::from([subject, &current]) {
             if is_erased(&self.reader, subject)? {
                 objections.insert(Objection::Erasure);
             }

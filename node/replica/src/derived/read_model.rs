@@ -9,12 +9,13 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_identity::PublisherId;
 
 use super::entry_map::EntryMap;
-use super::{Key, Row, Subject};
+use super::{Key, Row};
 
 thread_local! {
     static ROWS_TOUCHED: Cell<u64> = const { Cell::new(0) };
@@ -38,14 +39,14 @@ pub struct ReadModel {
     /// The mirrors of each product that their directories still list.
     mirrors: RowLists<Arc<ProductKey>>,
     /// The rows that refer to each entry.
-    by_target: RowLists<Subject>,
+    by_target: RowLists<EntryKey>,
     by_key: RowLists<Key>,
     /// The targets of those rows whose references a new identity has redirected.
-    redirected: EntryMap<Box<[Subject]>>,
+    redirected: EntryMap<Box<[EntryKey]>>,
 }
 
 impl ReadModel {
-    pub fn row(&self, subject: &Subject) -> Option<&Row> {
+    pub fn row(&self, subject: &EntryKey) -> Option<&Row> {
         touch(1);
         self.rows.get(subject).map(Arc::as_ref)
     }
@@ -66,23 +67,23 @@ impl ReadModel {
     }
 
     /// Returns the entries that some row refers to.
-    pub fn targets(&self) -> impl Iterator<Item = &Subject> {
+    pub fn targets(&self) -> impl Iterator<Item = &EntryKey> {
         self.by_target.0.keys()
     }
 
     /// Returns the current entry for each of [`Row::about`].
-    pub fn targets_of(&self, row: &Row) -> Vec<Subject> {
+    pub fn targets_of(&self, row: &Row) -> Vec<EntryKey> {
         match self.redirected_targets(row) {
             Some(targets) => targets.to_vec(),
             None => named_targets(row),
         }
     }
 
-    pub(super) fn redirected_targets(&self, row: &Row) -> Option<&[Subject]> {
+    pub(super) fn redirected_targets(&self, row: &Row) -> Option<&[EntryKey]> {
         self.redirected.get(&row.subject).map(AsRef::as_ref)
     }
 
-    pub(super) fn referring_to(&self, target: &Subject) -> RowList<'_> {
+    pub(super) fn referring_to(&self, target: &EntryKey) -> RowList<'_> {
         self.by_target.get(target)
     }
 
@@ -100,7 +101,7 @@ impl ReadModel {
     }
 
     /// Adds `row`, whose references lead to `targets`. An earlier row must have been removed.
-    pub(super) fn insert(&mut self, mut row: Row, targets: Vec<Subject>) {
+    pub(super) fn insert(&mut self, mut row: Row, targets: Vec<EntryKey>) {
         if let Some(product) = &mut row.product
             && let Some((shared, _)) = self.by_product.0.get_key_value(&product.0)
         {
@@ -121,7 +122,7 @@ impl ReadModel {
         self.rows.insert(row.subject.clone(), row);
     }
 
-    pub(super) fn remove(&mut self, subject: &Subject) {
+    pub(super) fn remove(&mut self, subject: &EntryKey) {
         let Some(row) = self.rows.remove(subject) else {
             return;
         };
@@ -138,13 +139,13 @@ impl ReadModel {
     }
 
     /// Moves the rows whose references `resolve` now leads to other entries.
-    pub(super) fn redirect(&mut self, resolve: impl Fn(&EntryRef) -> Subject) {
+    pub(super) fn redirect(&mut self, resolve: impl Fn(&EntryRef) -> EntryKey) {
         let mut moved = Vec::new();
         for row in self.rows.values().inspect(|_| touch(1)) {
             if row.about.is_empty() {
                 continue;
             }
-            let targets: Vec<Subject> = row.about.iter().map(&resolve).collect();
+            let targets: Vec<EntryKey> = row.about.iter().map(&resolve).collect();
             if targets != self.targets_of(row) {
                 moved.push((Arc::clone(row), targets));
             }
@@ -156,7 +157,7 @@ impl ReadModel {
         }
     }
 
-    fn link(&mut self, row: &Arc<Row>, targets: Vec<Subject>) {
+    fn link(&mut self, row: &Arc<Row>, targets: Vec<EntryKey>) {
         for target in &targets {
             self.by_target.insert(target.clone(), row);
         }
@@ -173,10 +174,10 @@ impl ReadModel {
     }
 }
 
-fn named_targets(row: &Row) -> Vec<Subject> {
+fn named_targets(row: &Row) -> Vec<EntryKey> {
     let about = row.about.iter();
     about
-        .map(|named| (named.publisher(), named.slug().clone()))
+        .map(|named| EntryKey::new(named.publisher(), named.slug().clone()))
         .collect()
 }
 

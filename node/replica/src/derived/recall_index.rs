@@ -4,18 +4,18 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use jiff::civil::Date;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::release::{Release, THEFT_REASON};
 use kreisnetz_identity::{Digest, PublisherId};
 
-use super::Subject;
 use super::version_names::covers;
 
 /// A publisher's warning not to use some versions of an entry.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Recall {
     /// Key of the `recall` entry.
-    pub entry: Subject,
+    pub entry: EntryKey,
     pub about: EntryRef,
     /// The recalled versions. An empty list means all versions.
     pub versions: Vec<String>,
@@ -32,7 +32,7 @@ impl Recall {
     pub fn from_entry(author: PublisherId, entry: &Entry) -> Option<Self> {
         let view = entry.recall()?;
         Some(Self {
-            entry: (author, entry.slug().clone()),
+            entry: EntryKey::new(author, entry.slug().clone()),
             about: view.about()?,
             versions: view.versions().into_iter().map(str::to_owned).collect(),
             digests: view.digests(),
@@ -73,13 +73,13 @@ impl Recall {
 /// An index of the live recalls from all publishers.
 #[derive(Clone, Debug, Default)]
 pub struct Recalls {
-    by_entry: BTreeMap<Subject, Arc<Recall>>,
-    by_subject: BTreeMap<Subject, Vec<Arc<Recall>>>,
+    by_entry: BTreeMap<EntryKey, Arc<Recall>>,
+    by_subject: BTreeMap<EntryKey, Vec<Arc<Recall>>>,
 }
 
 impl Recalls {
     /// Sets or removes a recall. Call [`Self::linked`] afterwards to update the lookups.
-    pub(super) fn set(&mut self, entry: &Subject, recall: Option<Recall>) {
+    pub(super) fn set(&mut self, entry: &EntryKey, recall: Option<Recall>) {
         match recall {
             Some(recall) => self.by_entry.insert(entry.clone(), Arc::new(recall)),
             None => self.by_entry.remove(entry),
@@ -87,8 +87,8 @@ impl Recalls {
     }
 
     /// Returns a copy of the index with its lookup tables rebuilt.
-    pub(super) fn linked(&self, resolve: impl Fn(&EntryRef) -> Subject) -> Self {
-        let mut by_subject: BTreeMap<Subject, Vec<Arc<Recall>>> = BTreeMap::new();
+    pub(super) fn linked(&self, resolve: impl Fn(&EntryRef) -> EntryKey) -> Self {
+        let mut by_subject: BTreeMap<EntryKey, Vec<Arc<Recall>>> = BTreeMap::new();
         for recall in self.by_entry.values() {
             let subject = resolve(&recall.about);
             by_subject.entry(subject).or_default().push(recall.clone());
@@ -99,7 +99,7 @@ impl Recalls {
         }
     }
 
-    pub(super) fn for_subject(&self, subject: &Subject) -> &[Arc<Recall>] {
+    pub(super) fn for_subject(&self, subject: &EntryKey) -> &[Arc<Recall>] {
         self.by_subject.get(subject).map_or(&[], Vec::as_slice)
     }
 }

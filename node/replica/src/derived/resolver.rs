@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_identity::{Ags, PublisherId};
 
-use super::{KnownPublisher, MembershipView, Subject};
+use super::{KnownPublisher, MembershipView};
 
 #[derive(Clone, Copy)]
 pub(super) struct Resolver<'a> {
@@ -15,9 +16,9 @@ pub(super) struct Resolver<'a> {
 }
 
 impl Resolver<'_> {
-    pub(super) fn resolve(self, reference: &EntryRef) -> Subject {
+    pub(super) fn resolve(self, reference: &EntryRef) -> EntryKey {
         let publisher = self.current_identity(reference.publisher(), reference.ags());
-        (publisher, reference.slug().clone())
+        EntryKey::new(publisher, reference.slug().clone())
     }
 
     /// Returns the current identity of `publisher`. For a non-member, this is the member with the

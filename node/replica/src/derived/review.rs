@@ -4,20 +4,23 @@ use std::collections::BTreeSet;
 
 use kreisnetz_api::Resolution;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::Timestamp;
 use kreisnetz_store::StoreReader;
 
-use super::{Adoption, Derived, Holding, Holdings, Objection, Subject, pinned_entry};
+use super::{Adoption, Derived, Holding, Holdings, Objection, pinned_entry};
 use crate::Snapshot;
 
 impl Holdings {
     /// Returns the holdings of `subject` under all identities of its publisher.
-    pub fn of_entry(&self, subject: &Subject, derived: &Derived) -> Vec<&Holding> {
+    pub fn of_entry(&self, subject: &EntryKey, derived: &Derived) -> Vec<&Holding> {
         let current = derived.resolve_subject(subject);
         self.0
             .iter()
-            .filter(|(held, _)| held.1 == current.1 && derived.resolve_subject(held) == current)
+            .filter(|(held, _)| {
+                held.slug == current.slug && derived.resolve_subject(held) == current
+            })
             .flat_map(|(_, all)| all)
             .collect()
     }
@@ -47,7 +50,7 @@ impl Holdings {
     /// has changed since it was selected stays as it is, because the user has not seen its warning.
     pub fn resolve(
         &mut self,
-        selected: &[(Subject, Holding)],
+        selected: &[(EntryKey, Holding)],
         resolution: Resolution,
         snapshot: &Snapshot,
     ) -> Result<(), Failure> {
@@ -89,7 +92,7 @@ impl Holdings {
     }
 
     /// Gives each entry that we use at least one holding, and returns these entries.
-    pub(super) fn add_used(&mut self, snapshot: &Snapshot) -> Result<BTreeSet<Subject>, Failure> {
+    pub(super) fn add_used(&mut self, snapshot: &Snapshot) -> Result<BTreeSet<EntryKey>, Failure> {
         let derived = &snapshot.derived;
         let own = snapshot.membership.own;
 
@@ -101,7 +104,7 @@ impl Holdings {
                 used.insert(subject.clone());
             }
         }
-        used.retain(|(publisher, _)| *publisher != own);
+        used.retain(|EntryKey { publisher, .. }| *publisher != own);
 
         for subject in &used {
             if !self.0.contains_key(subject) && self.of_entry(subject, derived).is_empty() {
@@ -134,12 +137,12 @@ impl Holdings {
 /// in that time, they would return as new ones and reopen warnings that the user has resolved.
 fn standing_objections(
     snapshot: &Snapshot,
-    subject: &Subject,
+    subject: &EntryKey,
     holding: &Holding,
 ) -> Result<BTreeSet<Objection>, Failure> {
     let mut objections = snapshot.objections(subject, &holding.release())?;
 
-    let (publisher, _) = snapshot.derived.resolve_subject(subject);
+    let EntryKey { publisher, .. } = snapshot.derived.resolve_subject(subject);
     let is_awaited = snapshot.derived.head(&publisher).is_none()
         && !snapshot.membership.blocks_catalog(&publisher);
     if is_awaited {

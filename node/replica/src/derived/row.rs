@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use jiff::civil::Date;
 use kreisnetz_api::facets::OTHER_KINDS;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
@@ -15,7 +16,7 @@ use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_search::DocumentId;
 use serde::{Deserialize, Serialize};
 
-use super::{Adoption, Subject};
+use super::Adoption;
 
 /// Ends each name and each value in [`Row::packed_facets`].
 const SEPARATOR: char = '\n';
@@ -23,7 +24,7 @@ const SEPARATOR: char = '\n';
 /// The summary of one valid entry. It depends on nothing outside the entry's own catalog.
 #[derive(Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Row {
-    pub subject: Subject,
+    pub subject: EntryKey,
     /// The id of the entry's words in the search index.
     pub document: DocumentId,
     /// Sequence number of the head that last changed the entry.
@@ -50,7 +51,7 @@ pub struct Row {
     pub(super) product: Option<SharedKey>,
     pub adoption: Option<Box<Adoption>>,
     pub mirror: Option<Box<Mirrored>>,
-    funding: Box<[Subject]>,
+    funding: Box<[EntryKey]>,
     /// The remaining facets as one string, because a node holds up to 120,000 rows.
     packed_facets: Box<str>,
 }
@@ -77,7 +78,7 @@ pub enum Key {
     /// The id of a task.
     Task(&'static str),
     /// A funding programme.
-    Funding(Subject),
+    Funding(EntryKey),
     /// Any question. Every page looks for the open ones.
     Question,
 }
@@ -103,7 +104,7 @@ impl Row {
         });
 
         Self {
-            subject: (publisher, entry.slug().clone()),
+            subject: EntryKey::new(publisher, entry.slug().clone()),
             document: DocumentId::new(publisher.as_bytes(), entry.slug().as_str()),
             rev,
             kind: entry.kind(),
@@ -125,14 +126,14 @@ impl Row {
             mirror: mirror.map(Box::new),
             funding: entry
                 .funding()
-                .map(|programme| (programme.publisher(), programme.slug().clone()))
+                .map(|programme| EntryKey::new(programme.publisher(), programme.slug().clone()))
                 .collect(),
             packed_facets: packed_facets(entry),
         }
     }
 
     pub const fn publisher(&self) -> &PublisherId {
-        &self.subject.0
+        &self.subject.publisher
     }
 
     pub fn product_key(&self) -> Option<&ProductKey> {

@@ -8,19 +8,20 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::schema;
 use kreisnetz_entries::task::Task;
 use kreisnetz_entries::vocabulary::{ReportType, Stage};
 
 use super::read_model::RowList;
-use super::{Adoption, Amounts, Key, KnownPublisher, Row, Subject};
+use super::{Adoption, Amounts, Key, KnownPublisher, Row};
 use crate::Snapshot;
 
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum SolutionId<'a> {
     Product(&'a ProductKey),
-    Entry(Subject),
+    Entry(EntryKey),
 }
 
 /// The read model as one reader may see it.
@@ -123,7 +124,7 @@ impl<'a> Solutions<'a> {
     }
 
     /// Like [`Self::of_row`], but the entry need not exist.
-    pub fn of_entry(self, subject: &Subject) -> Solution<'a> {
+    pub fn of_entry(self, subject: &EntryKey) -> Solution<'a> {
         match self.snapshot.derived.model.row(subject) {
             Some(row) => self.of_row(row),
             None => self.entry(subject.clone()),
@@ -167,7 +168,7 @@ impl<'a> Solutions<'a> {
         self.solution(SolutionId::Product(key), rows)
     }
 
-    fn entry(self, subject: Subject) -> Solution<'a> {
+    fn entry(self, subject: EntryKey) -> Solution<'a> {
         let rows = self.snapshot.derived.model.referring_to(&subject);
         self.solution(SolutionId::Entry(subject), rows)
     }
@@ -287,10 +288,12 @@ impl<'a> Solution<'a> {
 
     /// Whether `row` adopts an entry of its own county.
     fn is_self_adoption(&self, row: &Row) -> bool {
-        let (Some(adoption), SolutionId::Entry((publisher, _))) = (&row.adoption, &self.id) else {
+        let (Some(adoption), SolutionId::Entry(EntryKey { publisher, .. })) =
+            (&row.adoption, &self.id)
+        else {
             return false;
         };
-        row.publisher() == publisher || *row.publisher() == adoption.target.0
+        row.publisher() == publisher || *row.publisher() == adoption.target.publisher
     }
 
     /// Returns the most informative of each publisher's [uses](Self::uses).
@@ -313,7 +316,7 @@ impl<'a> Solution<'a> {
         let SolutionId::Entry(subject) = &self.id else {
             return false;
         };
-        subject.0 == known.identity.publisher()
+        subject.publisher == known.identity.publisher()
     }
 }
 

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use kreisnetz_catalog::ENTRIES_MAX;
 use kreisnetz_catalog::Head;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::release::Release;
@@ -14,8 +15,7 @@ use kreisnetz_identity::{PublisherId, Timestamp, Verified};
 
 use super::resolver::Resolver;
 use super::{
-    Adoption, Holdings, KnownPublisher, MembershipView, ReadModel, Recall, Recalls, Row, Subject,
-    Vouches,
+    Adoption, Holdings, KnownPublisher, MembershipView, ReadModel, Recall, Recalls, Row, Vouches,
 };
 
 /// Age at which a catalog counts as stale. Active members re-sign theirs weekly.
@@ -35,7 +35,7 @@ pub struct Derived {
     /// are neither loaded nor indexed.
     pub former: Arc<BTreeMap<PublisherId, Timestamp>>,
     /// The entries that the store omits: they are blocked, or have not returned since.
-    pub omitted: Arc<BTreeSet<Subject>>,
+    pub omitted: Arc<BTreeSet<EntryKey>>,
     /// A row for each valid entry.
     pub model: ReadModel,
     pub recalls: Recalls,
@@ -44,7 +44,7 @@ pub struct Derived {
     pub holdings: Arc<Holdings>,
     pub vouches: Vouches,
     /// The entries that can only be read by a newer version of this program.
-    pub unsupported: BTreeSet<Subject>,
+    pub unsupported: BTreeSet<EntryKey>,
     /// The membership by which references are redirected. `None` until [`Self::redirect`] is called.
     pub(super) membership: Option<Arc<MembershipView>>,
 }
@@ -103,7 +103,7 @@ impl Derived {
     }
 
     /// Replaces or removes the row of `subject`.
-    pub(super) fn set_row(&mut self, subject: &Subject, row: Option<Row>) {
+    pub(super) fn set_row(&mut self, subject: &EntryKey, row: Option<Row>) {
         self.model.remove(subject);
         if let Some(row) = row {
             let targets = row.about.iter().map(|named| self.resolve(named)).collect();
@@ -119,13 +119,13 @@ impl Derived {
     }
 
     /// Returns the entry that `reference` points to, under its publisher's current identity.
-    pub fn resolve(&self, reference: &EntryRef) -> Subject {
+    pub fn resolve(&self, reference: &EntryRef) -> EntryKey {
         self.resolver().resolve(reference)
     }
 
     /// Returns `subject` under its publisher's current identity.
-    pub fn resolve_subject(&self, (publisher, slug): &Subject) -> Subject {
-        (
+    pub fn resolve_subject(&self, EntryKey { publisher, slug }: &EntryKey) -> EntryKey {
+        EntryKey::new(
             self.resolver().current_identity(*publisher, None),
             slug.clone(),
         )
@@ -148,7 +148,7 @@ impl Derived {
     }
 
     /// Returns the entry that `row` adopts, following a change of identity.
-    pub fn adopted_by<'a>(&'a self, row: &'a Row) -> Option<&'a Subject> {
+    pub fn adopted_by<'a>(&'a self, row: &'a Row) -> Option<&'a EntryKey> {
         let adoption = row.adoption.as_ref()?;
         let redirected = self.model.redirected_targets(row).and_then(<[_]>::first);
         Some(redirected.unwrap_or(&adoption.target))
@@ -156,11 +156,11 @@ impl Derived {
 
     /// Returns the entries that `row` builds on: what a service runs on, or the originals of a
     /// variant. A document about software is no variant of it.
-    pub fn bases_of(&self, row: &Row) -> Vec<Subject> {
+    pub fn bases_of(&self, row: &Row) -> Vec<EntryKey> {
         if row.state == Some(State::Discontinued) {
             return Vec::new();
         }
-        let is_base = |base: &Subject| match row.asset_type {
+        let is_base = |base: &EntryKey| match row.asset_type {
             None => row.kind == Some(Kind::Service),
             Some(AssetType::Software) => true,
             other => self
@@ -176,13 +176,13 @@ impl Derived {
     pub fn adoptions_by(
         &self,
         adopter: PublisherId,
-    ) -> impl Iterator<Item = (&Subject, &Adoption)> {
+    ) -> impl Iterator<Item = (&EntryKey, &Adoption)> {
         let rows = self.model.catalog(adopter);
         rows.filter_map(|row| self.adopted_by(row).zip(row.adoption.as_deref()))
     }
 
     /// Returns each publisher's latest adoption of the entry `subject`.
-    pub fn adoptions_of(&self, subject: &Subject) -> Vec<&Adoption> {
+    pub fn adoptions_of(&self, subject: &EntryKey) -> Vec<&Adoption> {
         let referring = self.model.referring_to(subject).iter();
         let adoptions = referring
             .chain(self.model.row(subject))
@@ -202,7 +202,7 @@ impl Derived {
     /// Whether a recall in force covers `release` of an entry. An unknown release counts as covered.
     pub fn is_recalled(
         &self,
-        subject: &Subject,
+        subject: &EntryKey,
         release: &Release,
         membership: &MembershipView,
     ) -> bool {
@@ -213,15 +213,15 @@ impl Derived {
     /// Returns the recalls of `subject`, including lifted ones.
     pub fn recalls_of<'a>(
         &'a self,
-        subject: &Subject,
+        subject: &EntryKey,
         membership: &'a MembershipView,
     ) -> impl Iterator<Item = &'a Recall> + use<'a> {
-        let publisher = subject.0;
+        let publisher = subject.publisher;
         let recalls = self.recalls.for_subject(subject);
         recalls.iter().map(Arc::as_ref).filter(move |recall| {
             let entry = &recall.entry;
             !membership.blocks(entry)
-                && (entry.0 == publisher || membership.is_member_or_own(&entry.0))
+                && (entry.publisher == publisher || membership.is_member_or_own(&entry.publisher))
         })
     }
 }
@@ -230,7 +230,7 @@ impl Derived {
 pub fn in_use<'d>(
     derived: &'d Derived,
     own: PublisherId,
-    subject: &Subject,
+    subject: &EntryKey,
 ) -> Option<&'d Adoption> {
     derived
         .adoptions_of(subject)

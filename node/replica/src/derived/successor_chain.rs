@@ -1,10 +1,11 @@
 //! Follows the field `successor` from one asset to the next.
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_store::StoreReader;
 
+use super::Derived;
 use super::update::readable_entry;
-use super::{Derived, Subject};
 
 /// Maximum number of handovers that are followed.
 const HANDOVERS_MAX: usize = 8;
@@ -15,12 +16,12 @@ const HANDOVERS_MAX: usize = 8;
 pub fn successor_chain(
     derived: &Derived,
     reader: &StoreReader,
-    subject: &Subject,
-) -> Result<Vec<Subject>, Failure> {
-    let mut chain: Vec<Subject> = Vec::new();
+    subject: &EntryKey,
+) -> Result<Vec<EntryKey>, Failure> {
+    let mut chain: Vec<EntryKey> = Vec::new();
     while chain.len() < HANDOVERS_MAX {
         let last = chain.last().unwrap_or(subject);
-        let Some(known) = derived.publisher(&last.0) else {
+        let Some(known) = derived.publisher(&last.publisher) else {
             break;
         };
         let found = readable_entry(known, last, reader)?;

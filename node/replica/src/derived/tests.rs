@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use kreisnetz_catalog::Change;
 use kreisnetz_catalog::admission::Policy;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_home::Home;
 use kreisnetz_identity::Digest;
@@ -135,14 +136,15 @@ impl Step {
         let name = SLUGS[self.slug];
         let product = PRODUCTS[self.product];
         let (publisher, target) = self.target;
-        let target = (node.world.id(PUBLISHERS[publisher]), slug(SLUGS[target]));
+        let target = EntryKey::new(node.world.id(PUBLISHERS[publisher]), slug(SLUGS[target]));
         let key = node
             .snapshot
             .derived
             .model
             .row(&target)
             .and_then(|row| row.product_key().cloned());
-        let about = EntryRef::new(target.0, target.1, 1, Digest::default()).with_product(key);
+        let about =
+            EntryRef::new(target.publisher, target.slug, 1, Digest::default()).with_product(key);
 
         let change = match self.content {
             Content::Asset => asset(name, "Portal", "1"),
@@ -152,7 +154,7 @@ impl Step {
             Content::Service => service_on(name, &about, "operation"),
             Content::Report => evaluation(name, &[&about]),
             Content::Withdrawal => {
-                let own = (node.world.id(PUBLISHERS[self.publisher]), slug(name));
+                let own = EntryKey::new(node.world.id(PUBLISHERS[self.publisher]), slug(name));
                 return node
                     .snapshot
                     .derived
@@ -260,14 +262,14 @@ fn saved_rows_are_used() {
         content[name] = b'c';
     }
     cache::write(&node.home(), &postcard::from_bytes(&content).unwrap());
-    let subject = (node.world.id(UELZEN), slug("cession"));
+    let subject = EntryKey::new(node.world.id(UELZEN), slug("cession"));
     assert!(node.cached().model.row(&subject).is_some());
 }
 
 #[test]
 fn block_removes_a_saved_row() {
     let node = using_session(0);
-    let subject = (node.world.id(UELZEN), slug("session"));
+    let subject = EntryKey::new(node.world.id(UELZEN), slug("session"));
     assert!(node.cached().model.row(&subject).is_some());
 
     let reader = node

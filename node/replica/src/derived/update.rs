@@ -10,6 +10,7 @@ use std::thread;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::{Leaf, VerifiedUpdate, parse_head};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::{Entry, SanitisedEntry};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::{Slug, Vouch};
@@ -19,7 +20,7 @@ use serde::{Deserialize, Serialize};
 
 use super::cache::{self, Fingerprint, Parts};
 use super::known_publisher::ISSUED_MAX;
-use super::{Derived, KnownPublisher, Postdated, Recall, Row, Subject};
+use super::{Derived, KnownPublisher, Postdated, Recall, Row};
 use kreisnetz_home::Home;
 use kreisnetz_home::panics::catch_silently;
 use kreisnetz_home::store::read_failure;
@@ -123,7 +124,12 @@ fn combine(mut catalogs: Vec<ScannedCatalog>, reader: &StoreReader) -> Result<De
     for catalog in catalogs {
         let publisher = id(&catalog);
         for (slug, statement) in catalog.statements {
-            apply(&catalog.known, &(publisher, slug), statement, &mut derived);
+            apply(
+                &catalog.known,
+                &EntryKey::new(publisher, slug),
+                statement,
+                &mut derived,
+            );
         }
     }
     Ok(derived)
@@ -263,7 +269,7 @@ fn signing_times(
 }
 
 /// Updates `derived` after `subject` has changed to `statement`.
-fn apply(known: &KnownPublisher, subject: &Subject, statement: Statement, derived: &mut Derived) {
+fn apply(known: &KnownPublisher, subject: &EntryKey, statement: Statement, derived: &mut Derived) {
     let Statement {
         is_unsupported,
         vouch,
@@ -277,19 +283,19 @@ fn apply(known: &KnownPublisher, subject: &Subject, statement: Statement, derive
         derived.unsupported.remove(subject);
     }
     if entry.as_ref().is_some_and(|entry| {
-        derived.former.contains_key(&subject.0) && !outlives_membership(entry, derived)
+        derived.former.contains_key(&subject.publisher) && !outlives_membership(entry, derived)
     }) {
         entry = None;
         row = None;
     }
 
-    if subject.1.as_str() == Kind::County.name() {
-        update_county(subject.0, entry.as_ref(), derived);
+    if subject.slug.as_str() == Kind::County.name() {
+        update_county(subject.publisher, entry.as_ref(), derived);
     }
     derived.vouches.set(subject, vouch.map(|vouch| *vouch));
     derived.recalls.set(
         subject,
-        entry.and_then(|entry| Recall::from_entry(subject.0, &entry)),
+        entry.and_then(|entry| Recall::from_entry(subject.publisher, &entry)),
     );
     derived.set_row(subject, row.map(|row| *row));
 }
@@ -325,11 +331,11 @@ pub(crate) fn apply_update(
     let publisher = update.head().publisher;
     let blocked = reader.blocked_slugs(&publisher).map_err(read_failure)?;
     for slug in update.lost() {
-        Arc::make_mut(&mut derived.omitted).insert((publisher, slug.clone()));
+        Arc::make_mut(&mut derived.omitted).insert(EntryKey::new(publisher, slug.clone()));
     }
 
     for leaf in update.changed() {
-        let subject = (publisher, leaf.slug().clone());
+        let subject = EntryKey::new(publisher, leaf.slug().clone());
         let unblocked = if blocked.contains(leaf.slug()) {
             None
         } else {
@@ -338,7 +344,7 @@ pub(crate) fn apply_update(
         update_entry(&subject, unblocked, update.entries(), derived, reader)?;
     }
     for slug in update.removed() {
-        let subject = (publisher, slug.clone());
+        let subject = EntryKey::new(publisher, slug.clone());
         update_entry(&subject, None, update.entries(), derived, reader)?;
     }
     Ok(())
@@ -347,16 +353,16 @@ pub(crate) fn apply_update(
 /// Updates `derived` after `subject` has changed to `leaf`. `received` has entries that need not be
 /// read from the store.
 pub(crate) fn update_entry(
-    subject: &Subject,
+    subject: &EntryKey,
     leaf: Option<&Leaf>,
     received: &BTreeMap<Digest, Vec<u8>>,
     derived: &mut Derived,
     reader: &StoreReader,
 ) -> Result<(), Failure> {
-    let Some(known) = derived.publisher(&subject.0).cloned() else {
+    let Some(known) = derived.publisher(&subject.publisher).cloned() else {
         return Ok(());
     };
-    let is_former = derived.former.contains_key(&subject.0);
+    let is_former = derived.former.contains_key(&subject.publisher);
     let statement = match leaf.zip(entry_bytes(leaf, received, reader)?) {
         Some((leaf, bytes)) => Statement::read(&known, leaf, &bytes, is_former),
         None => Statement::default(),
@@ -384,10 +390,13 @@ fn entry_bytes<'a>(
 /// Loads an entry without its unknown and invalid fields. Returns `None` if it is unavailable.
 pub fn readable_entry(
     known: &KnownPublisher,
-    subject: &Subject,
+    subject: &EntryKey,
     reader: &StoreReader,
 ) -> Result<Option<(Leaf, Entry)>, Failure> {
-    let Some(leaf) = reader.leaf(&subject.0, &subject.1).map_err(read_failure)? else {
+    let Some(leaf) = reader
+        .leaf(&subject.publisher, &subject.slug)
+        .map_err(read_failure)?
+    else {
         return Ok(None);
     };
     let Some((digest, _)) = leaf.entry() else {

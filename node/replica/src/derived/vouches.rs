@@ -3,10 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::{Slug as EntrySlug, Vouch};
 use kreisnetz_identity::PublisherId;
-
-use super::Subject;
 
 type AuthorVouches = BTreeMap<EntrySlug, Vouch>;
 
@@ -18,12 +17,15 @@ pub struct Vouches {
 
 impl Vouches {
     /// Sets the vouch for `entry`, or removes it if `vouch` is `None`.
-    pub fn set(&mut self, entry: &Subject, vouch: Option<Vouch>) {
+    pub fn set(&mut self, entry: &EntryKey, vouch: Option<Vouch>) {
         if self.by_entry(entry) == vouch.as_ref() {
             return;
         }
 
-        let (author, slug) = entry;
+        let EntryKey {
+            publisher: author,
+            slug,
+        } = entry;
         let by_author = Arc::make_mut(&mut self.by_author);
         let vouches = Arc::make_mut(by_author.entry(*author).or_default());
         match vouch {
@@ -32,8 +34,8 @@ impl Vouches {
         };
     }
 
-    pub fn by_entry(&self, entry: &Subject) -> Option<&Vouch> {
-        self.by_author.get(&entry.0)?.get(&entry.1)
+    pub fn by_entry(&self, entry: &EntryKey) -> Option<&Vouch> {
+        self.by_author.get(&entry.publisher)?.get(&entry.slug)
     }
 
     /// Returns an author's vouches, ordered by entry slug.

@@ -8,11 +8,12 @@ use super::document::document;
 use crate::Snapshot;
 use crate::derived::erasure::is_deletion;
 use crate::derived::update::readable_entry;
-use crate::derived::{Derived, KnownPublisher, MembershipView, Subject};
+use crate::derived::{Derived, KnownPublisher, MembershipView};
 use crate::index::folder::clear;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::Content;
 use kreisnetz_catalog::Leaf;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::encoding::decode;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_home::failpoint::Failpoint;
@@ -112,7 +113,7 @@ pub(crate) struct IndexUpdater {
 
 #[derive(Debug)]
 struct Outdated {
-    subject: Subject,
+    subject: EntryKey,
     fingerprint: u64,
     /// The size of the entry, plus an allowance for its labels.
     bytes: u64,
@@ -191,7 +192,7 @@ fn hash(value: impl Hash) -> u64 {
     BuildHasherDefault::<DefaultHasher>::new().hash_one(value)
 }
 
-fn id_of((publisher, slug): &Subject) -> DocumentId {
+fn id_of(EntryKey { publisher, slug }: &EntryKey) -> DocumentId {
     DocumentId::new(publisher.as_bytes(), slug.as_str())
 }
 
@@ -271,7 +272,7 @@ impl IndexUpdater {
         let publishers = derived.publishers.keys();
         for publisher in publishers.filter(|id| !derived.former.contains_key(id)) {
             for leaf in snapshot.reader.leaves(publisher).map_err(read_failure)? {
-                let subject = (*publisher, leaf.slug().clone());
+                let subject = EntryKey::new(*publisher, leaf.slug().clone());
                 if is_deleted(&subject, &leaf, membership) {
                     continue;
                 }
@@ -464,13 +465,15 @@ fn complete(
 }
 
 /// Whether the entry is blocked or erased, so that its words must leave the index files.
-fn is_deleted(subject: &Subject, leaf: &Leaf, membership: &MembershipView) -> bool {
-    membership.charter.blocks_entry(&subject.0, leaf.slug())
+fn is_deleted(subject: &EntryKey, leaf: &Leaf, membership: &MembershipView) -> bool {
+    membership
+        .charter
+        .blocks_entry(&subject.publisher, leaf.slug())
         || matches!(leaf.content(), Content::Withdrawn { reason } if is_deletion(reason))
 }
 
 /// Hashes the version of an entry that is indexed, or returns `None` if no document is wanted.
-fn fingerprint_of(subject: &Subject, leaf: &Leaf) -> Option<u64> {
+fn fingerprint_of(subject: &EntryKey, leaf: &Leaf) -> Option<u64> {
     let (digest, _) = leaf.entry()?;
     // A later release may understand more of the same bytes, such as a new field.
     Some(hash((subject, digest, env!("CARGO_PKG_VERSION"))))
@@ -478,10 +481,10 @@ fn fingerprint_of(subject: &Subject, leaf: &Leaf) -> Option<u64> {
 
 /// Returns the entry, if it should be indexed.
 fn indexable_entry<'a>(
-    subject: &Subject,
+    subject: &EntryKey,
     snapshot: &'a Snapshot,
 ) -> Result<Option<(&'a KnownPublisher, Entry)>, Failure> {
-    let Some(known) = snapshot.derived.publisher(&subject.0) else {
+    let Some(known) = snapshot.derived.publisher(&subject.publisher) else {
         return Ok(None);
     };
     let Some((_, entry)) = readable_entry(known, subject, &snapshot.reader)? else {

@@ -11,6 +11,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_catalog::VerifiedUpdate;
 use kreisnetz_catalog::admission::VOUCHES_MAX;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_identity::{PublisherId, Timestamp};
 
 use super::Storage;
@@ -93,7 +94,7 @@ impl Storage {
             return Ok(false);
         }
 
-        for (publisher, slug) in &changed {
+        for EntryKey { publisher, slug } in &changed {
             if charter.blocks_entry(publisher, slug) {
                 tracing::info!(event = "entry_blocked", %publisher, %slug, "the charter blocks an entry");
             } else {
@@ -127,7 +128,7 @@ impl Storage {
         tracing::info!(event = "catalog_deleted", %publisher, reason, "a catalog was deleted");
 
         let slugs = slugs.into_iter().flatten();
-        let subjects: Vec<_> = slugs.map(|slug| (*publisher, slug)).collect();
+        let subjects: Vec<_> = slugs.map(|slug| EntryKey::new(*publisher, slug)).collect();
         self.erasure.deleted.push(*publisher);
         self.reload(&subjects, Some(publisher))
     }
@@ -185,7 +186,11 @@ impl Storage {
                 .reader()
                 .leaves(publisher)
                 .map_err(read_failure)?;
-            subjects.extend(leaves.iter().map(|leaf| (*publisher, leaf.slug().clone())));
+            subjects.extend(
+                leaves
+                    .iter()
+                    .map(|leaf| EntryKey::new(*publisher, leaf.slug().clone())),
+            );
         }
         self.modify_derived(|derived| derived.former = Arc::new(former));
         self.reload(&subjects, None)

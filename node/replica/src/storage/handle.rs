@@ -8,6 +8,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::{Conflict, Delta, Head, Leaf, Position};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_protocol::StoreOutcome;
@@ -19,7 +20,7 @@ use super::state::{Step, Storage, respond, respond_or_stop};
 use super::verify::verify;
 use super::{ImportOutcome, ImportPart, PublishCommand, PublishedHead};
 use crate::Snapshot;
-use crate::derived::{Holding, Holdings, MembershipView, Subject};
+use crate::derived::{Holding, Holdings, MembershipView};
 use kreisnetz_home::charter_file::Update;
 use kreisnetz_home::disk_space::SpaceLevel;
 use kreisnetz_home::store::storage_failure;
@@ -262,7 +263,7 @@ impl StorageHandle {
     }
 
     /// See [`Holdings::add`].
-    pub async fn add_holding(&self, subject: Subject, holding: Holding) -> Result<(), Failure> {
+    pub async fn add_holding(&self, subject: EntryKey, holding: Holding) -> Result<(), Failure> {
         self.change_holdings(move |holdings, _| {
             holdings.add(&subject, &holding);
             Ok(())
@@ -271,7 +272,7 @@ impl StorageHandle {
     }
 
     /// See [`Holdings::adopt`].
-    pub async fn adopt_holding(&self, subject: Subject, holding: Holding) -> Result<(), Failure> {
+    pub async fn adopt_holding(&self, subject: EntryKey, holding: Holding) -> Result<(), Failure> {
         self.change_holdings(move |holdings, _| {
             holdings.adopt(&subject, &holding);
             Ok(())
@@ -282,7 +283,7 @@ impl StorageHandle {
     /// See [`Holdings::resolve`].
     pub async fn resolve(
         &self,
-        selected: Vec<(Subject, Holding)>,
+        selected: Vec<(EntryKey, Holding)>,
         resolution: Resolution,
     ) -> Result<(), Failure> {
         self.change_holdings(move |holdings, snapshot| {

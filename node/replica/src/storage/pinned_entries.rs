@@ -5,12 +5,13 @@ use std::collections::BTreeSet;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::Change;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_store::PinnedVersion;
 
 use super::Storage;
-use crate::derived::{Adoption, Derived, Subject};
+use crate::derived::{Adoption, Derived};
 use kreisnetz_home::store;
 
 /// Returns the versions referenced by our adoptions and reports.
@@ -22,7 +23,7 @@ pub fn pinned_versions(derived: &Derived, own: PublisherId) -> BTreeSet<PinnedVe
 }
 
 fn adopted_version(derived: &Derived, adoption: &Adoption) -> Option<PinnedVersion> {
-    let (publisher, slug) = adoption.target.clone();
+    let EntryKey { publisher, slug } = adoption.target.clone();
     Some((publisher, slug, derived.holdings.adopted_digest(adoption)?))
 }
 
@@ -42,14 +43,15 @@ fn version(to: &EntryRef) -> Option<PinnedVersion> {
 pub fn referenced_versions(
     derived: &Derived,
     own: PublisherId,
-    subject: &Subject,
+    subject: &EntryKey,
 ) -> Vec<Option<(u64, Digest)>> {
     let adopted = derived
         .adoptions_by(own)
         .filter(|(_, adoption)| adoption.target == *subject)
         .map(|(_, adoption)| derived.holdings.version_in_use(adoption).pin);
     let named = reported_on(derived, own);
-    let named = named.filter(|to| to.publisher() == subject.0 && *to.slug() == subject.1);
+    let named =
+        named.filter(|to| to.publisher() == subject.publisher && *to.slug() == subject.slug);
     adopted.chain(named.map(EntryRef::pin)).collect()
 }
 

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use jiff::civil::Date;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::{Head, VerifiedUpdate};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_identity::{Identity, PublisherId, Signer, Verified};
 use kreisnetz_store::Store;
 use tokio::sync::{oneshot, watch};
@@ -17,9 +18,7 @@ use super::open_files::OpenFiles;
 use crate::Snapshot;
 use crate::derived::Silence;
 use crate::derived::update::{apply_update, update_entry};
-use crate::derived::{
-    Derived, Holdings, KnownPublisher, MembershipView, NOBODY, Postdated, Subject,
-};
+use crate::derived::{Derived, Holdings, KnownPublisher, MembershipView, NOBODY, Postdated};
 use crate::index::backlog::Backlog;
 use crate::index::indexer::Indexer;
 use kreisnetz_home::clock::Clock;
@@ -127,7 +126,7 @@ impl Storage {
     /// `deleted` names a publisher whose whole catalog is gone.
     pub(super) fn reload(
         &mut self,
-        subjects: &[Subject],
+        subjects: &[EntryKey],
         deleted: Option<&PublisherId>,
     ) -> Result<(), Failure> {
         let mut derived = Derived::clone(&self.derived());
@@ -135,7 +134,7 @@ impl Storage {
         derived.omitted = Arc::new(reader.omitted_entries().map_err(store::read_failure)?);
         for subject in subjects {
             let leaf = reader
-                .leaf(&subject.0, &subject.1)
+                .leaf(&subject.publisher, &subject.slug)
                 .map_err(store::read_failure)?;
             update_entry(
                 subject,
@@ -155,7 +154,10 @@ impl Storage {
         derived.relink();
 
         self.replace_snapshot(self.snapshot_with(derived))?;
-        let publishers: BTreeSet<_> = subjects.iter().map(|(publisher, _)| *publisher).collect();
+        let publishers: BTreeSet<_> = subjects
+            .iter()
+            .map(|EntryKey { publisher, .. }| *publisher)
+            .collect();
         self.admission.update(&publishers, &self.derived());
         self.record_changes(1 + subjects.len());
         self.forks.send_replace(());

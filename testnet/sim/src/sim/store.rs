@@ -11,6 +11,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use kreisnetz_catalog::{Chain, Conflict, Head, Rank, is_fork, parse_head};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Digest, PublisherId, Signed, Timestamp, Verified};
 use kreisnetz_protocol::Knowledge;
@@ -136,8 +137,12 @@ impl Store {
     pub(crate) fn blocked_slugs(&self, publisher: &PublisherId) -> BTreeSet<Slug> {
         let blocked = self.charter.iter().flat_map(|chain| &chain.blocked_entries);
         blocked
-            .filter(|(blocked, _)| blocked == publisher)
-            .map(|(_, slug)| slug.clone())
+            .filter(
+                |EntryKey {
+                     publisher: blocked, ..
+                 }| blocked == publisher,
+            )
+            .map(|EntryKey { slug, .. }| slug.clone())
             .collect()
     }
 

@@ -8,6 +8,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::Since;
 use kreisnetz_catalog::admission::{Policy, VOUCHES_MAX};
 use kreisnetz_catalog::{Chain, Change, Delta};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_identity::{PublisherId, Timestamp};
 use kreisnetz_protocol::StoreOutcome;
 use kreisnetz_testkit::{County, DAY, key, network, put, refounded, slug, withdraw};
@@ -75,7 +76,9 @@ impl Fixture {
     /// Amends the charter to block the entry `name` of the other county (Coesfeld).
     fn block(&mut self, name: &str) {
         self.charter = Arc::new(refounded(&self.charter, |terms| {
-            terms.blocked_entries.insert((id(COESFELD), slug(name)));
+            terms
+                .blocked_entries
+                .insert(EntryKey::new(id(COESFELD), slug(name)));
         }));
     }
 

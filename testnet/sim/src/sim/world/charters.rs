@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use kreisnetz_catalog::Chain;
+use kreisnetz_entries::EntryKey;
 
 use super::World;
 use crate::sim::cast::NodeId;
@@ -36,7 +37,10 @@ impl World {
         if let Some(trust) = &mut state.trust {
             trust.set_charter(chain.current());
         }
-        let with_blocked_entry = chain.blocked_entries.iter().map(|(id, _)| id);
+        let with_blocked_entry = chain
+            .blocked_entries
+            .iter()
+            .map(|EntryKey { publisher: id, .. }| id);
         for publisher in with_blocked_entry.filter_map(|id| cast.number(id)) {
             state.store.delete_blocked_entries(publisher);
         }

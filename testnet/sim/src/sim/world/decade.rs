@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use kreisnetz_catalog::admission::{Profile, VOUCHES_RECOMMENDED};
 use kreisnetz_catalog::{Chain, Change, Membership, Terms};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::Vouch;
 
 use super::operators::{Operators, withdraw_vouches};
@@ -289,7 +290,7 @@ impl Decade<'_> {
         let mut terms = self.operators.terms()?;
         terms
             .blocked_entries
-            .insert((self.cast.publisher(publisher), asset.slug));
+            .insert(EntryKey::new(self.cast.publisher(publisher), asset.slug));
         self.operators.amend(terms).map(drop)
     }
 
@@ -552,9 +553,15 @@ impl Decade<'_> {
         for node in self.operators.running() {
             let catalog = |id| world.node(node).store.catalog(self.cast.number(id)?);
             let holds_blocked = chain.blocked.iter().any(|id| catalog(id).is_some())
-                || chain.blocked_entries.iter().any(|(id, slug)| {
-                    catalog(id).is_some_and(|held| held.assets().any(|asset| asset.slug == *slug))
-                });
+                || chain.blocked_entries.iter().any(
+                    |EntryKey {
+                         publisher: id,
+                         slug,
+                     }| {
+                        catalog(id)
+                            .is_some_and(|held| held.assets().any(|asset| asset.slug == *slug))
+                    },
+                );
             if holds_blocked {
                 return Err(world.failure(Invariant::Agreement, node, "it stores blocked data"));
             }
