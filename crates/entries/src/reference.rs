@@ -12,6 +12,9 @@ use crate::entry::Version;
 /// Maximum length of the publisher name in characters. Official county names have up to 40.
 pub const PUBLISHER_CHARS_MAX: usize = 100;
 
+/// The name that stands for the local publisher.
+pub const OWN_NAME: &str = "self";
+
 /// An unresolved reference to an entry.
 #[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct Reference {
@@ -61,6 +64,13 @@ impl Reference {
             slug,
             pin: None,
         }
+    }
+
+    /// Parses `county/slug`. Returns `None` for any other text, such as the name of a publisher.
+    pub fn qualified(text: &str) -> Option<Self> {
+        text.parse()
+            .ok()
+            .filter(|reference: &Self| reference.publisher.is_some() && reference.pin.is_none())
     }
 
     /// Returns the publisher as the user typed it, or `None` for the local catalog.

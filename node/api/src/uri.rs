@@ -1,5 +1,6 @@
 //! Converts requests to and from paths and query strings (`application/x-www-form-urlencoded`).
 
+use kreisnetz_entries::reference::OWN_NAME;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -9,8 +10,6 @@ use crate::failure::{ErrorCode, Failure};
 use crate::i18n::msg;
 
 const QUERY_BYTES_MAX: usize = 8 * 1024;
-/// Path alias for the node's own county.
-const SELF: &str = "self";
 /// The characters to percent-encode (RFC 3986).
 const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'-')
@@ -45,7 +44,7 @@ pub(crate) fn fill_path(template: &str, mut fields: Fields) -> (String, Fields) 
     {
         // An empty segment would match a different route.
         let reference = reference.trim_matches('/');
-        let (county, slug) = reference.split_once('/').unwrap_or((SELF, reference));
+        let (county, slug) = reference.split_once('/').unwrap_or((OWN_NAME, reference));
         fields.insert("county".to_owned(), county.into());
         fields.insert("slug".to_owned(), slug.into());
     }
@@ -71,7 +70,7 @@ pub(crate) fn path_fields(parameters: &[(String, String)]) -> Vec<(String, Strin
     match parameters {
         [(_, county), (name, slug), rest @ ..] if name == "slug" => {
             let reference = match county.as_str() {
-                SELF => slug.clone(),
+                OWN_NAME => slug.clone(),
                 _ => format!("{county}/{slug}"),
             };
             [&[("ref".to_owned(), reference)], rest].concat()

@@ -13,15 +13,18 @@ use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
     AdoptData, AdoptRequest, ApiResponse, HeldRelease, PublishData, UntrustedText, Warning,
 };
-use kreisnetz_catalog::{Content, Leaf, Position};
+use kreisnetz_catalog::Position;
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Entry, EntryRef, ManifestSummary};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::reference::{Pin, Reference};
+use kreisnetz_entries::reference::Pin;
 use kreisnetz_entries::vocabulary::{AssetType, STAGE, Stage};
 use kreisnetz_home::store::read_failure;
-use kreisnetz_query::naming_failure;
+use kreisnetz_replica::EntryState;
+use kreisnetz_replica::LiveEntry;
+use kreisnetz_replica::Resolved;
+use kreisnetz_replica::Scope;
 use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::derived::{self, Holding, KnownPublisher, successor_chain};
 use kreisnetz_store::StoreReader;
@@ -439,7 +442,7 @@ fn left_behind(snapshot: &Snapshot, before: Option<&Entry>, about: &EntryRef) ->
     if old == derived.resolve(about) {
         return None;
     }
-    let name = format!("{}/{}", derived.slug_of(&old.publisher), old.slug);
+    let name = snapshot.name(&old);
     Some(Warning::new(msg!("warning-adoption_moved", where = name)))
 }
 
@@ -452,25 +455,20 @@ pub(crate) fn select(
     let sources = planner.sources;
     let snapshot = &planner.snapshot;
     let input = request.reference.as_str();
-    let malformed = || snapshot.malformed(input);
-    let reference: Reference = input.parse().map_err(|_| malformed())?;
-    if reference.publisher().is_none() && sources.published(reference.slug())?.is_none() {
-        return Err(malformed());
+    let mut resolved = snapshot.resolve_text(input, Scope::Exact)?;
+    // An adoption follows the county to its current identity, even if it names a version.
+    resolved.key = snapshot.derived.resolve_subject(&resolved.named);
+    if resolved.reference.publisher().is_none() && sources.published(&resolved.key.slug)?.is_none()
+    {
+        return Err(snapshot.malformed(input));
     }
-    if let Some(selection) = product::select(planner, &reference, request, values)? {
+    if let Some(selection) = product::select(planner, &resolved.key, request, values)? {
         return Ok(selection);
     }
 
-    let (subject, known) = resolve_provider(snapshot, &reference, input, request)
-        .map_err(|failure| snapshot.for_publisher(input, failure))?;
-    let EntryKey { slug, .. } = &subject;
-    let name = format!("{}/{slug}", known.slug());
-    // A handover may have changed the slug.
-    let resolved: Reference = match reference.pin() {
-        Some(pin) => format!("{slug}@{}", pin.version()).parse(),
-        None => slug.as_str().parse(),
-    }
-    .map_err(Failure::internal)?;
+    let known = provider(snapshot, &resolved.key, request)?;
+    let subject = resolved.key.clone();
+    let name = snapshot.name(&subject);
 
     let before = existing_adoption(planner, &subject, values)?;
     let target = select_version(
@@ -559,41 +557,30 @@ fn stage_of(entry: &Entry) -> Option<Stage> {
     Some(entry.adoption()?.stage())
 }
 
-fn resolve_provider<'v>(
-    snapshot: &'v Snapshot,
-    reference: &Reference,
-    input: &str,
+/// Returns the publisher of the entry `key`, if we may adopt from it.
+fn provider<'a>(
+    snapshot: &'a Snapshot,
+    key: &EntryKey,
     request: &AdoptRequest,
-) -> Result<(EntryKey, &'v KnownPublisher), Failure> {
-    let own_entry_error =
-        || Failure::new(ErrorCode::Usage, msg!("error-usage-own_entry", ref = input));
-    let name = reference.publisher().ok_or_else(own_entry_error)?;
-    let (id, known) = snapshot
-        .membership
-        .resolve(&snapshot.derived, name)
-        .map_err(|error| naming_failure(name, error))?;
-    let EntryKey {
-        publisher: id,
-        slug,
-    } = snapshot
-        .derived
-        .resolve_subject(&EntryKey::new(id, reference.slug().clone()));
-    let known = snapshot.derived.publisher(&id).unwrap_or(known);
-    if id == snapshot.own_id() {
-        return Err(own_entry_error());
+) -> Result<&'a KnownPublisher, Failure> {
+    if key.publisher == snapshot.own_id() {
+        return Err(Failure::new(
+            ErrorCode::Usage,
+            msg!("error-usage-own_entry", ref = request.reference),
+        ));
     }
 
-    let subject = EntryKey::new(id, slug);
     // An adoption can still be ended after its publisher has lapsed or was blocked.
     let is_ending = stage(request) == Some(Stage::Ended)
         && snapshot
             .derived
             .adoptions_by(snapshot.own_id())
-            .any(|(about, _)| *about == subject);
-    if snapshot.membership.is_member_or_own(&id) || is_ending {
-        Ok((subject, known))
-    } else {
-        Err(snapshot.membership.admission_failure(&id, &known.slug()))
+            .any(|(about, _)| about == key);
+    match snapshot.derived.publisher(&key.publisher) {
+        Some(known) if is_ending || snapshot.membership.is_member_or_own(&key.publisher) => {
+            Ok(known)
+        }
+        _ => Err(snapshot.admission_failure(&key.publisher)),
     }
 }
 
@@ -630,13 +617,13 @@ fn select_version(
     sources: &PlanSources,
     snapshot: &Snapshot,
     known: &KnownPublisher,
-    reference: &Reference,
+    resolved: &Resolved,
     before: Option<&Entry>,
     request: &AdoptRequest,
     name: &str,
 ) -> Result<AdoptionTarget, Failure> {
     let publisher = known.identity.publisher();
-    let missing = || snapshot.not_found(&request.reference, name);
+    let reference = &resolved.reference;
     let existing = match before {
         Some(before) => existing_version(sources, snapshot, before)?,
         None => None,
@@ -645,37 +632,20 @@ fn select_version(
         .publish_version
         .unwrap_or(before.is_some_and(states_version));
 
-    let leaf = sources
-        .store_view
-        .reader
-        .leaf(&publisher, reference.slug())
-        .map_err(read_failure)?;
-    // An adoption can still be ended after a recovery has dropped the entry without a tombstone.
-    let dropped = || Leaf::withdrawn(reference.slug().clone(), String::new(), 0, String::new());
-    let leaf = leaf
-        .or_else(|| existing.is_some().then(dropped))
-        .ok_or_else(missing)?;
-    let digest = match leaf.content() {
-        Content::Live { digest, .. } => *digest,
-        Content::Withdrawn { reason } => {
-            // An existing adoption can still be changed or ended.
-            let Some(mut version) = existing else {
-                return Err(Failure::new(
-                    ErrorCode::Withdrawn,
-                    msg!("error-withdrawn-reason", ref = name, %reason),
-                ));
-            };
-            if let Some(pin) = reference.pin() {
-                version.name = Some(pin.version().to_owned());
-            }
-            return AdoptionTarget::load(sources, version, is_public);
+    let state = snapshot.stored_entry(&resolved.key)?;
+    // An existing adoption can still be changed or ended.
+    if !matches!(state, EntryState::Live(_))
+        && let Some(mut version) = existing
+    {
+        if let Some(pin) = reference.pin() {
+            version.name = Some(pin.version().to_owned());
         }
-    };
+        return AdoptionTarget::load(sources, version, is_public);
+    }
 
-    let current = EntryRef::any_version(publisher, reference.slug().clone())
-        .with_ags(known.identity.ags())
-        .with_pin(Some((leaf.rev(), digest)));
-    let entry = load_entry(sources, &current)?.ok_or_else(missing)?;
+    let LiveEntry { leaf, entry, .. } = snapshot.require_live(resolved, state)?;
+    let current = EntryRef::new(publisher, leaf.slug().clone(), leaf.rev(), entry.digest())
+        .with_ags(known.identity.ags());
     if !entry.schema().is_some_and(|schema| schema.adoptable) {
         return Err(Failure::new(
             ErrorCode::Usage,
@@ -806,14 +776,5 @@ fn load_entry(sources: &PlanSources, about: &EntryRef) -> Result<Option<Entry>, 
     let Some((_, digest)) = about.pin() else {
         return Ok(None);
     };
-    let bytes = sources.store_view.reader.entry(&digest);
-    let Some(bytes) = bytes.map_err(read_failure)? else {
-        return Ok(None);
-    };
-    Entry::parse(&bytes).map(Some).map_err(|_| {
-        Failure::new(
-            ErrorCode::StoreDamaged,
-            msg!("error-store_damaged-ref", ref = %about.slug()),
-        )
-    })
+    sources.snapshot().revision(&digest).map_err(read_failure)
 }

@@ -5,11 +5,13 @@ use std::sync::Arc;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, AssetDrafts, DraftRequest, DraftText};
-use kreisnetz_entries::Slug;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::{self, Field, SetBy, Shape};
 use kreisnetz_entries::tree::{Tree, TreeMap};
+use kreisnetz_replica::Resolved;
+use kreisnetz_replica::Scope;
 use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::derived::KnownPublisher;
 use kreisnetz_store::StoreReader;
@@ -29,8 +31,8 @@ impl<N: Announce> Authoring<N> {
         let sources = self.sources.clone();
         let draft = blocking(move || {
             let snapshot = sources.snapshot();
-            let slug = crate::own_slug(&snapshot, &request.slug)?;
-            load(&sources, &snapshot, &slug)
+            let resolved = snapshot.resolve_text(&request.slug, Scope::Own)?;
+            load(&sources, &snapshot, &resolved)
         });
         Ok(self.sources.respond(draft.await?))
     }
@@ -45,7 +47,11 @@ impl<N: Announce> Authoring<N> {
             own.map(|entry| {
                 Ok(DraftText {
                     commit: entry.commit().map(str::to_owned),
-                    ..load(&sources, &snapshot, entry.slug())?
+                    ..load(
+                        &sources,
+                        &snapshot,
+                        &snapshot.resolved(EntryKey::new(snapshot.own_id(), entry.slug().clone())),
+                    )?
                 })
             })
             .collect()
@@ -57,7 +63,12 @@ impl<N: Announce> Authoring<N> {
 }
 
 /// Returns the draft of the published entry `slug`, or else of its [`initial`] version.
-fn load(sources: &PlanSources, snapshot: &Snapshot, slug: &Slug) -> Result<DraftText, Failure> {
+fn load(
+    sources: &PlanSources,
+    snapshot: &Snapshot,
+    resolved: &Resolved,
+) -> Result<DraftText, Failure> {
+    let slug = &resolved.key.slug;
     let reader = &sources.store_view.reader;
     let mut draft = DraftText {
         slug: Some(slug.to_string()),
@@ -77,7 +88,9 @@ fn load(sources: &PlanSources, snapshot: &Snapshot, slug: &Slug) -> Result<Draft
     {
         draft.text = fields.to_string();
     } else {
-        return Err(crate::own_not_found(snapshot, slug.as_str())?);
+        snapshot.require_live(resolved, snapshot.state(resolved)?)?;
+        // It was published between the two reads.
+        return Err(ErrorCode::ExpectationFailed.into());
     }
     Ok(draft)
 }

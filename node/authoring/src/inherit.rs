@@ -18,13 +18,13 @@ use kreisnetz_entries::schema::ValidationContext;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::derived::Adoption;
+use kreisnetz_replica::naming_failure;
 use kreisnetz_store::StoreReader;
 
 use super::plan::Plan;
 use super::{Announce, Authoring, PlanSources};
 use crate::plan::ChangeSet;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_query::naming_failure;
 use kreisnetz_replica::derived::{KnownPublisher, NamingError};
 
 /// The outcome of copying another publisher's entries.

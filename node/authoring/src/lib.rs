@@ -231,26 +231,6 @@ impl PlanSources {
     }
 }
 
-/// Parses `slug` or `county/slug` of one of our entries.
-fn own_slug(snapshot: &Snapshot, name: &str) -> Result<Slug, Failure> {
-    let prefix = format!("{}/", snapshot.own()?.slug());
-    let slug = name.strip_prefix(&prefix).unwrap_or(name).parse();
-    slug.map_err(|_| Failure::new(ErrorCode::Usage, msg!("error-usage-slug", value = name)))
-}
-
-/// Returns the error for an entry that our catalog lacks, with suggestions.
-fn own_not_found(snapshot: &Snapshot, slug: &str) -> Result<Failure, Failure> {
-    let prefix = format!("{}/", snapshot.own()?.slug());
-    let reference = format!("{prefix}{slug}");
-    let mut similar = snapshot.similar_references(&reference);
-    similar.retain(|other| other.starts_with(&prefix));
-    Ok(Failure::new(
-        ErrorCode::NotFound,
-        msg!("error-not_found-ref", ref = %reference),
-    )
-    .with_suggestions(similar))
-}
-
 /// Runs `work` on the blocking thread pool.
 async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, Failure> + Send + 'static,

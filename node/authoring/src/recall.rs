@@ -5,6 +5,7 @@ use kreisnetz_api::Problem;
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{ApiResponse, PublishData, RecallRequest, Warning};
+use kreisnetz_catalog::Leaf;
 use kreisnetz_catalog::Position;
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::Conformance;
@@ -18,13 +19,13 @@ use kreisnetz_entries::schema::{self, VERSION};
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::{Slug, text};
 use kreisnetz_identity::Digest;
+use kreisnetz_replica::Scope;
 use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::derived::{KnownPublisher, Recall, VersionNames};
 
 use super::plan::Plan;
 use super::{Announce, Authoring, PlanSources};
 use crate::plan::ChangeSet;
-use kreisnetz_home::store::read_failure;
 
 /// Maximum number of bytes of the recalled entry's slug that are reused in the slug of the recall.
 const STEM_BYTES_MAX: usize = 46;
@@ -177,13 +178,10 @@ pub(super) fn plan(
     next: Position,
 ) -> Result<Plan, Failure> {
     let snapshot = sources.snapshot();
-    let own = snapshot
-        .derived
-        .publisher(&snapshot.own_id())
-        .ok_or(ErrorCode::NotInitialised)?;
-    let county = own.slug();
-    let slug = crate::own_slug(&snapshot, &request.slug)?;
-    let name = format!("{county}/{slug}");
+    let own = snapshot.own()?;
+    let resolved = snapshot.resolve_text(&request.slug, Scope::Own)?;
+    let slug = resolved.key.slug.clone();
+    let name = snapshot.name(&resolved.key);
 
     let history = History::load(sources, &slug)?;
     let typed = request.versions.iter().flat_map(|names| names.split(','));
@@ -198,7 +196,7 @@ pub(super) fn plan(
     let today = Tree::from(sources.clock.today().to_string());
     let roots = match (words(&request.reason), words(&request.all_clear)) {
         (Some(reason), None) => {
-            require_recallable(sources, &snapshot, &slug, &versions, &name)?;
+            require_recallable(&snapshot.require_leaf(&resolved)?, &versions, &name)?;
             let names = if versions.is_empty() {
                 history.so_far().ok_or_else(|| {
                     Failure::new(
@@ -253,20 +251,7 @@ pub(super) fn plan(
 }
 
 /// Checks that our entry `slug`, which errors call `name`, can be recalled for `versions`.
-fn require_recallable(
-    sources: &PlanSources,
-    snapshot: &Snapshot,
-    slug: &Slug,
-    versions: &[&str],
-    name: &str,
-) -> Result<(), Failure> {
-    let reader = &sources.store_view.reader;
-    let leaf = reader
-        .leaf(&snapshot.own_id(), slug)
-        .map_err(read_failure)?;
-    let leaf = leaf.ok_or_else(|| {
-        Failure::new(ErrorCode::NotFound, msg!("error-not_found-ref", ref = name))
-    })?;
+fn require_recallable(leaf: &Leaf, versions: &[&str], name: &str) -> Result<(), Failure> {
     if !schema::by_name(leaf.kind()).is_some_and(|schema| schema.adoptable) {
         return Err(usage(msg!("error-usage-recall_kind", ref = name)));
     }

@@ -16,11 +16,12 @@ use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_identity::{Class, PublisherId};
 use kreisnetz_replica::Snapshot;
+use kreisnetz_replica::naming_failure;
 
 use super::plan::{Plan, vouches_after};
 use super::{Announce, Authoring, PlanSources};
 use crate::plan::ChangeSet;
-use kreisnetz_query::{naming_failure, vouch_items};
+use kreisnetz_query::vouch_items;
 use kreisnetz_replica::derived::{KnownPublisher, NamingError};
 
 /// Number of hex digits of a partner's ID to use in a slug.
@@ -141,9 +142,8 @@ pub(super) fn resolve<'v>(
 ) -> Result<&'v KnownPublisher, Failure> {
     let resolved = snapshot.membership.resolve(&snapshot.derived, county);
     let (id, known) = resolved.map_err(|error| {
-        let failure = naming_failure(county, error);
-        if failure.code() != ErrorCode::NotFound {
-            return failure;
+        if matches!(error, NamingError::Ambiguous { .. }) {
+            return naming_failure(county, error);
         }
         Failure::new(
             ErrorCode::NotFound,
@@ -183,7 +183,7 @@ fn check_eligible(
         return refused(msg!("error-usage-vouch_self"));
     }
     if snapshot.membership.is_blocked(&id) {
-        return Err(snapshot.membership.admission_failure(&id, &known.slug()));
+        return Err(snapshot.admission_failure(&id));
     }
     Ok(())
 }

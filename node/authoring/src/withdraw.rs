@@ -10,6 +10,7 @@ use kreisnetz_entries::Slug;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
 use kreisnetz_home::store::read_failure;
+use kreisnetz_replica::Scope;
 use kreisnetz_replica::Snapshot;
 
 use crate::plan::{ChangeSet, Plan, has_form};
@@ -78,21 +79,21 @@ fn select(
 ) -> Result<BTreeMap<Slug, Leaf>, Failure> {
     let reader = &sources.store_view.reader;
     let leaves = reader.leaves(&snapshot.own_id()).map_err(read_failure)?;
-    let prefix = format!("{}/", snapshot.own_publisher()?.slug);
 
     let mut selected = Vec::new();
     for name in &request.slugs {
-        let name = name.strip_prefix(&prefix).unwrap_or(name);
-        let found: Vec<Leaf> = if name.contains('*') {
-            matching_content(&leaves, name)
-        } else {
-            sources
-                .leaf(&crate::own_slug(snapshot, name)?)?
-                .into_iter()
-                .collect()
-        };
+        if !name.contains('*') {
+            selected.push(snapshot.require_leaf(&snapshot.resolve_text(name, Scope::Own)?)?);
+            continue;
+        }
+
+        // A pattern is no reference, but may begin with our county.
+        let prefix = format!("{}/", snapshot.own()?.slug());
+        let pattern = name.strip_prefix(&prefix).unwrap_or(name);
+        let found = matching_content(&leaves, pattern);
         if found.is_empty() {
-            return Err(crate::own_not_found(snapshot, name)?);
+            let message = msg!("error-not_found-ref", ref = format!("{prefix}{pattern}"));
+            return Err(Failure::new(ErrorCode::NotFound, message));
         }
         selected.extend(found);
     }

@@ -118,13 +118,9 @@ impl Assets {
         &self.store
     }
 
-    /// Returns the reference of a set's entry, for the log.
+    /// Returns the reference of a set's entry.
     fn name(&self, set: &FileSet) -> String {
-        format!(
-            "{}/{}",
-            self.store_view.derived().slug_of(&set.publisher),
-            set.slug
-        )
+        self.store_view.snapshot().name(&set.key())
     }
 }
 

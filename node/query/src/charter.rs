@@ -16,11 +16,12 @@ use kreisnetz_api::{
 };
 use kreisnetz_catalog::{Approval, Chain};
 use kreisnetz_entries::EntryKey;
+use kreisnetz_entries::reference::Reference;
 use kreisnetz_identity::PublisherId;
+use kreisnetz_replica::Scope;
 
 use crate::{Context, Query, QueryView, RuntimeStatus};
 use kreisnetz_home::charter_file::{self, Update};
-use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::address_book::{AddressBook, NODE_SLUG};
 use report::NameResolver;
 
@@ -135,19 +136,10 @@ impl QueryView {
     /// id, since its catalog may not have arrived yet.
     fn require_entries(&self, request: &CharterProposal) -> Result<(), Failure> {
         for reference in &request.block {
-            let Some((name, slug)) = reference.split_once('/') else {
-                continue;
-            };
-            let (Err(_), Ok(slug)) = (name.parse::<PublisherId>(), slug.parse()) else {
-                continue;
-            };
-            let id = self.any_publisher(name)?.identity.publisher();
-            let leaf = self.reader.leaf(&id, &slug).map_err(read_failure)?;
-            if leaf.is_none() {
-                return Err(Failure::new(
-                    ErrorCode::NotFound,
-                    msg!("error-not_found-ref", ref = %reference),
-                ));
+            let entry = Reference::qualified(reference);
+            let publisher = entry.as_ref().and_then(Reference::publisher);
+            if publisher.is_some_and(|name| name.parse::<PublisherId>().is_err()) {
+                self.require_leaf(&self.resolve_text(reference, Scope::Exact)?)?;
             }
         }
         Ok(())

@@ -25,7 +25,6 @@ pub use exports::public::{Offer, PublicView, PublicViews};
 pub use monitoring::status::{StatusContext, foreign_heads};
 pub use network::admission::vouch_items;
 pub use news::inbox::READ_IDS_KEY;
-pub use resolve::naming_failure;
 pub use solutions::start_page::StartData;
 pub use solutions::tasks::suggest_task;
 pub use sources::context::{Context, Query};

@@ -8,7 +8,7 @@ use kreisnetz_api::{
     UntrustedText,
 };
 use kreisnetz_api::{InboxItem, TaskData, TaskRequest, TasksData, TasksRequest};
-use kreisnetz_entries::EntryKey;
+use kreisnetz_replica::Scope;
 
 use crate::{Context, Gallery, Query, QueryView, StartData};
 
@@ -61,14 +61,13 @@ impl Context<'_> {
     fn reject_non_members(&self, references: &[impl AsRef<str>]) -> Result<(), Failure> {
         let view = self.catalogs;
         for reference in references {
-            if let Ok((known, _)) = view.parse_reference(reference.as_ref())
-                && !view
-                    .membership
-                    .is_member_or_own(&known.identity.publisher())
+            if let Ok(resolved) = view.resolve_text(reference.as_ref(), Scope::Browse)
+                && let Some(found) = view.state(&resolved)?.live()
+                && !view.membership.is_member_or_own(&found.key().publisher)
             {
                 return Err(Failure::new(
                     ErrorCode::NotAdmitted,
-                    msg!("error-not_admitted-publisher", publisher = %known.identity.publisher()),
+                    msg!("error-not_admitted-publisher", publisher = %resolved.key.publisher),
                 ));
             }
         }
@@ -135,13 +134,11 @@ impl QueryView {
         reference: &str,
         language: Language,
     ) -> Option<UntrustedText> {
-        let (publisher, slug) = reference.split_once('/')?;
-        let (id, _) = self
-            .searched()
-            .find(|(_, known)| known.slug() == publisher)?;
-        let found = self
-            .live_entry(&EntryKey::new(*id, slug.parse().ok()?))
-            .ok()??;
+        let resolved = self.resolve(&reference.parse().ok()?, Scope::Exact).ok()?;
+        let found = self.live_entry(&resolved.key).ok()??;
+        if found.reference() != reference {
+            return None;
+        }
         Some(self.title(&found, language.tag()))
     }
 }

@@ -20,18 +20,19 @@ use kreisnetz_api::{
     ApiResponse, ApiResult, CountyRequest, Offers, Programme, SearchData, SearchHit, SearchRequest,
     UntrustedText,
 };
-use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::schema::{self, Listing};
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_identity::PublisherId;
+use kreisnetz_replica::LiveEntry;
+use kreisnetz_replica::Scope;
 use kreisnetz_replica::derived::{KnownPublisher, Row};
 use kreisnetz_replica::index::file_content;
 use kreisnetz_search::original_spelling;
 
 use self::order::{Order, Ranked, Ranker};
 use self::selection::Selector;
-use crate::resolve::ResolvedEntry;
 use crate::search::filters::{Filters, PUBLISHER, bounded};
 use crate::search::index::WordMatches;
 use crate::solutions::availability;
@@ -124,12 +125,11 @@ impl QueryView {
 
     /// Returns the visible row whose reference is `words`.
     fn named_row(&self, words: &str) -> Option<&Row> {
-        let (publisher, slug) = words.trim().split_once('/')?;
-        let publisher = self.publisher(publisher).ok()?.identity.publisher();
+        let reference = Reference::qualified(words.trim())?;
         let row = self
             .derived
             .model
-            .row(&EntryKey::new(publisher, slug.parse().ok()?))?;
+            .row(&self.resolve(&reference, Scope::Browse).ok()?.key)?;
         self.solutions().is_visible(row).then_some(row)
     }
 
@@ -262,7 +262,7 @@ impl QueryView {
     /// Describes `found` for a list without words.
     pub(crate) fn list_row(
         &self,
-        found: &ResolvedEntry<'_>,
+        found: &LiveEntry<'_>,
         rank: u64,
         lang: &str,
     ) -> Result<SearchHit, Failure> {
@@ -270,7 +270,7 @@ impl QueryView {
         if found.entry.kind() == Some(Kind::Programme)
             && let Some(body) = found.entry.body()
         {
-            let results = self.related(&self.solutions().of_entry(&found.subject()), lang)?;
+            let results = self.related(&self.solutions().of_entry(&found.key()), lang)?;
             programme = Some(Programme {
                 body: self.body(body),
                 results: results.len() as u64,

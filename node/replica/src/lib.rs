@@ -16,4 +16,6 @@ pub mod network_view;
 mod snapshot;
 pub mod storage;
 
-pub use snapshot::Snapshot;
+pub use snapshot::{
+    EntryState, LiveEntry, ResolveError, Resolved, Scope, Snapshot, naming_failure,
+};

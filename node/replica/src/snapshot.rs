@@ -1,5 +1,11 @@
 //! What a node knows at one moment.
 
+mod entry;
+mod resolve;
+
+pub use entry::{EntryState, LiveEntry};
+pub use resolve::{ResolveError, Resolved, Scope, naming_failure};
+
 use std::sync::Arc;
 
 use kreisnetz_api::Publisher;

@@ -7,8 +7,8 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, LazyLock};
 
-use kreisnetz_entries::Slug;
 use kreisnetz_entries::manifest::{FILES_MAX, MANIFEST_BYTES_MAX, Manifest};
+use kreisnetz_entries::{EntryKey, Slug};
 use kreisnetz_identity::{Digest, PublisherId};
 use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
@@ -29,6 +29,11 @@ pub struct FileSet {
 }
 
 impl FileSet {
+    /// Returns the entry that the files belong to.
+    pub fn key(&self) -> EntryKey {
+        EntryKey::new(self.publisher, self.slug.clone())
+    }
+
     /// Returns the name of the set on the wire and on disk.
     pub fn id(&self) -> Digest {
         Digest::of_parts(&[

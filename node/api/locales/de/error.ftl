@@ -371,6 +371,7 @@ error-usage-draft_copy = { $file } ist eine Kopie des Eintrags { $slug }, heißt
 error-usage-editor = Der Editor wurde mit einem Fehler beendet oder ist nicht installiert
 error-usage-estimate = Die Angabe „geschätzt“ gilt für beide Beträge und würde sich auch für den anderen ändern
 error-usage-extra = Unerwartete Angabe „{ $value }“
+error-usage-foreign_entry = { $ref } gehört einem anderen Herausgeber; ändern können Sie nur eigene Einträge
 error-usage-found_connected = Dieser Datenordner gehört bereits zum Netz „{ $name }“
 error-usage-hide_own = Einen eigenen Eintrag können Sie nicht ausblenden, sondern nur zurückziehen
 error-usage-host = „{ $value }“ ist keine Adresse eines Knotens

@@ -367,6 +367,7 @@ error-usage-draft_copy = { $file } is a copy of the entry { $slug }, but has ano
 error-usage-editor = the editor failed or is not installed
 error-usage-estimate = the mark "estimated" applies to both amounts, and would also change for the other one
 error-usage-extra = unexpected argument "{ $value }"
+error-usage-foreign_entry = { $ref } is another publisher's entry; you can change only your own
 error-usage-found_connected = this home already belongs to the network "{ $name }"
 error-usage-hide_own = your own entry cannot be hidden, only withdrawn
 error-usage-host = "{ $value }" is not an address of a node

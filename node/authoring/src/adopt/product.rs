@@ -8,33 +8,23 @@ use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::Entry;
-use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::vocabulary::Stage;
-use kreisnetz_replica::Snapshot;
-use kreisnetz_replica::derived::update::readable_entry;
+use kreisnetz_replica::LiveEntry;
 use toml::Table;
 
 use super::Selection;
 use crate::desk::Values;
 use crate::planner::Planner;
 
-/// Returns the selection if `reference` names a mirror, or our own use of a product.
+/// Returns the selection if `key` names a mirror, or our own use of a product.
 pub(super) fn select(
     planner: &Planner<'_>,
-    reference: &Reference,
+    key: &EntryKey,
     request: &AdoptRequest,
     values: &Values,
 ) -> Result<Option<Selection>, Failure> {
     let snapshot = &planner.snapshot;
-    let Some(subject) = visible_subject(snapshot, reference) else {
-        return Ok(None);
-    };
-    let EntryKey { publisher, .. } = &subject;
-    let Some(known) = snapshot.derived.publisher(publisher) else {
-        return Ok(None);
-    };
-    let reader = &planner.sources.store_view.reader;
-    let Some((_, entry)) = readable_entry(known, &subject, reader)? else {
+    let Some(LiveEntry { entry, .. }) = snapshot.valid_entry(key)? else {
         return Ok(None);
     };
     let Some(product) = entry.product() else {
@@ -43,7 +33,7 @@ pub(super) fn select(
 
     let before = if entry.mirror().is_some() {
         planner.uses.of(&product.key()).next().cloned()
-    } else if *publisher == snapshot.own_id() {
+    } else if key.publisher == snapshot.own_id() {
         // The product may have no mirror any more.
         planner.sources.published(entry.slug())?
     } else {
@@ -68,21 +58,6 @@ pub(super) fn select(
         selection.defaults = defaults(&entry, values);
     }
     Ok(Some(selection))
-}
-
-/// Resolves `reference`, unless it is blocked or its publisher is not a member.
-fn visible_subject(snapshot: &Snapshot, reference: &Reference) -> Option<EntryKey> {
-    let membership = &snapshot.membership;
-    let id = match reference.publisher() {
-        None => snapshot.own_id(),
-        Some(name) => membership.resolve(&snapshot.derived, name).ok()?.0,
-    };
-    let subject = snapshot
-        .derived
-        .resolve_subject(&EntryKey::new(id, reference.slug().clone()));
-    let EntryKey { publisher, .. } = &subject;
-    let is_visible = membership.is_member_or_own(publisher) && !membership.blocks(&subject);
-    is_visible.then_some(subject)
 }
 
 /// Returns the values that a new use of `mirror` starts with.

@@ -6,6 +6,7 @@ use kreisnetz_entries::draft::{Context, RefError};
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::reference::{Pin, Reference};
 use kreisnetz_identity::{Ags, PublisherId};
+use kreisnetz_replica::Scope;
 use kreisnetz_replica::derived::NamingError;
 use kreisnetz_replica::storage::referenced_versions;
 use kreisnetz_store::StoreReader;
@@ -24,16 +25,13 @@ impl Planner<'_> {
     }
 
     fn resolve(&self, name: &str) -> Result<(PublisherId, u64), RefError> {
-        match self
-            .snapshot
-            .membership
-            .resolve(&self.snapshot.derived, name)
-        {
-            Ok((id, known)) => Ok((id, known.head.as_ref().map_or(0, |head| head.seq))),
+        match self.snapshot.resolve_publisher(name, Scope::Exact) {
+            Ok(known) => Ok((
+                known.identity.publisher(),
+                known.head.as_ref().map_or(0, |head| head.seq),
+            )),
             Err(NamingError::Ambiguous { slugs }) => Err(RefError::Ambiguous(slugs)),
-            Err(NamingError::Unknown { .. } | NamingError::NoCatalog { .. }) => {
-                Err(RefError::Publisher)
-            }
+            Err(_) => Err(RefError::Publisher),
         }
     }
 
@@ -48,8 +46,7 @@ impl Planner<'_> {
         let subject = EntryKey::new(*publisher, reference.slug().clone());
         let named = referenced_versions(&self.snapshot.derived, self.snapshot.own_id(), &subject);
         let (seq, digest) = named.into_iter().flatten().find(|(seq, digest)| {
-            let bytes = self.reader().entry(digest).ok().flatten();
-            let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
+            let entry = self.snapshot.revision(digest).ok().flatten();
             entry.is_some_and(|entry| matches_pin(&entry, *seq, *seq, pin))
         })?;
         Some(
@@ -71,14 +68,8 @@ impl Planner<'_> {
             .map_err(|_| RefError::NotFound)?
             .ok_or(RefError::NotFound)?;
         let (digest, _) = leaf.entry().ok_or(RefError::Withdrawn)?;
-        let bytes = self
-            .reader()
-            .entry(&digest)
-            .map_err(|_| RefError::NotFound)?
-            .ok_or(RefError::NotFound)?;
-        Entry::parse(&bytes)
-            .map(|entry| (leaf.rev(), entry))
-            .map_err(|_| RefError::NotFound)
+        let entry = self.snapshot.revision(&digest).ok().flatten();
+        Ok((leaf.rev(), entry.ok_or(RefError::NotFound)?))
     }
 
     /// Returns the accepted entry `slug`, if this plan changes it.
@@ -112,8 +103,10 @@ impl Planner<'_> {
             return error;
         }
         let input = reference.to_string();
-        let similar = self.snapshot.similar_references(&input);
-        similar.into_iter().next().map_or(error, RefError::Similar)
+        let similar = self.snapshot.similar_entries(&input);
+        similar
+            .first()
+            .map_or(error, |key| RefError::Similar(self.snapshot.name(key)))
     }
 
     pub(super) fn find(&self, reference: &Reference, kinds: &[&str]) -> Result<EntryRef, RefError> {

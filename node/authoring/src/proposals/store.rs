@@ -11,6 +11,7 @@ use crate::desk::{Action, ProposalFile, Summary, User, Values, field_of};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_blobs::BlobStore;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::draft::is_excluded;
 use kreisnetz_home::proposals::{self, BYTES_MAX, FOLDER, INCOMING_FOLDER};
 use kreisnetz_home::{
@@ -40,7 +41,7 @@ pub(super) struct Record {
     pub(super) slug: Option<String>,
     /// The entries that the proposal concerns, unless they were already erased or blocked when it
     /// was saved.
-    pub(super) subjects: BTreeSet<String>,
+    pub(super) subjects: BTreeSet<EntryKey>,
     /// Set while the proposal is being signed.
     pub(super) signing: Option<Signing>,
 }

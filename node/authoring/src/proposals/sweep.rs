@@ -2,8 +2,10 @@
 
 use kreisnetz_api::Moment;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_query::QueryView;
+use kreisnetz_replica::Scope;
+use kreisnetz_replica::Snapshot;
 
 use super::store::{Proposals, Record};
 use super::target::Target;
@@ -13,23 +15,23 @@ const LIFETIME_SECONDS: i64 = LIFETIME_DAYS * 24 * 60 * 60;
 
 impl Proposals {
     /// Deletes expired proposals, and those whose entry has been erased or blocked. This call blocks.
-    pub fn sweep(&self, view: &QueryView, now: Moment) -> Result<(), Failure> {
+    pub fn sweep(&self, snapshot: &Snapshot, now: Moment) -> Result<(), Failure> {
         let _guard = self.lock();
         // One failure must not keep the other proposals from being deleted.
         let mut result = Ok(());
         for id in self.ids()? {
-            result = result.and(self.sweep_one(view, &id, now));
+            result = result.and(self.sweep_one(snapshot, &id, now));
         }
         result
     }
 
-    fn sweep_one(&self, view: &QueryView, id: &str, now: Moment) -> Result<(), Failure> {
+    fn sweep_one(&self, snapshot: &Snapshot, id: &str, now: Moment) -> Result<(), Failure> {
         // `status` reports an unreadable proposal.
         let Ok(Some(record)) = self.read(id) else {
             return Ok(());
         };
         let is_expired = now.unix() - record.summary.changed.unix() >= LIFETIME_SECONDS;
-        if is_expired || has_lost_entry(view, &record)? {
+        if is_expired || has_lost_entry(snapshot, &record)? {
             self.remove(id)?;
         }
         Ok(())
@@ -41,7 +43,7 @@ impl Proposals {
 /// An entry that is hidden already does not count, because staff must still be able to withdraw it
 /// or to end its use.
 pub(super) fn note_subjects(
-    view: &QueryView,
+    snapshot: &Snapshot,
     record: &mut Record,
     target: &Target,
 ) -> Result<(), Failure> {
@@ -59,26 +61,29 @@ pub(super) fn note_subjects(
         _ => target.adopted.as_ref(),
     };
     for name in record.slug.iter().chain(referred) {
-        if !is_hidden(view, name)? {
-            record.subjects.insert(name.clone());
+        // A form may be saved with a reference that is still wrong.
+        if let Ok(resolved) = snapshot.resolve_text(name, Scope::Exact)
+            && !is_hidden(snapshot, &resolved.named)?
+        {
+            record.subjects.insert(resolved.named);
         }
     }
     Ok(())
 }
 
-fn has_lost_entry(view: &QueryView, record: &Record) -> Result<bool, Failure> {
-    for name in &record.subjects {
-        if is_hidden(view, name)? {
+fn has_lost_entry(snapshot: &Snapshot, record: &Record) -> Result<bool, Failure> {
+    for key in &record.subjects {
+        if is_hidden(snapshot, key)? {
             return Ok(true);
         }
     }
     // A proposal can copy one of our blocked entries, which may be erased later.
-    match &record.slug {
-        Some(slug) => view.must_delete(slug),
+    match record.slug.as_ref().and_then(|slug| slug.parse().ok()) {
+        Some(slug) => snapshot.must_delete(&EntryKey::new(snapshot.own_id(), slug)),
         None => Ok(false),
     }
 }
 
-fn is_hidden(view: &QueryView, name: &str) -> Result<bool, Failure> {
-    Ok(view.is_blocked_entry(name) || view.must_delete(name)?)
+fn is_hidden(snapshot: &Snapshot, key: &EntryKey) -> Result<bool, Failure> {
+    Ok(snapshot.membership.blocks(key) || snapshot.must_delete(key)?)
 }

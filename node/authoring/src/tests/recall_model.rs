@@ -11,6 +11,7 @@ use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::release::{DIGEST_FIELD, Release};
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_query::Requester;
+use kreisnetz_replica::Scope;
 use kreisnetz_replica::derived::HOLDINGS_MAX;
 use kreisnetz_replica::storage::PublishCommand;
 use proptest::prelude::*;
@@ -348,7 +349,14 @@ impl History {
         let owner = Requester::Owner {
             despite_recall: true,
         };
-        let asset = self.view().open_asset(REF, None, owner).unwrap();
+        let asset = self
+            .view()
+            .open_asset(
+                &self.view().resolve_text(REF, Scope::Browse).unwrap(),
+                None,
+                owner,
+            )
+            .unwrap();
         let mut holding = asset.holding.clone();
         holding.has_files = true;
         self.user
@@ -478,7 +486,11 @@ impl History {
         };
 
         let current = self.received.current;
-        let page = self.view().open_asset(REF, None, Requester::Anybody);
+        let page = self.view().open_asset(
+            &self.view().resolve_text(REF, Scope::Browse).unwrap(),
+            None,
+            Requester::Anybody,
+        );
         if page.is_ok() || self.is_on_offer() {
             check(current, page.is_ok());
         }
@@ -489,9 +501,14 @@ impl History {
             let owner = Requester::Owner {
                 despite_recall: false,
             };
-            let copy = self
-                .view()
-                .open_asset(&format!("{REF}@{}", adopted.name), None, owner);
+            let copy = self.view().open_asset(
+                &self
+                    .view()
+                    .resolve_text(&format!("{REF}@{}", adopted.name), Scope::Browse)
+                    .unwrap(),
+                None,
+                owner,
+            );
             check(adopted, copy.is_ok());
         }
     }
@@ -527,7 +544,7 @@ impl History {
     }
 
     fn is_on_offer(&self) -> bool {
-        self.view().find(REF).is_ok()
+        self.view().find_text(REF).is_ok()
     }
 
     fn view(&self) -> kreisnetz_query::QueryView {

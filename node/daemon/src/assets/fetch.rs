@@ -7,7 +7,6 @@ use kreisnetz_api::FetchProgress;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_blobs::{Blob, BlobStore, FileSet, Purpose, WriteError};
-use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_identity::Digest;
@@ -217,12 +216,8 @@ impl Assets {
             while self.is_still_current(set).await? {
                 changes.changed().await.map_err(Failure::internal)?;
             }
-            let name = self.name(set);
-            let subject = EntryKey::new(set.publisher, set.slug.clone());
-            self.store_view
-                .membership()
-                .require_unblocked(&subject, &name)?;
-            Err(entry_changed(&name))
+            self.store_view.snapshot().require_unblocked(&set.key())?;
+            Err(entry_changed(&self.name(set)))
         };
         tokio::select! {
             fetched = fetching => fetched,

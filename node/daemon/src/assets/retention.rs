@@ -474,7 +474,7 @@ impl Assets {
         }
 
         let OwnAdoptions { sets, unknown, .. } = &facts.adoptions;
-        let subject = EntryKey::new(set.publisher, set.slug.clone());
+        let subject = set.key();
         let is_adopted =
             sets.contains_key(id) || (before == Purpose::Adopted && unknown.contains(&subject));
         is_adopted.then_some(Purpose::Adopted)

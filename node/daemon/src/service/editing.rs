@@ -8,6 +8,7 @@ use kreisnetz_api::moment_of;
 use kreisnetz_authoring::desk::{Action, Rejection, Submission, User};
 use kreisnetz_authoring::proposals::{ProposalDesk, Proposals, ReceivedFile};
 use kreisnetz_authoring::{lost_entries, undo};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::Slug;
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_web::{Outcome, Request, Response, Settings};
@@ -129,7 +130,9 @@ impl Node {
         // The erasure may have been signed with a stolen key.
         let has_alarm = self.has_alarm().await;
         let erased = self.read(move |view| {
-            let is_erased = |slug: Slug| Ok(!has_alarm && view.must_delete(slug.as_str())?);
+            let is_erased = |slug: Slug| {
+                Ok(!has_alarm && view.must_delete(&EntryKey::new(view.own_id(), slug))?)
+            };
             let others =
                 undo::erase(&node.home, is_erased).and(lost_entries::erase(&node.home, is_erased));
             node.proposals().sweep(view, now).and(others)

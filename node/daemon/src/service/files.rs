@@ -13,6 +13,7 @@ use kreisnetz_api::{
 use kreisnetz_entries::readme;
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_query::{PermittedAsset, Requester};
+use kreisnetz_replica::Scope;
 use tokio::sync::watch;
 
 use super::{Handler, Node};
@@ -164,8 +165,11 @@ impl Node {
                 })
             })
             .transpose()?;
-        self.read(move |catalogs| catalogs.open_asset(&reference, digest, requester))
-            .await
+        self.read(move |catalogs| {
+            let resolved = catalogs.resolve_text(&reference, Scope::Browse)?;
+            catalogs.open_asset(&resolved, digest, requester)
+        })
+        .await
     }
 }
 

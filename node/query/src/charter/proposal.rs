@@ -12,6 +12,7 @@ use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::charter::ADDRESSES_MAX;
 use kreisnetz_catalog::{Admission, Chain, Terms, Trustee};
 use kreisnetz_entries::EntryKey;
+use kreisnetz_entries::reference::Reference;
 use kreisnetz_identity::{Class, Identity, NetworkId, PublisherId};
 
 use super::report::NameResolver;
@@ -111,25 +112,23 @@ impl TermsBuilder<'_> {
 
     /// Blocks a publisher, or an entry if `name` has the form `publisher/slug`.
     fn block(&mut self, name: &str) -> Result<(), Failure> {
-        let Some((publisher, slug)) = name.split_once('/') else {
+        if let Some(entry) = Reference::qualified(name)
+            && let Some(publisher) = entry.publisher()
+        {
+            let key = EntryKey::new(self.names.resolve(publisher)?, entry.slug().clone());
+            self.terms.blocked_entries.insert(key);
+        } else {
             self.terms.block(self.names.resolve(name)?);
-            return Ok(());
-        };
-        let slug = slug.parse().map_err(|_| {
-            Failure::new(
-                ErrorCode::NotFound,
-                msg!("error-not_found-ref", ref = %name),
-            )
-        })?;
-        let entry = EntryKey::new(self.names.resolve(publisher)?, slug);
-        self.terms.blocked_entries.insert(entry);
+        }
         Ok(())
     }
 
     /// Unblocks a publisher, or an entry if `name` has the form `publisher/slug`.
     fn unblock(&mut self, name: &str) -> Result<(), Failure> {
-        if let Some((publisher, slug)) = name.split_once('/') {
-            return self.unblock_entry(name, publisher, slug);
+        if let Some(entry) = Reference::qualified(name)
+            && let Some(publisher) = entry.publisher()
+        {
+            return self.unblock_entry(name, publisher, entry.slug().as_str());
         }
         let found = self.names.resolve_among(name, self.terms.blocked.clone())?;
         let id = found.ok_or_else(|| not_blocked(name))?;

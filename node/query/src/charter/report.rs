@@ -12,9 +12,10 @@ use kreisnetz_catalog::admission::Register;
 use kreisnetz_catalog::{Approval, Chain, Charter, Terms, Trustee};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_identity::{Identity, PublisherId};
+use kreisnetz_replica::derived::NamingError;
+use kreisnetz_replica::naming_failure;
 
-use crate::resolve::{SELF, naming_failure};
-use kreisnetz_replica::derived::{Derived, KnownPublisher, MembershipView, NOBODY};
+use kreisnetz_replica::derived::{Derived, KnownPublisher, MembershipView};
 
 /// Resolves publisher names to ids.
 pub struct NameResolver<'a> {
@@ -50,6 +51,7 @@ impl<'a> NameResolver<'a> {
     /// Resolves a publisher by id, slug, AGS or name. Unknown ids are accepted.
     pub(super) fn resolve(&self, name: &str) -> Result<PublisherId, Failure> {
         self.resolve_in(&self.derived, name)
+            .map_err(|error| naming_failure(name, error))
     }
 
     /// Looks up a publisher by name, considering only those in `among`.
@@ -62,21 +64,15 @@ impl<'a> NameResolver<'a> {
         let mut derived = self.derived.clone();
         derived.publishers.retain(|id, _| among.contains(id));
         match self.resolve_in(&derived, name) {
-            Err(failure) if failure.code() == kreisnetz_api::failure::ErrorCode::NotFound => {
-                Ok(None)
-            }
-            found => found.map(|id| among.contains(&id).then_some(id)),
+            Ok(id) => Ok(among.contains(&id).then_some(id)),
+            Err(error @ NamingError::Ambiguous { .. }) => Err(naming_failure(name, error)),
+            Err(_) => Ok(None),
         }
     }
 
-    fn resolve_in(&self, derived: &Derived, name: &str) -> Result<PublisherId, Failure> {
-        if name == SELF && self.membership.own != NOBODY {
-            return Ok(self.membership.own);
-        }
-        name.parse().or_else(|_| {
-            let found = self.membership.resolve(derived, name);
-            Ok(found.map_err(|error| naming_failure(name, error))?.0)
-        })
+    fn resolve_in(&self, derived: &Derived, name: &str) -> Result<PublisherId, NamingError> {
+        name.parse()
+            .or_else(|_| Ok(self.membership.resolve(derived, name)?.0))
     }
 
     pub(super) fn party(&self, id: PublisherId) -> CharterParty {

@@ -9,8 +9,9 @@ use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::AdoptionView;
 use kreisnetz_entries::release::Release;
 use kreisnetz_entries::vocabulary::{AssetType, STAGE, Stage};
+use kreisnetz_replica::LiveEntry;
+use kreisnetz_replica::Scope;
 
-use crate::resolve::ResolvedEntry;
 use crate::solutions::item::best_text;
 use crate::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
@@ -72,7 +73,7 @@ impl QueryView {
         self.uses_of(self.membership.own)
             .iter()
             .filter(|used| used.statement.row.is_running_service())
-            .map(|used| self.reference_of(used.shown))
+            .map(|used| self.name(&used.shown.subject))
             .filter(|reference| !is_adopted(reference))
             .collect()
     }
@@ -109,7 +110,7 @@ impl QueryView {
             None => upstream.and_then(|upstream| upstream.entry.asset()?.asset_type()),
         };
         let shown = mirror.map_or(subject, |row| &row.subject);
-        let reference = self.qualified_name(&shown.publisher, &shown.slug);
+        let reference = self.name(shown);
         let publisher = self.upstream_publisher(shown);
         let (title, maker) = match (own_entry.and_then(|entry| entry.product()), upstream) {
             (Some(product), _) => (product.name.into(), product.vendor.map(Into::into)),
@@ -130,7 +131,7 @@ impl QueryView {
             maker,
             tasks: tasks.map(str::to_owned).collect(),
             operating_model: operating_model.map(str::to_owned),
-            adoption_ref: self.qualified_name(&adoption.adopter, &adoption.slug),
+            adoption_ref: self.name(&adoption.key()),
             publisher,
             is_document: asset_type.is_some_and(AssetType::is_document),
             stage: adoption.stage,
@@ -161,7 +162,7 @@ impl QueryView {
         &self,
         subject: &EntryKey,
         adoption: &Adoption,
-        upstream: Option<&ResolvedEntry<'_>>,
+        upstream: Option<&LiveEntry<'_>>,
         is_recalled: bool,
     ) -> Result<Option<ProviderState>, Failure> {
         if adoption.names_product() {
@@ -226,7 +227,9 @@ impl Query for AdoptionsRequest {
         let items = response.data.items.iter_mut();
         for item in items.filter(|item| item.total_bytes > 0) {
             // Keep the adoption in the list even if the asset is no longer available.
-            if let Ok(asset) = context.catalogs.asset(&item.reference, None) {
+            if let Ok(resolved) = context.catalogs.resolve_text(&item.reference, Scope::Exact)
+                && let Ok(asset) = context.catalogs.asset(&resolved, None)
+            {
                 item.held_bytes = node.files(asset)?.iter().map(|file| file.held_bytes).sum();
             }
         }
@@ -234,6 +237,6 @@ impl Query for AdoptionsRequest {
     }
 }
 
-fn total_bytes(upstream: &ResolvedEntry<'_>) -> Option<u64> {
+fn total_bytes(upstream: &LiveEntry<'_>) -> Option<u64> {
     Some(upstream.entry.manifest()?.bytes())
 }

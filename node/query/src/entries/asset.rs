@@ -8,8 +8,11 @@ use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_replica::EntryState;
+use kreisnetz_replica::Resolved;
 
 use crate::QueryView;
+use crate::resolve::no_such_version;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{Holding, KnownPublisher, in_use, pinned_entry};
 use kreisnetz_replica::files::{AssetFiles, NamedAsset};
@@ -19,25 +22,22 @@ impl QueryView {
     /// Looks up an asset in order to list its files. To open them, use [`Self::open_asset`].
     ///
     /// `digest` selects a version that we have adopted. The default is the current
-    /// version, or the adopted one if `text` names it or its publisher is no longer a member.
+    /// version, or the adopted one if `resolved` names it or its publisher is no longer a member.
     ///
     /// # Errors
     ///
     /// `blocked`, `not_admitted` or `encoding_invalid` if access is denied;
-    /// `not_found`, `withdrawn`, `ambiguous`, `usage`, `store_damaged`.
-    pub fn asset(&self, text: &str, digest: Option<Digest>) -> Result<NamedAsset, Failure> {
-        let text = &self.qualify(text);
-        let (current, reference) = self.current_reference(text)?;
-        let requested = EntryKey::new(current.identity.publisher(), reference.slug().clone());
-        let adoption = in_use(&self.derived, self.membership.own, &requested);
+    /// `not_found`, `withdrawn`, `store_damaged`.
+    pub fn asset(
+        &self,
+        resolved: &Resolved,
+        digest: Option<Digest>,
+    ) -> Result<NamedAsset, Failure> {
+        let adoption = in_use(&self.derived, self.own_id(), &resolved.key);
         let adopted_digest =
             adoption.and_then(|adoption| self.derived.holdings.adopted_digest(adoption));
-        let names_adopted = reference.pin().is_some() && self.adopted_holding(text).is_some();
-        let is_replaced = names_adopted
-            && self
-                .find_entry(text)
-                .is_err_and(|failure| failure.code() == ErrorCode::NotFound);
-        let digest = if self.membership.is_member_or_own(&requested.publisher) && !is_replaced {
+        let is_replaced = self.names_replaced_version(resolved)?;
+        let digest = if self.membership.is_member_or_own(&resolved.key.publisher) && !is_replaced {
             digest
         } else {
             digest.or(adopted_digest)
@@ -45,42 +45,45 @@ impl QueryView {
 
         // The adopted version may belong to an earlier identity.
         let is_adopted_version = digest.is_some() && digest == adopted_digest;
-        let (known, slug) = if is_adopted_version
-            && let Some(adoption) = adoption
-            && let Some(original) = self.derived.publisher(&adoption.target.publisher)
-        {
-            (original, &adoption.target.slug)
-        } else {
-            (current, reference.slug())
+        let key = match adoption {
+            Some(adoption)
+                if is_adopted_version
+                    && self.derived.publisher(&adoption.target.publisher).is_some() =>
+            {
+                &adoption.target
+            }
+            _ => &resolved.key,
         };
-        let publisher = known.identity.publisher();
-        let name = format!("{}/{slug}", known.slug());
-
-        let subject = EntryKey::new(publisher, slug.clone());
-        self.membership.require_unblocked(&subject, &name)?;
+        let publisher = key.publisher;
+        let name = self.name(key);
+        self.require_unblocked(key)?;
 
         let entry = match &digest {
-            None => self.find_entry(text)?.entry,
-            Some(digest) => self.load_version(digest, slug, &name)?,
+            None => self.find(resolved)?.entry,
+            Some(digest) => self.load_version(digest, &key.slug, &name)?,
         };
+        let known = self
+            .derived
+            .publisher(&publisher)
+            .ok_or(ErrorCode::NotFound)?;
         self.check_file_access(known, &entry, &name)?;
         // Our adoption may name an earlier version than the entry that it pins.
         if is_replaced
-            && let Some(pin) = reference.pin()
+            && let Some(pin) = resolved.pin()
             && entry.release().name() != Some(pin.version())
         {
-            return Err(Failure::new(
-                ErrorCode::NotFound,
-                msg!("error-not_found-version", ref = %name, version = %pin.version()),
-            ));
+            return Err(no_such_version(&name, pin));
         }
 
-        let leaf = self.reader.leaf(&publisher, slug).map_err(read_failure)?;
+        let leaf = self
+            .reader
+            .leaf(&publisher, &key.slug)
+            .map_err(read_failure)?;
         let pin = leaf.map(|leaf| (leaf.rev(), entry.digest()));
         let manifest = entry.manifest().map(|files| files.digest());
         Ok(NamedAsset {
             reference: name,
-            subject,
+            subject: key.clone(),
             holding: Holding::new(entry.release(), manifest, pin),
             origin: FileOrigin::Entry,
             files: AssetFiles::from_entry(publisher, &entry),
@@ -88,14 +91,14 @@ impl QueryView {
         })
     }
 
-    /// Returns the files that we adopted of the entry `text`, if they are stored here, and if `text`
+    /// Returns the files that we adopted of an entry, if they are stored here, and if `resolved`
     /// and `digest` name no other version.
     pub(super) fn adopted_copy(
         &self,
-        text: &str,
+        resolved: &Resolved,
         digest: Option<Digest>,
     ) -> Result<Option<NamedAsset>, Failure> {
-        let Some((subject, held)) = self.adopted_holding(text) else {
+        let Some((subject, held)) = self.adopted_holding(resolved) else {
             return Ok(None);
         };
         let pinned = held.pin.map(|(_, digest)| digest);
@@ -117,7 +120,7 @@ impl QueryView {
             FileOrigin::UnverifiedCopy
         };
         Ok(Some(NamedAsset {
-            reference: self.qualified_name(&subject.publisher, &subject.slug),
+            reference: self.name(subject),
             subject: subject.clone(),
             holding: Holding::new(held.release(), held.manifest, held.pin),
             origin,
@@ -126,12 +129,22 @@ impl QueryView {
         }))
     }
 
-    fn adopted_holding(&self, text: &str) -> Option<(&EntryKey, &Holding)> {
-        let (known, reference) = self.current_reference(&self.qualify(text)).ok()?;
-        let subject = EntryKey::new(known.identity.publisher(), reference.slug().clone());
-        let adoption = in_use(&self.derived, self.membership.own, &subject)?;
+    /// Whether `resolved` names the version that we have adopted, and the catalog no longer has that.
+    fn names_replaced_version(&self, resolved: &Resolved) -> Result<bool, Failure> {
+        if resolved.pin().is_none() || self.adopted_holding(resolved).is_none() {
+            return Ok(false);
+        }
+        Ok(match self.state(resolved)? {
+            EntryState::Live(found) => !found.matches(resolved.pin()),
+            EntryState::Missing | EntryState::NotMember => true,
+            _ => false,
+        })
+    }
+
+    fn adopted_holding(&self, resolved: &Resolved) -> Option<(&EntryKey, &Holding)> {
+        let adoption = in_use(&self.derived, self.own_id(), &resolved.key)?;
         let held = self.derived.holdings.adopted(adoption)?;
-        let is_named = reference
+        let is_named = resolved
             .pin()
             .is_none_or(|pin| held.release().name() == Some(pin.version()));
         is_named.then_some((&adoption.target, held))
@@ -190,7 +203,7 @@ impl QueryView {
         } else if id == own {
             Ok(())
         } else if !is_pinned && !self.membership.is_member_or_own(&id) {
-            Err(self.membership.admission_failure(&id, &known.slug()))
+            Err(self.admission_failure(&id))
         } else if !entry.clone().read(&known.writer()).status.is_readable() {
             Err(Failure::new(
                 ErrorCode::EncodingInvalid,

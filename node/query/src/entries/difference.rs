@@ -4,10 +4,10 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Difference, Release, Update};
 use kreisnetz_entries::entry::Entry;
+use kreisnetz_replica::LiveEntry;
 use serde_json::{Map, Value};
 
 use crate::QueryView;
-use crate::resolve::ResolvedEntry;
 use kreisnetz_replica::derived::in_use;
 
 /// Bookkeeping fields excluded from the diff.
@@ -22,12 +22,12 @@ impl QueryView {
     /// locally.
     pub(crate) fn difference(
         &self,
-        found: &ResolvedEntry<'_>,
+        found: &LiveEntry<'_>,
         lang: &str,
     ) -> Result<(Vec<Difference>, Update), Failure> {
         let name = found.reference();
         let missing = |message| Failure::new(ErrorCode::NotFound, message);
-        let adoption = in_use(&self.derived, self.membership.own, &found.subject())
+        let adoption = in_use(&self.derived, self.membership.own, &found.key())
             .ok_or_else(|| missing(msg!("error-not_found-adoption", ref = name)))?;
         if self.derived.holdings.adopted_digest(adoption).is_none() {
             return Err(missing(msg!("error-not_found-unknown_version", ref = name)));

@@ -6,6 +6,8 @@ use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_entries::EntryKey;
 use kreisnetz_identity::Digest;
+use kreisnetz_replica::EntryState;
+use kreisnetz_replica::Resolved;
 use kreisnetz_replica::derived::{Holding, Objection};
 use kreisnetz_replica::files::NamedAsset;
 
@@ -50,18 +52,32 @@ impl QueryView {
     /// Those of [`Self::asset`], and the [refusal](Self::refusal) of the release.
     pub fn open_asset(
         &self,
-        text: &str,
+        resolved: &Resolved,
         digest: Option<Digest>,
         requester: Requester,
     ) -> Result<PermittedAsset, Failure> {
-        let asset = match self.asset(text, digest) {
+        let asset = match self.asset(resolved, digest) {
             // An erasure may be the work of a thief, and what a county has adopted is its own.
-            Err(failure) if requester != Requester::Anybody && is_gone(&failure) => {
-                self.adopted_copy(text, digest)?.ok_or(failure)?
+            Err(failure)
+                if requester != Requester::Anybody && self.is_gone(resolved, digest)? =>
+            {
+                self.adopted_copy(resolved, digest)?.ok_or(failure)?
             }
             found => found?,
         };
         self.permit(asset, requester)
+    }
+
+    /// Whether no member offers the named revision any more.
+    fn is_gone(&self, resolved: &Resolved, digest: Option<Digest>) -> Result<bool, Failure> {
+        Ok(match self.entry(&resolved.key)? {
+            EntryState::Live(found) => {
+                !found.matches(resolved.pin())
+                    || digest.is_some_and(|digest| digest != found.entry.digest())
+            }
+            EntryState::Damaged => false,
+            _ => true,
+        })
     }
 
     pub(crate) fn permit(
@@ -93,7 +109,7 @@ impl QueryView {
         let held = self.derived.holdings.of_entry(subject, &self.derived);
         let is_warned = held.iter().any(|held| held.warns_of(wanted));
 
-        let name = || self.qualified_name(&subject.publisher, &subject.slug);
+        let name = || self.name(subject);
         let refusal = match objections.first() {
             Some(Objection::Recall(_)) => Failure::new(
                 ErrorCode::Recalled,
@@ -119,11 +135,4 @@ impl QueryView {
         };
         Ok(Some(refusal))
     }
-}
-
-fn is_gone(failure: &Failure) -> bool {
-    matches!(
-        failure.code(),
-        ErrorCode::Withdrawn | ErrorCode::Blocked | ErrorCode::NotFound | ErrorCode::NotAdmitted
-    )
 }

@@ -14,10 +14,10 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::language::LangMap;
 use kreisnetz_entries::release::Release;
 use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_replica::LiveEntry;
 
 use crate::QueryView;
 use crate::news::inbox::message_id;
-use crate::resolve::ResolvedEntry;
 use crate::solutions::item::title;
 use kreisnetz_replica::derived::{Objection, Recall, in_use};
 
@@ -35,10 +35,10 @@ struct Listed {
 
 impl QueryView {
     /// Whether the release on offer is recalled.
-    pub(crate) fn is_recalled(&self, found: &ResolvedEntry<'_>) -> bool {
+    pub(crate) fn is_recalled(&self, found: &LiveEntry<'_>) -> bool {
         let release = found.entry.release();
         self.derived
-            .is_recalled(&found.subject(), &release, &self.membership)
+            .is_recalled(&found.key(), &release, &self.membership)
     }
 
     pub(crate) fn is_release_recalled(
@@ -53,10 +53,10 @@ impl QueryView {
     /// Returns the recalls that name the release on offer, and those of the other releases.
     pub(crate) fn recalls(
         &self,
-        found: &ResolvedEntry<'_>,
+        found: &LiveEntry<'_>,
         lang: &str,
     ) -> Result<(Vec<RecallInfo>, Vec<RecallInfo>), Failure> {
-        let subject = found.subject();
+        let subject = found.key();
         let mut relevant = Vec::new();
         let mut others = Vec::new();
         for listed in self.list_recalls(&subject, &[found.entry.release()]) {
@@ -127,7 +127,10 @@ impl QueryView {
         let Some(known) = self.derived.publisher(&recall.entry.publisher) else {
             return Ok(None);
         };
-        let Some(live) = self.stored_entry(known, slug)? else {
+        let Some(live) = self
+            .stored_entry(&EntryKey::new(known.identity.publisher(), slug.clone()))?
+            .live()
+        else {
             return Ok(None);
         };
         let Some(view) = live.entry.recall() else {
@@ -141,7 +144,7 @@ impl QueryView {
         };
         let day = |date: Option<jiff::civil::Date>| date.map_or(at.day(), Into::into);
         let info = RecallInfo {
-            reference: self.qualified_name(&subject.publisher, &subject.slug),
+            reference: self.name(subject),
             title: self
                 .live_entry(subject)?
                 .map(|found| self.title(&found, lang)),
@@ -229,7 +232,7 @@ impl QueryView {
                 // The id stays, so that an update does not make the recall news again.
                 item.what = InboxKind::RecallOther;
             }
-            item.about = Some(self.qualified_name(&about.publisher, &about.slug));
+            item.about = Some(self.name(about));
             items.push(item);
         }
         Ok(items)
@@ -245,7 +248,7 @@ impl QueryView {
         lang: &str,
     ) -> Result<InboxItem, Failure> {
         let (recall, at) = self.read_recall(subject, slug, lang)?.unzip();
-        let name = self.qualified_name(&subject.publisher, &subject.slug);
+        let name = self.name(subject);
         let known = self.derived.publisher(&subject.publisher);
 
         let mut item = InboxItem {

@@ -5,9 +5,9 @@ use kreisnetz_api::i18n::SuggestedCommand;
 use kreisnetz_api::{InboxItem, InboxKind, UntrustedText, moment_of};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::tree::{Tree, TreeMap};
+use kreisnetz_replica::LiveEntry;
 
 use crate::QueryView;
-use crate::resolve::ResolvedEntry;
 use crate::solutions::item::{best_text, title};
 use kreisnetz_replica::derived::{Adoption, in_use, pinned_entry};
 
@@ -66,7 +66,7 @@ impl QueryView {
     /// entry never does.
     pub(crate) fn is_newer(
         &self,
-        upstream: &ResolvedEntry<'_>,
+        upstream: &LiveEntry<'_>,
         adoption: &Adoption,
     ) -> Result<bool, Failure> {
         if self.is_recalled(upstream) || upstream.entry.is_discontinued() {
@@ -89,8 +89,8 @@ impl QueryView {
     }
 
     /// Whether an adopted entry's files have changed while its version number stayed the same.
-    pub(crate) fn has_changed_files(&self, found: &ResolvedEntry<'_>) -> Result<bool, Failure> {
-        let Some(adoption) = in_use(&self.derived, self.membership.own, &found.subject()) else {
+    pub(crate) fn has_changed_files(&self, found: &LiveEntry<'_>) -> Result<bool, Failure> {
+        let Some(adoption) = in_use(&self.derived, self.membership.own, &found.key()) else {
             return Ok(false);
         };
         let version = found.entry.content_version();
@@ -105,7 +105,7 @@ impl QueryView {
     /// Changes to the wording are ignored.
     pub(crate) fn release_message(
         &self,
-        live: &ResolvedEntry<'_>,
+        live: &LiveEntry<'_>,
         adoption: &Adoption,
         lang: &str,
     ) -> Result<Option<InboxItem>, Failure> {
@@ -128,7 +128,7 @@ impl QueryView {
 
         let at = moment_of(live.known.updated_at(live.leaf.rev(), Some(entry)));
         let mut item = InboxItem {
-            about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
+            about: Some(self.name(&adoption.key())),
             title: Some(title(entry, lang)),
             version_before,
             next,
@@ -145,13 +145,13 @@ impl QueryView {
     /// Returns the most urgent way in which `live` differs from what we adopted.
     fn change_since_adoption(
         &self,
-        live: &ResolvedEntry<'_>,
+        live: &LiveEntry<'_>,
         adoption: &Adoption,
     ) -> Result<Option<Change>, Failure> {
         let entry = &live.entry;
         let before = match self.adopted_entry(adoption)? {
             // A new identity's copy differs from the original in any case.
-            Some(before) if adoption.target == live.subject() => {
+            Some(before) if adoption.target == live.key() => {
                 Some(before.read(&live.known.writer()).entry)
             }
             _ => None,

@@ -10,10 +10,12 @@ use kreisnetz_catalog::admission::Membership;
 use kreisnetz_entries::entry::Status;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_replica::LiveEntry;
+use kreisnetz_replica::Resolved;
+use kreisnetz_replica::Scope;
 
 use crate::QueryView;
 use crate::entries::gate::Requester;
-use crate::resolve::ResolvedEntry;
 use crate::solutions::item::best_text;
 use crate::solutions::similar::relative_size;
 use crate::sources::running_node::describe_file;
@@ -26,7 +28,14 @@ const OTHER_MATCHES_MAX: usize = 3;
 impl QueryView {
     /// Returns an entry with all details. An invalid entry gets one warning per violated rule.
     pub fn show(&self, request: &ShowRequest) -> Result<ApiResponse<ShowData>, Failure> {
-        let found = self.find(&request.reference)?;
+        self.show_resolved(
+            &self.resolve_text(&request.reference, Scope::Browse)?,
+            request,
+        )
+    }
+
+    fn show_resolved(&self, resolved: &Resolved, request: &ShowRequest) -> ApiResult<ShowData> {
+        let found = self.find(resolved)?;
         let response = self.respond(self.show_data(&found, request)?);
 
         let is_silent = response.data.entry.silent_since.is_some();
@@ -44,7 +53,7 @@ impl QueryView {
 
     pub(crate) fn show_data(
         &self,
-        found: &ResolvedEntry<'_>,
+        found: &LiveEntry<'_>,
         request: &ShowRequest,
     ) -> Result<ShowData, Failure> {
         let entry = self.item(found, request.lang.as_deref());
@@ -78,7 +87,7 @@ impl QueryView {
             size: None,
             recalls,
             other_recalls,
-            unresolved: self.unresolved_about(&found.subject(), reader_lang)?,
+            unresolved: self.unresolved_about(&found.key(), reader_lang)?,
             diff: None,
             update: None,
             versions: versions(found),
@@ -120,7 +129,7 @@ impl QueryView {
     fn add_entry_warnings(
         &self,
         mut response: ApiResponse<ShowData>,
-        found: &ResolvedEntry<'_>,
+        found: &LiveEntry<'_>,
         reference: &str,
     ) -> ApiResult<ShowData> {
         let names = self.mirrors_named(reference, OTHER_MATCHES_MAX);
@@ -142,20 +151,24 @@ impl QueryView {
 
 impl Query for ShowRequest {
     fn run(&self, context: &Context<'_>) -> ApiResult<ShowData> {
-        context.with_files(context.catalogs.show(self)?)
+        let view = context.catalogs;
+        let resolved = view.resolve_text(&self.reference, Scope::Browse)?;
+        context.with_files(&resolved, view.show_resolved(&resolved, self)?)
     }
 }
 
 impl Context<'_> {
     /// Adds the README and, if a node is running, the file list and download progress.
-    pub(crate) fn with_files(&self, mut response: ApiResponse<ShowData>) -> ApiResult<ShowData> {
+    pub(crate) fn with_files(
+        &self,
+        resolved: &Resolved,
+        mut response: ApiResponse<ShowData>,
+    ) -> ApiResult<ShowData> {
         let data = &mut response.data;
         let Some(counts) = data.entry.files else {
             return Ok(response);
         };
-        let permitted = self
-            .catalogs
-            .open_asset(&data.entry.reference, None, Requester::Anybody);
+        let permitted = self.catalogs.open_asset(resolved, None, Requester::Anybody);
         if let Ok(asset) = &permitted {
             data.readme = self.catalogs.readme(asset);
         }
@@ -165,7 +178,7 @@ impl Context<'_> {
 
         let files = self
             .catalogs
-            .asset(&data.entry.reference, None)
+            .asset(resolved, None)
             .and_then(|asset| node.files(asset));
         match files {
             Ok(files) => data.files = files,
@@ -196,7 +209,7 @@ impl Context<'_> {
     }
 }
 
-fn links(found: &ResolvedEntry<'_>, lang: &str) -> Vec<Link> {
+fn links(found: &LiveEntry<'_>, lang: &str) -> Vec<Link> {
     let link = |link: kreisnetz_entries::entry::Link<'_>| {
         let label = link
             .label()
@@ -211,7 +224,7 @@ fn links(found: &ResolvedEntry<'_>, lang: &str) -> Vec<Link> {
     found.entry.links().filter_map(link).collect()
 }
 
-fn first_file(found: &ResolvedEntry<'_>) -> Option<UntrustedText> {
+fn first_file(found: &LiveEntry<'_>) -> Option<UntrustedText> {
     let listed: Vec<_> = found.entry.files().collect();
     let file = match listed.as_slice() {
         // The source is a folder, whose name says nothing.
@@ -224,7 +237,7 @@ fn first_file(found: &ResolvedEntry<'_>) -> Option<UntrustedText> {
 }
 
 /// Returns a list that contains only the entry's current version.
-fn versions(found: &ResolvedEntry<'_>) -> Vec<VersionInfo> {
+fn versions(found: &LiveEntry<'_>) -> Vec<VersionInfo> {
     let seq = found.leaf.rev();
     let version = found.entry.content_version().map(UntrustedText::from);
     vec![VersionInfo {
@@ -234,7 +247,7 @@ fn versions(found: &ResolvedEntry<'_>) -> Vec<VersionInfo> {
     }]
 }
 
-fn signing_head(found: &ResolvedEntry<'_>) -> SigningHead {
+fn signing_head(found: &LiveEntry<'_>) -> SigningHead {
     let head = found.head;
     SigningHead {
         epoch: head.epoch,
@@ -245,7 +258,7 @@ fn signing_head(found: &ResolvedEntry<'_>) -> SigningHead {
     }
 }
 
-fn trust_chain(view: &QueryView, found: &ResolvedEntry<'_>) -> TrustChain {
+fn trust_chain(view: &QueryView, found: &LiveEntry<'_>) -> TrustChain {
     let publisher = found.head.publisher;
     let membership = &view.membership;
     let basis = match membership.admission.membership(&publisher) {
@@ -268,7 +281,7 @@ fn trust_chain(view: &QueryView, found: &ResolvedEntry<'_>) -> TrustChain {
 }
 
 /// Returns warnings explaining why the entry or some of its fields are hidden.
-fn visibility_warnings(found: &ResolvedEntry<'_>) -> Vec<Warning> {
+fn visibility_warnings(found: &LiveEntry<'_>) -> Vec<Warning> {
     let reference = found.reference();
     match &found.status {
         Status::NeedsUpgrade => vec![Warning::of_kind(

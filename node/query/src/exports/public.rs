@@ -22,6 +22,7 @@ use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::schema::{self, Listing};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::PublisherId;
+use kreisnetz_replica::Scope;
 use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::address_book::NODE_SLUG;
 use kreisnetz_replica::bundle::Export;
@@ -185,9 +186,13 @@ impl PublicView {
     ///
     /// `not_found` for any other entry, or the errors of [`QueryView::asset`].
     pub fn asset(&self, reference: &str) -> Result<PermittedAsset, Failure> {
-        let found = self.view.find(reference).map_err(redact_failure)?;
+        let resolved = self
+            .view
+            .resolve_text(reference, Scope::Browse)
+            .map_err(redact_failure)?;
+        let found = self.view.find(&resolved).map_err(redact_failure)?;
         require_listed(found.entry.kind_name())?;
-        let asset = self.view.asset(reference, None)?;
+        let asset = self.view.asset(&resolved, None)?;
         let is_offered =
             self.offer
                 .as_ref()
@@ -327,7 +332,7 @@ impl PageSource for PublicView {
 
     fn title(&self, reference: &str, language: Language) -> Option<UntrustedText> {
         let title = self.view.title_by_reference(reference, language)?;
-        require_listed(self.view.find(reference).ok()?.entry.kind_name()).ok()?;
+        require_listed(self.view.find_text(reference).ok()?.entry.kind_name()).ok()?;
         Some(title)
     }
 }

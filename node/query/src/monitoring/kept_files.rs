@@ -6,7 +6,6 @@ use kreisnetz_api::KeptFiles;
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_blobs::{FileSet, Kept, Purpose};
-use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::Digest;
 use kreisnetz_replica::derived::visits::{self, Visit};
@@ -103,7 +102,7 @@ impl QueryView {
             failed
                 .entry(check)
                 .or_default()
-                .insert(self.qualified_name(&set.publisher, &set.slug));
+                .insert(self.name(&set.key()));
         };
         let mut figures = KeptFiles {
             repairs: files.repairs,
@@ -195,10 +194,7 @@ impl QueryView {
 
     /// Whether the current version of its entry names the set.
     fn is_on_offer(&self, set: &FileSet) -> bool {
-        let found = self
-            .live_entry(&EntryKey::new(set.publisher, set.slug.clone()))
-            .ok()
-            .flatten();
+        let found = self.live_entry(&set.key()).ok().flatten();
         found.and_then(|found| Some(found.entry.manifest()?.digest())) == Some(set.manifest)
     }
 }

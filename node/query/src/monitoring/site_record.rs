@@ -64,7 +64,7 @@ impl QueryView {
                 names.push("…".to_owned());
                 break;
             }
-            names.push(self.qualified_name(&subject.publisher, &subject.slug));
+            names.push(self.name(&subject));
         }
         Ok(names)
     }

@@ -13,10 +13,10 @@ use kreisnetz_api::{
 use kreisnetz_catalog::admission::{
     Membership, MembershipReason, UnmetRequirement, VOUCHES_RECOMMENDED, VouchStatus,
 };
-use kreisnetz_entries::EntryKey;
+use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::{Slug, Vouch};
-use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::{Class, PublisherId};
+use kreisnetz_replica::Scope;
 
 use crate::sources::running_node::Connectivity;
 use crate::{Context, HomeView, Query, QueryView};
@@ -87,22 +87,23 @@ impl QueryView {
 
     /// Returns a publisher's fingerprint, and the local policy for it or for its entry `COUNTY/SLUG`.
     pub fn trust(&self, name: &str, file: String) -> Result<ApiResponse<TrustData>, Failure> {
-        let (county, slug) = split_entry(name);
-        let known = self.any_publisher(county)?;
-        let id = known.identity.publisher();
         let policy = self.membership.register.policy();
-
-        let mut is_blocked = policy.blocks(&id);
-        if let Some(slug) = &slug {
-            let is_hidden = policy.hidden().contains(&EntryKey::new(id, slug.clone()));
-            if !is_hidden && self.reader.leaf(&id, slug).map_err(read_failure)?.is_none() {
-                return Err(Failure::new(
-                    ErrorCode::NotFound,
-                    msg!("error-not_found-ref", ref = %name),
-                ));
+        let (id, slug, is_blocked) = if Reference::qualified(name).is_some() {
+            let resolved = self.resolve_text(name, Scope::Exact)?;
+            let is_hidden = policy.hidden().contains(&resolved.named);
+            if !is_hidden {
+                self.require_leaf(&resolved)?;
             }
-            is_blocked = is_hidden;
-        }
+            (
+                resolved.named.publisher,
+                Some(resolved.named.slug),
+                is_hidden,
+            )
+        } else {
+            let id = self.any_publisher(name)?.identity.publisher();
+            (id, None, policy.blocks(&id))
+        };
+        let known = self.derived.publisher(&id).ok_or(ErrorCode::NotFound)?;
         let local = if is_blocked {
             LocalRule::Blocked
         } else {
@@ -401,17 +402,7 @@ impl Query for TrustRequest {
     }
 
     fn publisher_to_look_up(&self) -> Option<&str> {
-        let (county, _) = split_entry(&self.county);
-        Some(county)
-    }
-}
-
-/// Splits `COUNTY/SLUG`. Any other text names a publisher, and may contain a slash too.
-fn split_entry(name: &str) -> (&str, Option<Slug>) {
-    let (county, slug) = name.split_once('/').unwrap_or_default();
-    match slug.parse() {
-        Ok(slug) => (county, Some(slug)),
-        Err(_) => (name, None),
+        Some(&self.county)
     }
 }
 

@@ -20,8 +20,8 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::Digest;
+use kreisnetz_replica::LiveEntry;
 
-use crate::resolve::ResolvedEntry;
 use crate::solutions::fair_share;
 use crate::solutions::item::{best_text, title};
 use crate::{Context, Query, QueryView};
@@ -160,13 +160,13 @@ impl QueryView {
             let about = item
                 .about
                 .as_deref()
-                .and_then(|reference| self.find(reference).ok());
+                .and_then(|reference| self.find_text(reference).ok());
             item.about_title = about.as_ref().map(|found| self.title(found, lang));
             if item.what.is_about_charter() {
                 item.charter = self.charter_notice(item);
             } else if item.what != InboxKind::Questions
-                && let Ok(found) = self.find_entry(&item.reference)
-                && found.subject().publisher != self.membership.own
+                && let Ok(found) = self.find_text(&item.reference)
+                && found.key().publisher != self.membership.own
             {
                 item.contact = self.contact(&found, lang)?;
             }
@@ -208,7 +208,7 @@ impl QueryView {
                 None => Ok(None),
             },
             Content::Withdrawn { reason } => {
-                let name = self.qualified_name(publisher, slug);
+                let name = self.name(subject);
                 let at = moment_of(known.updated_at(leaf.rev(), None));
                 let key = format!(
                     "{reason} {:?}",
@@ -216,7 +216,7 @@ impl QueryView {
                 );
                 let adopted = self.adopted_entry(adoption)?;
                 Ok(Some(InboxItem {
-                    about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
+                    about: Some(self.name(&adoption.key())),
                     title: adopted.map(|entry| title(&entry, lang)),
                     version_before: self.own_version(adoption)?,
                     withdrawal_reason: Some(reason.clone()),
@@ -239,7 +239,7 @@ impl QueryView {
         let mut tasks = BTreeMap::new();
         for leaf in self.reader.leaves(&id).map_err(read_failure)? {
             let subject = EntryKey::new(id, leaf.slug().clone());
-            let name = self.qualified_name(&id, leaf.slug());
+            let name = self.name(&subject);
             for (known, adoption) in self.adopters_of(&subject) {
                 items.extend(self.new_adoption_message(known, adoption, &leaf, &name, lang)?);
             }
@@ -278,12 +278,7 @@ impl QueryView {
     }
 
     /// Returns the message that our entry `live`, whose reference is `name`, is invalid.
-    fn refusal_message(
-        &self,
-        live: &ResolvedEntry<'_>,
-        leaf: &Leaf,
-        name: &str,
-    ) -> Option<InboxItem> {
+    fn refusal_message(&self, live: &LiveEntry<'_>, leaf: &Leaf, name: &str) -> Option<InboxItem> {
         let Status::Invalid(violations) = &live.status else {
             return None;
         };
@@ -321,7 +316,7 @@ impl QueryView {
         };
 
         let at = adopted_at(adopter, adoption, &live.entry);
-        let reference = self.qualified_name(&adoption.adopter, &adoption.slug);
+        let reference = self.name(&adoption.key());
         let key = format!(
             "{} {:?} {:?}",
             adoption.stage,
@@ -420,7 +415,7 @@ impl QueryView {
             }
             _ => return Ok(None),
         };
-        let about = self.qualified_name(&subject.publisher, &subject.slug);
+        let about = self.name(subject);
         Ok(Some(self.entry_message(what, &found, &about, lang)))
     }
 
@@ -433,7 +428,7 @@ impl QueryView {
     pub(crate) fn entry_message(
         &self,
         what: InboxKind,
-        found: &ResolvedEntry<'_>,
+        found: &LiveEntry<'_>,
         about: &str,
         lang: &str,
     ) -> InboxItem {

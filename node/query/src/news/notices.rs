@@ -11,10 +11,10 @@ use kreisnetz_api::{
 };
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_replica::LiveEntry;
 use kreisnetz_replica::derived::Silence;
 
 use crate::QueryView;
-use crate::resolve::ResolvedEntry;
 use crate::solutions::usage::maintained_until;
 use kreisnetz_home::clock::day_of;
 use kreisnetz_home::store::read_failure;
@@ -29,7 +29,7 @@ const LISTED_MAX: usize = 10;
 struct LiveAdoption<'a> {
     subject: &'a EntryKey,
     adoption: &'a Adoption,
-    live: ResolvedEntry<'a>,
+    live: LiveEntry<'a>,
     /// When the entry was last changed.
     changed: Moment,
 }
@@ -153,7 +153,7 @@ impl QueryView {
         // Include the publisher id so that each identity change produces a new message.
         let key = format!("{} {event}", used.subject.publisher);
         InboxItem {
-            about: Some(self.qualified_name(&used.adoption.adopter, &used.adoption.slug)),
+            about: Some(self.name(&used.adoption.key())),
             title: Some(self.title(live, lang)),
             ..self.message(kind, &live.reference(), Some(live.known), at, &key)
         }
@@ -180,7 +180,7 @@ impl QueryView {
     ) -> SuggestedCommand {
         let own = self.membership.own;
         let end = SuggestedCommand::new(["adopt", name, "--stage", "ended"]);
-        let target = self.qualified_name(&successor.publisher, &successor.slug);
+        let target = self.name(successor);
         match in_use(&self.derived, own, successor) {
             None if successor.publisher == own => end,
             None => SuggestedCommand::new(["adopt", &target]),
@@ -206,11 +206,11 @@ impl QueryView {
             return Ok(None);
         };
 
-        let name = self.qualified_name(&subject.publisher, &subject.slug);
+        let name = self.name(subject);
         let since = day_of(since);
         let known = self.derived.publisher(&subject.publisher);
         Ok(Some(InboxItem {
-            about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
+            about: Some(self.name(&adoption.key())),
             next: SuggestedCommand::new(["show", &name]),
             last_day: Some(since.into()),
             ..self.message(
@@ -238,10 +238,10 @@ impl QueryView {
             BlockSource::Policy
         };
 
-        let name = self.qualified_name(publisher, slug);
+        let name = self.name(subject);
         let known = self.derived.publisher(publisher);
         Ok(InboxItem {
-            about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
+            about: Some(self.name(&adoption.key())),
             blocked_by: Some(source),
             other_users: self.other_adopter_emails(subject)?,
             next: SuggestedCommand::new(["help", "blocked"]),
@@ -279,7 +279,7 @@ impl QueryView {
             return Ok(None);
         }
 
-        let name = self.qualified_name(&subject.publisher, &subject.slug);
+        let name = self.name(subject);
         // Membership changes have no date, so use the time at which the old publisher last signed a
         // head.
         let signed = self
@@ -289,7 +289,7 @@ impl QueryView {
         let at = signed.map(moment_of).or(adoption.modified.map(midnight));
         let at = at.unwrap_or(self.as_of);
         let key = adoption.target.publisher.to_string();
-        let about = self.qualified_name(&adoption.adopter, &adoption.slug);
+        let about = self.name(&adoption.key());
         Ok(Some(InboxItem {
             next: SuggestedCommand::new(["show", &about]),
             about: Some(about),
@@ -300,7 +300,7 @@ impl QueryView {
 
     /// Returns notices about the actual or upcoming end of support for an entry, such as an expired
     /// maintenance period.
-    fn support_losses(&self, live: &ResolvedEntry<'_>, changed: Moment) -> Vec<SupportLoss> {
+    fn support_losses(&self, live: &LiveEntry<'_>, changed: Moment) -> Vec<SupportLoss> {
         if live.entry.is_discontinued() {
             return vec![SupportLoss {
                 kind: InboxKind::Discontinued,

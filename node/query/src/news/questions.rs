@@ -71,10 +71,10 @@ impl QueryView {
         let title = text_language(lang).say(msg!("inbox-questions", count = rows.len()));
         let at = moment_of(self.asked_at(newest).unwrap_or(self.now));
         Ok(Some(InboxItem {
-            reference: self.reference_of(newest),
+            reference: self.name(&newest.subject),
             title: Some(title.into()),
             text: Some(named.join("; ").into()),
-            questions: rows.iter().map(|row| self.reference_of(row)).collect(),
+            questions: rows.iter().map(|row| self.name(&row.subject)).collect(),
             next: SuggestedCommand::new([
                 "list",
                 "request",

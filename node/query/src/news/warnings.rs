@@ -8,7 +8,9 @@ use kreisnetz_api::{
     HeldRelease, InboxItem, InboxKind, Moment, UNKNOWN_VERSION, UntrustedText, moment_of,
 };
 use kreisnetz_entries::EntryKey;
+use kreisnetz_entries::reference::Reference;
 use kreisnetz_identity::PublisherId;
+use kreisnetz_replica::Scope;
 use kreisnetz_replica::derived::{Holding, Objection};
 
 use crate::QueryView;
@@ -162,13 +164,15 @@ impl QueryView {
 
     /// Returns all holdings of the entry or the publisher `name`. Both may be blocked or gone.
     pub fn holdings_named(&self, name: &str) -> Vec<(EntryKey, Holding)> {
-        let (county, slug) = match name.split_once('/') {
-            Some((county, slug)) => (county, Some(slug)),
-            None => (name, None),
-        };
+        let entry = Reference::qualified(name);
+        let county = entry
+            .as_ref()
+            .and_then(Reference::publisher)
+            .unwrap_or(name);
+        let slug = entry.as_ref().map(Reference::slug);
 
         // A warning must be resolvable under the name that it shows, whatever became of its publisher.
-        let named = self.any_publisher(county).ok();
+        let named = self.resolve_publisher(county, Scope::Exact).ok();
         let is_named = |id: &PublisherId| {
             named.is_some_and(|known| known.identity.publisher() == *id)
                 || self.derived.slug_of(id) == county
@@ -176,7 +180,7 @@ impl QueryView {
         self.derived
             .holdings
             .iter()
-            .filter(|(held, _)| slug.is_none_or(|slug| slug == held.slug.as_str()))
+            .filter(|(held, _)| slug.is_none_or(|slug| *slug == held.slug))
             .filter(|(held, _)| {
                 is_named(&held.publisher) || is_named(&self.derived.resolve_subject(held).publisher)
             })
@@ -201,8 +205,7 @@ impl QueryView {
     }
 
     fn current_name(&self, subject: &EntryKey) -> String {
-        let EntryKey { publisher, slug } = self.derived.resolve_subject(subject);
-        self.qualified_name(&publisher, &slug)
+        self.name(&self.derived.resolve_subject(subject))
     }
 }
 

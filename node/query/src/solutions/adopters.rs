@@ -1,13 +1,15 @@
 //! The `adopters` query: the counties that use an entry, according to what they have signed.
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Adopter, AdoptionCounts, Costs, moment_of};
 use kreisnetz_api::{AdoptersData, AdoptersRequest, ApiResponse, ApiResult, CostSummary, Day};
 use kreisnetz_entries::release::Release;
 use kreisnetz_entries::similarity::Distance;
 use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_replica::EntryState;
+use kreisnetz_replica::LiveEntry;
+use kreisnetz_replica::Scope;
 
-use crate::resolve::ResolvedEntry;
 use crate::solutions::costs;
 use crate::solutions::item::best_text;
 use crate::solutions::similar::distance;
@@ -21,20 +23,25 @@ impl QueryView {
         request: &AdoptersRequest,
     ) -> Result<ApiResponse<AdoptersData>, Failure> {
         let lang = request.lang.as_deref().unwrap_or("de");
-        let (solution, reference, costs) = match self.find_solution(&request.reference) {
-            Ok(found) => (
-                self.solution_of(&found),
-                found.reference(),
-                self.usage(&found, lang)?.costs,
-            ),
+        let resolved = self.resolve_text(&request.reference, Scope::Browse)?;
+        let (solution, reference, costs) = match self.state(&resolved)? {
             // The publisher of a withdrawn entry still needs to see its adopters.
-            Err(failure) if failure.code() == ErrorCode::Withdrawn => {
-                let subject = self.subject(&request.reference)?;
-                let reference = self.qualified_name(&subject.publisher, &subject.slug);
-                let solution = self.solutions().of_entry(&subject);
-                (Some(solution), reference, CostSummary::default())
+            EntryState::Withdrawn { .. } | EntryState::Erased { .. } | EntryState::Unblocked => {
+                let solution = self.solutions().of_entry(&resolved.key);
+                (
+                    Some(solution),
+                    self.name(&resolved.key),
+                    CostSummary::default(),
+                )
             }
-            Err(failure) => return Err(failure),
+            _ => {
+                let found = self.find_solution(&resolved)?;
+                (
+                    self.solution_of(&found),
+                    found.reference(),
+                    self.usage(&found, lang)?.costs,
+                )
+            }
         };
 
         let mut data = AdoptersData {
@@ -54,14 +61,14 @@ impl QueryView {
     }
 
     /// Returns the solution that `found` is. An adoption is none: its users belong to what it adopts.
-    pub(crate) fn solution_of(&self, found: &ResolvedEntry<'_>) -> Option<Solution<'_>> {
+    pub(crate) fn solution_of(&self, found: &LiveEntry<'_>) -> Option<Solution<'_>> {
         if found.is_adoption() {
             return None;
         }
-        Some(self.solutions().of_entry(&found.subject()))
+        Some(self.solutions().of_entry(&found.key()))
     }
 
-    pub(crate) fn users(&self, found: &ResolvedEntry<'_>) -> Vec<Use<'_>> {
+    pub(crate) fn users(&self, found: &LiveEntry<'_>) -> Vec<Use<'_>> {
         let solution = self.solution_of(found);
         solution
             .map(|solution| solution.users())

@@ -17,10 +17,11 @@ use kreisnetz_entries::vocabulary::STATE;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, Vocabulary};
 use kreisnetz_identity::PublisherId;
+use kreisnetz_replica::LiveEntry;
+use kreisnetz_replica::Scope;
 use kreisnetz_replica::derived::Use;
 
 use crate::QueryView;
-use crate::resolve::ResolvedEntry;
 use crate::solutions::similar::{distance, profile};
 use crate::{Context, Query};
 
@@ -87,10 +88,10 @@ impl QueryView {
     }
 
     /// Resolves `references` and drops those that name the same solution as an earlier one.
-    fn distinct_solutions(&self, references: &[String]) -> Result<Vec<ResolvedEntry<'_>>, Failure> {
-        let mut found: Vec<ResolvedEntry<'_>> = Vec::new();
+    fn distinct_solutions(&self, references: &[String]) -> Result<Vec<LiveEntry<'_>>, Failure> {
+        let mut found: Vec<LiveEntry<'_>> = Vec::new();
         for name in references {
-            let one = self.find_solution(name)?;
+            let one = self.find_solution(&self.resolve_text(name, Scope::Browse)?)?;
             let is_repeated = found
                 .iter()
                 .any(|other| other.reference() == one.reference());
@@ -101,11 +102,7 @@ impl QueryView {
         Ok(found)
     }
 
-    fn cells(
-        &self,
-        found: &ResolvedEntry<'_>,
-        item: &kreisnetz_api::Entry,
-    ) -> Result<Cells, Failure> {
+    fn cells(&self, found: &LiveEntry<'_>, item: &kreisnetz_api::Entry) -> Result<Cells, Failure> {
         match compared_kind(found) {
             Some(Kind::Asset) => self.solution_cells(found, item),
             Some(Kind::County) => self.county_cells(found),
@@ -121,7 +118,7 @@ impl QueryView {
     }
 
     /// Quotes a few counties on a solution, first those that advise against it.
-    fn experience(&self, found: &ResolvedEntry<'_>, lang: &str) -> Result<Vec<String>, Failure> {
+    fn experience(&self, found: &LiveEntry<'_>, lang: &str) -> Result<Vec<String>, Failure> {
         let Some(solution) = self.solution_of(found) else {
             return Ok(Vec::new());
         };
@@ -151,7 +148,7 @@ impl QueryView {
         Ok(quotations)
     }
 
-    fn county_cells(&self, found: &ResolvedEntry<'_>) -> Result<Cells, Failure> {
+    fn county_cells(&self, found: &LiveEntry<'_>) -> Result<Cells, Failure> {
         let id = found.known.identity.publisher();
         let work = self.own_work(id);
         let adopted = self.uses_of(id).len();
@@ -200,7 +197,7 @@ impl QueryView {
 
     fn solution_cells(
         &self,
-        found: &ResolvedEntry<'_>,
+        found: &LiveEntry<'_>,
         item: &kreisnetz_api::Entry,
     ) -> Result<Cells, Failure> {
         let users = self.users(found);
@@ -313,7 +310,7 @@ impl Query for CompareRequest {
 }
 
 /// Returns the kind that an entry is treated as in a comparison. Services count as assets.
-fn compared_kind(found: &ResolvedEntry<'_>) -> Option<Kind> {
+fn compared_kind(found: &LiveEntry<'_>) -> Option<Kind> {
     match found.entry.kind() {
         Some(Kind::Service) => Some(Kind::Asset),
         kind => kind,
@@ -321,7 +318,7 @@ fn compared_kind(found: &ResolvedEntry<'_>) -> Option<Kind> {
 }
 
 /// Checks that there are at least two entries and that their kinds are comparable.
-fn check_comparable(found: &[ResolvedEntry<'_>]) -> Result<(), Failure> {
+fn check_comparable(found: &[LiveEntry<'_>]) -> Result<(), Failure> {
     let usage = |message| Failure::new(ErrorCode::Usage, message);
     if let [only] = found {
         let failure = usage(msg!("error-usage-compare_same", ref = only.reference()));
@@ -336,7 +333,7 @@ fn check_comparable(found: &[ResolvedEntry<'_>]) -> Result<(), Failure> {
         return Ok(());
     }
 
-    let names = |entries: &[&ResolvedEntry<'_>]| {
+    let names = |entries: &[&LiveEntry<'_>]| {
         entries
             .iter()
             .map(|one| one.reference())
@@ -361,7 +358,7 @@ fn check_comparable(found: &[ResolvedEntry<'_>]) -> Result<(), Failure> {
 }
 
 /// Returns the kind that most entries are compared as. Assets win a tie, or else the first kind.
-fn most_common_kind(found: &[ResolvedEntry<'_>]) -> Option<Kind> {
+fn most_common_kind(found: &[LiveEntry<'_>]) -> Option<Kind> {
     let kinds = || found.iter().filter_map(compared_kind);
     let frequency = |kind: Kind| kinds().filter(|other| *other == kind).count();
     // Reversed because `max_by_key` returns the last element on a tie.

@@ -2,16 +2,17 @@
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{ContactInfo, UntrustedText};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_replica::LiveEntry;
 
 use crate::QueryView;
-use crate::resolve::ResolvedEntry;
 
 impl QueryView {
     /// Returns the entry's contact, falling back to the one in its publisher's profile.
     pub(crate) fn contact(
         &self,
-        found: &ResolvedEntry<'_>,
+        found: &LiveEntry<'_>,
         lang: &str,
     ) -> Result<Option<ContactInfo>, Failure> {
         if let Some(contact) = own_contact(found, lang) {
@@ -25,12 +26,12 @@ impl QueryView {
             return Ok(None);
         };
         Ok(self
-            .exportable_entry(found.known, &profile)?
+            .valid_entry(&EntryKey::new(found.key().publisher, profile))?
             .and_then(|profile| own_contact(&profile, lang)))
     }
 }
 
-fn own_contact(found: &ResolvedEntry<'_>, lang: &str) -> Option<ContactInfo> {
+fn own_contact(found: &LiveEntry<'_>, lang: &str) -> Option<ContactInfo> {
     let contact = found.entry.contact()?;
     Some(ContactInfo {
         reference: found.reference(),

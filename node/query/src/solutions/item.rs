@@ -5,14 +5,13 @@ use kreisnetz_api::i18n::{Language, Message, msg};
 use kreisnetz_api::{
     AdoptionCounts, ApiResponse, Document, FileCounts, Freshness, UntrustedText, moment_of,
 };
-use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::language::LangMap;
 use kreisnetz_entries::vocabulary::{AssetType, MAIN_ROLES, Stage, State};
 use kreisnetz_identity::Timestamp;
+use kreisnetz_replica::LiveEntry;
 
 use crate::QueryView;
-use crate::resolve::ResolvedEntry;
 use crate::solutions::availability;
 use kreisnetz_home::clock::day_of;
 use kreisnetz_home::store::read_failure;
@@ -59,7 +58,7 @@ fn display_language<'a>(entry: &'a Entry, requested: &str) -> &'a str {
 }
 
 impl QueryView {
-    pub(crate) fn title(&self, found: &ResolvedEntry<'_>, language: &str) -> UntrustedText {
+    pub(crate) fn title(&self, found: &LiveEntry<'_>, language: &str) -> UntrustedText {
         if found.entry.county().is_some() {
             // Use the publisher's name, since the title of a `county` entry is self-declared and
             // unverified.
@@ -77,28 +76,18 @@ impl QueryView {
     }
 
     /// Returns a title and a summary for an adoption, or `None` for other entries.
-    fn adoption_texts(
-        &self,
-        found: &ResolvedEntry<'_>,
-        language: &str,
-    ) -> Option<(Message, Message)> {
+    fn adoption_texts(&self, found: &LiveEntry<'_>, language: &str) -> Option<(Message, Message)> {
         let adoption = found.entry.adoption()?;
-        let EntryKey {
-            publisher: provider,
-            slug,
-        } = self.derived.resolve(adoption.about()?);
-        let adopted = self
-            .live_entry(&EntryKey::new(provider, slug.clone()))
-            .ok()
-            .flatten();
+        let key = self.derived.resolve(adoption.about()?);
+        let adopted = self.live_entry(&key).ok().flatten();
         let name = adopted.map_or_else(
-            || self.qualified_name(&provider, &slug).into(),
+            || self.name(&key).into(),
             |adopted| title(&adopted.entry, language),
         );
-        let provider = self
-            .derived
-            .publisher(&provider)
-            .map_or_else(|| provider.to_string(), |known| known.name().to_string());
+        let provider = self.derived.publisher(&key.publisher).map_or_else(
+            || key.publisher.to_string(),
+            |known| known.name().to_string(),
+        );
 
         let adopter = found.known.name().to_string();
         let summary = match adoption.stage() {
@@ -122,7 +111,7 @@ impl QueryView {
 
     pub(crate) fn item(
         &self,
-        found: &ResolvedEntry<'_>,
+        found: &LiveEntry<'_>,
         language: Option<&str>,
     ) -> kreisnetz_api::Entry {
         let entry = &found.entry;
@@ -133,7 +122,7 @@ impl QueryView {
             Some(text_language(lang).say(summary).into())
         });
 
-        let solution = self.solutions().of_entry(&found.subject());
+        let solution = self.solutions().of_entry(&found.key());
         let adopters = if found.is_adoption() {
             AdoptionCounts::default()
         } else {
@@ -160,8 +149,8 @@ impl QueryView {
             mirror: crate::solutions::mirrors::mirror(entry, &solution),
             product: entry.product().map(|product| kreisnetz_api::Product {
                 reference: self
-                    .adopted_mirror(&found.subject())
-                    .map(|row| self.reference_of(row)),
+                    .adopted_mirror(&found.key())
+                    .map(|row| self.name(&row.subject)),
                 name: product.name.into(),
                 vendor: product.vendor.map(Into::into),
             }),
@@ -180,7 +169,7 @@ impl QueryView {
             availability: self
                 .derived
                 .model
-                .row(&found.subject())
+                .row(&found.key())
                 .and_then(availability::of_row),
             format: format(entry),
             pages: entry.pages(),
@@ -192,8 +181,8 @@ impl QueryView {
         }
     }
 
-    fn subtype(&self, found: &ResolvedEntry<'_>) -> Option<&'static str> {
-        let row = self.derived.model.row(&found.subject())?;
+    fn subtype(&self, found: &LiveEntry<'_>) -> Option<&'static str> {
+        let row = self.derived.model.row(&found.key())?;
         match (row.asset_type, row.report_type) {
             (Some(asset), _) => Some(asset.value()),
             (_, Some(report)) => Some(report.value()),
@@ -202,7 +191,7 @@ impl QueryView {
         }
     }
 
-    pub(crate) fn is_expired(&self, found: &ResolvedEntry<'_>) -> bool {
+    pub(crate) fn is_expired(&self, found: &LiveEntry<'_>) -> bool {
         found
             .entry
             .expiry_date()
@@ -210,7 +199,7 @@ impl QueryView {
     }
 
     /// Returns the entry's state. A question past its deadline is neither open nor settled.
-    fn current_state(&self, found: &ResolvedEntry<'_>) -> Option<State> {
+    fn current_state(&self, found: &LiveEntry<'_>) -> Option<State> {
         match found.entry.state() {
             Some(State::Open) if self.is_expired(found) => None,
             state => state,
@@ -219,14 +208,14 @@ impl QueryView {
 
     /// Returns since when the entry's publisher has been silent. That says nothing about the
     /// solution that a mirror describes.
-    fn silent_since(&self, found: &ResolvedEntry<'_>) -> Option<Timestamp> {
+    fn silent_since(&self, found: &LiveEntry<'_>) -> Option<Timestamp> {
         match found.entry.mirror() {
             Some(_) => None,
             None => found.known.silent_since(self.now),
         }
     }
 
-    fn freshness(&self, found: &ResolvedEntry<'_>, updated: Timestamp) -> Freshness {
+    fn freshness(&self, found: &LiveEntry<'_>, updated: Timestamp) -> Freshness {
         if self.is_expired(found) {
             Freshness::Expired
         } else if self.silent_since(found).is_some() {

@@ -5,16 +5,17 @@ use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Day, Mirror, Warning, WarningKind};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::Entry;
+use kreisnetz_replica::LiveEntry;
+use kreisnetz_replica::Resolved;
 use kreisnetz_replica::derived::{Row, Solution};
 
 use crate::QueryView;
-use crate::resolve::ResolvedEntry;
 
 impl QueryView {
     /// Returns the references of up to `max` shown mirrors with the title `name`.
     pub(crate) fn mirrors_named(&self, name: &str, max: usize) -> Vec<String> {
         let mirrors = self.solutions().mirrors_named(name).take(max);
-        mirrors.map(|row| self.reference_of(row)).collect()
+        mirrors.map(|row| self.name(&row.subject)).collect()
     }
 
     /// Returns the mirror that stands for the product which the adoption `subject` names.
@@ -28,14 +29,14 @@ impl QueryView {
     }
 
     /// Like [`Self::find`], but an adoption of a shown mirror, or an equal copy, leads to that mirror.
-    pub(crate) fn find_solution(&self, text: &str) -> Result<ResolvedEntry<'_>, Failure> {
-        let found = self.find(text)?;
+    pub(crate) fn find_solution(&self, resolved: &Resolved) -> Result<LiveEntry<'_>, Failure> {
+        let found = self.find(resolved)?;
         let mirror = match found.entry.mirrored_content() {
             Some(content) => {
-                let mut shown = self.solutions().of_entry(&found.subject()).descriptions();
+                let mut shown = self.solutions().of_entry(&found.key()).descriptions();
                 shown.find(|row| row.mirrored_content() == Some(content))
             }
-            None => self.adopted_mirror(&found.subject()),
+            None => self.adopted_mirror(&found.key()),
         };
         match mirror {
             Some(row) => Ok(self.live_entry(&row.subject)?.unwrap_or(found)),

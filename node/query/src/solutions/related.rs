@@ -8,10 +8,10 @@ use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_entries::vocabulary::{AssetType, PAPER_ROLES};
+use kreisnetz_replica::LiveEntry;
 use kreisnetz_replica::derived::{Key, Row, Solution};
 
 use crate::QueryView;
-use crate::resolve::ResolvedEntry;
 use crate::solutions::fair_share::Shares;
 use crate::solutions::item::best_text;
 
@@ -73,12 +73,12 @@ impl QueryView {
     }
 
     /// Looks up an entry that is valid and current.
-    fn listable_entry(&self, subject: &EntryKey) -> Result<Option<ResolvedEntry<'_>>, Failure> {
+    fn listable_entry(&self, subject: &EntryKey) -> Result<Option<LiveEntry<'_>>, Failure> {
         let found = self.valid_entry(subject)?;
         Ok(found.filter(|found| !self.is_expired(found) && !found.entry.is_discontinued()))
     }
 
-    fn describe_related(&self, found: &ResolvedEntry<'_>, lang: &str) -> Related {
+    fn describe_related(&self, found: &LiveEntry<'_>, lang: &str) -> Related {
         let entry = &found.entry;
         let body = entry.body();
         let roles = PAPER_ROLES

@@ -9,10 +9,10 @@ use std::collections::BTreeMap;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{ReportInfo, moment_of};
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_replica::LiveEntry;
 use kreisnetz_replica::derived::Solution;
 
 use crate::QueryView;
-use crate::resolve::ResolvedEntry;
 use crate::solutions::fair_share;
 use crate::solutions::item::{best_text, title};
 
@@ -64,7 +64,7 @@ impl QueryView {
     /// Describes the report `found` beside `solution`. Its county has `more` reports that are not listed.
     fn report_info(
         &self,
-        found: &ResolvedEntry<'_>,
+        found: &LiveEntry<'_>,
         solution: &Solution<'_>,
         more: u64,
         lang: &str,

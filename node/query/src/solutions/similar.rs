@@ -70,7 +70,7 @@ impl QueryView {
             .filter(|used| used.is_in_use())
             // A use without an entry appears only on its own county's page.
             .filter(|used| used.shown.adoption.is_none())
-            .map(|used| self.reference_of(used.shown))
+            .map(|used| self.name(&used.shown.subject))
             .collect();
         adopted.sort();
         SimilarCounty {

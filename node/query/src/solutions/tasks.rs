@@ -10,11 +10,11 @@ use kreisnetz_api::{InboxItem, InboxKind, KnownSolution, TaskInfo, UntrustedText
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::vocabulary::{AssetType, Stage, State};
+use kreisnetz_replica::LiveEntry;
 use kreisnetz_replica::derived::{Key, KnownPublisher, Row, Solution};
 use kreisnetz_search::Classifier;
 
 use crate::QueryView;
-use crate::resolve::ResolvedEntry;
 use crate::solutions::fair_share::Shares;
 use crate::solutions::mirrors::mirror;
 use crate::solutions::usage::operator_names;
@@ -27,12 +27,12 @@ const LONE_MAX: usize = 3;
 impl QueryView {
     pub(crate) fn task_infos(
         &self,
-        found: &ResolvedEntry<'_>,
+        found: &LiveEntry<'_>,
         lang: &str,
     ) -> Result<Vec<TaskInfo>, Failure> {
-        let shown = match self.adopted_mirror(&found.subject()) {
+        let shown = match self.adopted_mirror(&found.key()) {
             Some(mirror) => self.solutions().of_row(mirror),
-            None => self.solutions().of_entry(&found.subject()),
+            None => self.solutions().of_entry(&found.key()),
         };
         found
             .entry
@@ -146,7 +146,7 @@ impl QueryView {
         &self,
         task: &'static str,
         is_wanted: impl Fn(&Row) -> bool,
-    ) -> Result<Vec<ResolvedEntry<'_>>, Failure> {
+    ) -> Result<Vec<LiveEntry<'_>>, Failure> {
         let mut open = Vec::new();
         for row in self.linked(&Key::Task(task), |row| {
             is_wanted(row) && row.state != Some(State::Closed)

@@ -7,14 +7,14 @@ use kreisnetz_entries::county::County;
 use kreisnetz_entries::entry::{AssetView, Entry};
 use kreisnetz_entries::schema::licence::{self, Family};
 use kreisnetz_entries::vocabulary::{AssetType, Stage};
+use kreisnetz_replica::LiveEntry;
 use kreisnetz_replica::derived::Use;
 
 use crate::QueryView;
-use crate::resolve::ResolvedEntry;
 use crate::solutions::costs::{price, stated};
 
 impl QueryView {
-    pub(crate) fn usage(&self, found: &ResolvedEntry<'_>, lang: &str) -> Result<Usage, Failure> {
+    pub(crate) fn usage(&self, found: &LiveEntry<'_>, lang: &str) -> Result<Usage, Failure> {
         let users = self.users(found);
         Ok(Usage {
             costs: cost_summary(found, &users, self.own_county(), lang),
@@ -28,7 +28,7 @@ impl QueryView {
 
 /// Returns the costs of `found` among `users`, with the figure of the county most like `compared`.
 pub(crate) fn cost_summary(
-    found: &ResolvedEntry<'_>,
+    found: &LiveEntry<'_>,
     users: &[Use<'_>],
     compared: Option<&'static County>,
     lang: &str,

@@ -8,6 +8,7 @@ use kreisnetz_api::{
 };
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_replica::Scope;
 use kreisnetz_wording::notices;
 use serde_json::json;
 
@@ -219,7 +220,7 @@ fn blocked_entry_is_not_reported_as_withdrawn() {
             adoptions.data.items[0].provider_state,
             Some(ProviderState::Blocked)
         );
-        let failure = catalogs.find("uelzen/kuubu").err().unwrap();
+        let failure = catalogs.find_text("uelzen/kuubu").err().unwrap();
         assert!(failure.to_string().contains("by the trustees"));
         assert!(
             Language::English
@@ -314,8 +315,18 @@ fn asset_lookup_rejects_digest_from_another_publisher() {
     let digest = world.entry_ref(LUECHOW, "kuubu").pin().unwrap().1;
     let catalogs = world.view(3);
     catalogs
-        .asset("luechow-dannenberg/kuubu", Some(digest))
+        .asset(
+            &catalogs
+                .resolve_text("luechow-dannenberg/kuubu", Scope::Exact)
+                .unwrap(),
+            Some(digest),
+        )
         .unwrap();
-    let refused = catalogs.asset("uelzen/kuubu", Some(digest)).unwrap_err();
+    let refused = catalogs
+        .asset(
+            &catalogs.resolve_text("uelzen/kuubu", Scope::Exact).unwrap(),
+            Some(digest),
+        )
+        .unwrap_err();
     assert_eq!(refused.code(), ErrorCode::NotFound);
 }

@@ -103,7 +103,7 @@ fn product_is_found_by_its_task_and_names_its_rivals() {
 fn name_alone_lists_all_products_that_have_it() {
     let mut world = with_products();
     world.publish(LOERRACH, vec![product("Session", "Oxen/Labs", "chat")]);
-    let failure = world.view(9).find("Session").err().unwrap();
+    let failure = world.view(9).find_text("Session").err().unwrap();
     assert_eq!(
         failure.suggestions(),
         [

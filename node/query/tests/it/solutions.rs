@@ -243,7 +243,7 @@ fn withdrawn_own_entry_keeps_its_name() {
     let mut world = with_portal("operation");
     world.publish(LUECHOW, vec![kuubu("1")]);
     world.withdraw(LUECHOW, "kuubu", "mistake");
-    assert!(world.view(9).find("kuubu").is_err());
+    assert!(world.view(9).find_text("kuubu").is_err());
 }
 
 #[test]

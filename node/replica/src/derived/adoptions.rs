@@ -62,6 +62,11 @@ impl Amounts {
 }
 
 impl Adoption {
+    /// Returns the key of the adoption entry itself.
+    pub fn key(&self) -> EntryKey {
+        EntryKey::new(self.adopter, self.slug.clone())
+    }
+
     /// Returns `None` if `entry` is not an adoption, or if `adopter` adopts one of its own entries.
     pub fn from_entry(adopter: PublisherId, rev: u64, entry: &Entry) -> Option<Self> {
         let view = entry.adoption()?;

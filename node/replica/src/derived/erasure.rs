@@ -5,8 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::{BLOCKED_REASON, is_erasure};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_identity::PublisherId;
@@ -48,22 +47,5 @@ impl MembershipView {
     /// The own catalog is never blocked as a whole.
     pub fn blocks_catalog(&self, publisher: &PublisherId) -> bool {
         *publisher != self.own && self.is_blocked(publisher)
-    }
-
-    /// Fails if the entry is blocked. `name` is shown in the error.
-    pub fn require_unblocked(&self, subject: &EntryKey, name: &str) -> Result<(), Failure> {
-        let blocked =
-            |message| Failure::new(ErrorCode::Blocked, message).with_cause(Cause::BlockedEntry);
-        if self.blocks_catalog(&subject.publisher) {
-            let publisher = name.split('/').next().unwrap_or(name);
-            Err(self.admission_failure(&subject.publisher, publisher))
-        } else if self.charter.blocked_entries.contains(subject) {
-            Err(blocked(msg!("error-blocked-entry", ref = name)))
-        } else if self.hidden().contains(subject) {
-            Err(blocked(msg!("error-blocked-hidden", ref = name))
-                .hint(msg!("hint-blocked-hidden", ref = name)))
-        } else {
-            Ok(())
-        }
     }
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use kreisnetz_entries::county::{self, CountyError};
+use kreisnetz_entries::reference::OWN_NAME;
 use kreisnetz_entries::text;
 use kreisnetz_identity::PublisherId;
 
@@ -20,6 +21,9 @@ pub enum NamingError {
     /// The county is in the official list, but has no catalog on this node.
     #[error("the county {slug} has no catalog here")]
     NoCatalog { slug: String },
+    /// The name is `self`, and this home has no identity.
+    #[error("this home has no identity")]
+    NoIdentity,
     /// Several publishers match.
     #[error("several publishers have this name")]
     Ambiguous {
@@ -51,7 +55,7 @@ impl NamingError {
 }
 
 impl MembershipView {
-    /// Resolves a slug, AGS, name or hex id to a publisher. Members take precedence.
+    /// Resolves a slug, AGS, name, hex id or `self` to a publisher. Members take precedence.
     ///
     /// # Errors
     ///
@@ -61,6 +65,12 @@ impl MembershipView {
         derived: &'d Derived,
         name: &str,
     ) -> Result<(PublisherId, &'d KnownPublisher), NamingError> {
+        if name == OWN_NAME {
+            let own = derived
+                .publisher(&self.own)
+                .ok_or(NamingError::NoIdentity)?;
+            return Ok((self.own, own));
+        }
         if let Some((id, known)) = name
             .parse()
             .ok()

@@ -5,6 +5,7 @@
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_catalog::Leaf;
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::text::slugify;
 use kreisnetz_identity::PublisherId;
 
@@ -33,7 +34,8 @@ struct Candidate {
     /// Whether the entry is outside the catalog that the input names.
     is_elsewhere: bool,
     slug_len: usize,
-    reference: String,
+    county: String,
+    key: EntryKey,
 }
 
 impl Snapshot {
@@ -43,22 +45,9 @@ impl Snapshot {
         self.failure_with_suggestions(input, ErrorCode::Usage, message)
     }
 
-    /// Returns the error for an `input` that names no entry. `name` is its full form.
-    pub fn not_found(&self, input: &str, name: &str) -> Failure {
-        let message = if input.contains('/') {
-            msg!("error-not_found-ref", ref = name)
-        } else {
-            msg!("error-not_found-bare", typed = input)
-        };
+    /// Returns the error for an `input` that names no entry.
+    pub(crate) fn not_found(&self, input: &str, message: Message) -> Failure {
         self.failure_with_suggestions(input, ErrorCode::NotFound, message)
-    }
-
-    /// Adds suggestions to `failure` if it says that the publisher in `input` was not found.
-    pub fn for_publisher(&self, input: &str, failure: Failure) -> Failure {
-        match failure.code() {
-            ErrorCode::NotFound => self.add_suggestions(input, failure),
-            _ => failure,
-        }
     }
 
     /// Returns a failure that suggests entries like `input`, or else a search for it.
@@ -70,8 +59,9 @@ impl Snapshot {
         self.add_suggestions(input, failure)
     }
 
-    fn add_suggestions(&self, input: &str, failure: Failure) -> Failure {
-        let suggestions = self.similar_references(input);
+    pub(crate) fn add_suggestions(&self, input: &str, failure: Failure) -> Failure {
+        let similar = self.similar_entries(input);
+        let suggestions: Vec<String> = similar.iter().map(|key| self.name(key)).collect();
         failure
             .with_suggestions(suggestions.clone())
             .with_cause(Cause::UnknownEntry {
@@ -81,8 +71,8 @@ impl Snapshot {
             })
     }
 
-    /// Returns up to five references, best match first. Skips unreadable catalogs.
-    pub fn similar_references(&self, input: &str) -> Vec<String> {
+    /// Returns up to five entries, best match first. Skips unreadable catalogs.
+    pub fn similar_entries(&self, input: &str) -> Vec<EntryKey> {
         let Some((county, query)) = split_reference(input) else {
             return Vec::new();
         };
@@ -114,7 +104,8 @@ impl Snapshot {
                     similarity: similarity(query, slug),
                     is_elsewhere: !is_named,
                     slug_len: slug.len(),
-                    reference: format!("{}/{slug}", known.slug()),
+                    county: known.slug(),
+                    key: EntryKey::new(*id, leaf.slug().clone()),
                 });
             }
         }
@@ -124,7 +115,7 @@ impl Snapshot {
         found
             .into_iter()
             .take(SUGGESTIONS_MAX)
-            .map(|candidate| candidate.reference)
+            .map(|candidate| candidate.key)
             .collect()
     }
 

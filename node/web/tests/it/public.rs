@@ -92,7 +92,7 @@ fn public_view_hides_internal_entry_kinds() {
     assert!(
         !world
             .view(0)
-            .find(typo)
+            .find_text(typo)
             .err()
             .unwrap()
             .suggestions()

@@ -71,6 +71,7 @@ mod readme;
 mod recall;
 mod recipes;
 mod recovery;
+mod references;
 mod release;
 mod release_names;
 mod replication;

@@ -249,7 +249,14 @@ fn catalog_that_nobody_delivers_is_named() {
     holder.stop();
     let mut store = kreisnetz_home::store::open(&kreisnetz_home::Home::new(&holder.home)).unwrap();
     store
-        .set_blocked(&[(id, "lotse".parse().unwrap())].into(), Vec::new())
+        .set_blocked(
+            &[kreisnetz_entries::EntryKey::new(
+                id,
+                "lotse".parse().unwrap(),
+            )]
+            .into(),
+            Vec::new(),
+        )
         .unwrap();
     drop(store);
     holder.start();

@@ -1,0 +1,209 @@
+//! Loads an entry by its key, and says what has become of it.
+
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
+use kreisnetz_catalog::{BLOCKED_REASON, Content, Head, Leaf};
+use kreisnetz_entries::EntryKey;
+use kreisnetz_entries::entry::{Entry, SanitisedEntry, Status};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::reference::Pin;
+use kreisnetz_home::store::read_failure;
+use kreisnetz_identity::{Digest, Verified};
+use kreisnetz_store::ReadError;
+
+use super::Snapshot;
+use crate::derived::KnownPublisher;
+
+/// What this node knows of an entry.
+#[derive(Debug)]
+pub enum EntryState<'a> {
+    Live(Box<LiveEntry<'a>>),
+    Withdrawn {
+        reason: String,
+    },
+    /// Withdrawn for a reason that obliges all nodes to delete it.
+    Erased {
+        reason: String,
+    },
+    /// The charter or the local policy blocks the entry or its publisher.
+    Blocked,
+    /// A block has deleted the entry here. It has ended, but no peer has sent the entry again.
+    Unblocked,
+    NotMember,
+    Missing,
+    /// The stored bytes are not those that were signed, or are no entry.
+    Damaged,
+}
+
+/// A published entry with its publisher.
+#[derive(Debug)]
+pub struct LiveEntry<'a> {
+    pub known: &'a KnownPublisher,
+    pub head: &'a Verified<Head>,
+    pub leaf: Leaf,
+    /// The entry with unknown and invalid fields removed.
+    pub entry: Entry,
+    pub status: Status,
+}
+
+impl LiveEntry<'_> {
+    pub fn key(&self) -> EntryKey {
+        EntryKey::new(self.known.identity.publisher(), self.leaf.slug().clone())
+    }
+
+    /// Returns the entry's name, `county/slug`.
+    pub fn reference(&self) -> String {
+        format!("{}/{}", self.known.slug(), self.leaf.slug())
+    }
+
+    pub fn is_adoption(&self) -> bool {
+        self.entry.kind() == Some(Kind::Adoption)
+    }
+
+    /// Whether `pin` selects this revision. No pin selects any.
+    pub fn matches(&self, pin: Option<&Pin>) -> bool {
+        let is_seq = |seq| (self.leaf.rev()..=self.head.seq).contains(&seq);
+        pin.is_none_or(|pin| {
+            self.entry.release().name() == Some(pin.version()) || pin.seq().is_some_and(is_seq)
+        })
+    }
+}
+
+impl<'a> EntryState<'a> {
+    /// Returns the entry for a list, which skips what it cannot show.
+    pub fn live(self) -> Option<LiveEntry<'a>> {
+        match self {
+            Self::Live(live) => Some(*live),
+            _ => None,
+        }
+    }
+}
+
+impl Snapshot {
+    /// Returns the state of an entry. Fails only if the store cannot be read at all.
+    pub fn entry(&self, key: &EntryKey) -> Result<EntryState<'_>, Failure> {
+        if self.membership.is_member_or_own(&key.publisher) || self.membership.blocks(key) {
+            self.stored_entry(key)
+        } else {
+            Ok(EntryState::NotMember)
+        }
+    }
+
+    /// Like [`Self::entry`], but also reads the catalog of a former member, while it is stored.
+    pub fn stored_entry(&self, key: &EntryKey) -> Result<EntryState<'_>, Failure> {
+        if self.membership.blocks(key) {
+            return Ok(EntryState::Blocked);
+        }
+        let leaf = self
+            .reader
+            .leaf(&key.publisher, &key.slug)
+            .map_err(read_failure)?;
+        let known = self.derived.publisher(&key.publisher);
+        let (Some(leaf), Some(known), Some(head)) =
+            (leaf, known, self.derived.head(&key.publisher))
+        else {
+            let is_member = self.membership.is_member_or_own(&key.publisher);
+            return Ok(if is_member {
+                EntryState::Missing
+            } else {
+                EntryState::NotMember
+            });
+        };
+
+        let digest = match leaf.content().clone() {
+            Content::Live { digest, .. } => digest,
+            Content::Withdrawn { reason } if leaf.is_erased() => {
+                return Ok(EntryState::Erased { reason });
+            }
+            Content::Withdrawn { reason }
+                if reason == BLOCKED_REASON && self.derived.omitted.contains(key) =>
+            {
+                return Ok(EntryState::Unblocked);
+            }
+            Content::Withdrawn { reason } => return Ok(EntryState::Withdrawn { reason }),
+        };
+        match self.revision(&digest) {
+            Ok(Some(entry)) => {
+                let SanitisedEntry { entry, status } = entry.read(&known.writer());
+                Ok(EntryState::Live(Box::new(LiveEntry {
+                    known,
+                    head,
+                    leaf,
+                    entry,
+                    status,
+                })))
+            }
+            // The entry was replaced between the two reads.
+            Ok(None) => Ok(EntryState::Missing),
+            Err(ReadError::Corrupt(why)) => {
+                tracing::error!(event = "integrity_failed", %digest, why, "a stored entry is damaged");
+                Ok(EntryState::Damaged)
+            }
+            Err(error) => Err(read_failure(error)),
+        }
+    }
+
+    /// Loads a revision of an entry as it was signed, if it is stored.
+    pub fn revision(&self, digest: &Digest) -> Result<Option<Entry>, ReadError> {
+        let Some(bytes) = self.reader.entry(digest)? else {
+            return Ok(None);
+        };
+        Entry::parse(&bytes)
+            .map(Some)
+            .map_err(|error| ReadError::Corrupt(error.to_string()))
+    }
+
+    pub fn live_entry(&self, key: &EntryKey) -> Result<Option<LiveEntry<'_>>, Failure> {
+        Ok(self.entry(key)?.live())
+    }
+
+    /// Like [`Self::live_entry`], but also skips an entry that breaks the rules of its kind.
+    pub fn valid_entry(&self, key: &EntryKey) -> Result<Option<LiveEntry<'_>>, Failure> {
+        Ok(self
+            .live_entry(key)?
+            .filter(|found| found.status.is_readable()))
+    }
+
+    /// Returns the name by which users know an entry, `county/slug`.
+    pub fn name(&self, key: &EntryKey) -> String {
+        format!("{}/{}", self.derived.slug_of(&key.publisher), key.slug)
+    }
+
+    /// Fails if the entry is blocked, and says by whom.
+    pub fn require_unblocked(&self, key: &EntryKey) -> Result<(), Failure> {
+        if self.membership.blocks(key) {
+            return Err(self.block_failure(key));
+        }
+        Ok(())
+    }
+
+    pub(super) fn block_failure(&self, key: &EntryKey) -> Failure {
+        if self.membership.blocks_catalog(&key.publisher) {
+            return self.admission_failure(&key.publisher);
+        }
+        let name = self.name(key);
+        let failure = if self.membership.charter.blocked_entries.contains(key) {
+            Failure::new(ErrorCode::Blocked, msg!("error-blocked-entry", ref = name))
+        } else {
+            Failure::new(ErrorCode::Blocked, msg!("error-blocked-hidden", ref = name))
+                .hint(msg!("hint-blocked-hidden", ref = name))
+        };
+        failure.with_cause(Cause::BlockedEntry)
+    }
+
+    /// Whether local copies of an entry must be deleted, because it is erased or blocked.
+    pub fn must_delete(&self, key: &EntryKey) -> Result<bool, Failure> {
+        let is_erased = crate::derived::erasure::is_erased(&self.reader, key)?;
+        if key.publisher != self.own_id() {
+            return Ok(is_erased || self.membership.blocks(key));
+        }
+        // The county keeps its own blocked entries, and a thief may have signed its erasure. A foreign
+        // head is stored together with its alarm, so the alarm is read last.
+        Ok(is_erased
+            && self
+                .reader
+                .trusted_leaves()
+                .map_err(read_failure)?
+                .is_none())
+    }
+}

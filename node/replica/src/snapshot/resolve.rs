@@ -1,0 +1,336 @@
+//! Finds the entry or the publisher that a user has named.
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Value, msg};
+use kreisnetz_catalog::Leaf;
+use kreisnetz_entries::reference::{Pin, Reference};
+use kreisnetz_entries::{EntryKey, Slug, county};
+use kreisnetz_home::store::{needs_identity, read_failure};
+use kreisnetz_identity::PublisherId;
+use kreisnetz_store::ReadError;
+
+use super::{EntryState, LiveEntry, Snapshot};
+use crate::derived::{KnownPublisher, NamingError, in_use};
+
+/// Maximum number of mirrors that are listed for an ambiguous title.
+const MIRRORS_MAX: usize = 20;
+
+/// Which entries a reference may mean. In every scope, a bare slug means our own entry, if there is one.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Scope {
+    /// The beginning of a county's name is enough. A bare name may also be the title of a mirror, or
+    /// a slug that only one catalog has.
+    Browse,
+    /// Nothing is guessed. Anybody can publish under any slug, so this is the scope for all decisions.
+    Exact,
+    /// Like [`Self::Exact`], and only our own entries, without a version.
+    Own,
+}
+
+/// The entry that a reference means. It need not exist.
+#[derive(Clone, Debug)]
+pub struct Resolved {
+    /// The entry under its county's current identity. A reference to a version is not redirected.
+    pub key: EntryKey,
+    /// The entry under the identity that the reference names.
+    pub named: EntryKey,
+    pub reference: Reference,
+    scope: Scope,
+}
+
+impl Resolved {
+    pub const fn pin(&self) -> Option<&Pin> {
+        self.reference.pin()
+    }
+}
+
+/// Why a reference means no entry.
+#[derive(Debug, thiserror::Error)]
+pub enum ResolveError {
+    #[error(transparent)]
+    Publisher(#[from] NamingError),
+    #[error("the reference has no publisher, and this home has no catalog")]
+    Unqualified,
+    #[error("several mirrors have this title")]
+    Ambiguous(Vec<EntryKey>),
+    #[error("the entry is another publisher's")]
+    NotOwn,
+    #[error("the reference must not name a version")]
+    Pinned,
+    #[error(transparent)]
+    Read(#[from] ReadError),
+}
+
+impl Snapshot {
+    /// Resolves a publisher's slug, AGS, name or id. Members take precedence over other publishers.
+    pub fn resolve_publisher(
+        &self,
+        name: &str,
+        scope: Scope,
+    ) -> Result<&KnownPublisher, NamingError> {
+        let find = |name| {
+            self.membership
+                .resolve(&self.derived, name)
+                .map(|(_, known)| known)
+        };
+        match find(name) {
+            Err(unknown @ NamingError::Unknown { .. }) if scope == Scope::Browse => {
+                match county::find_by_prefix(name) {
+                    Ok(county) => find(county.slug()),
+                    Err(county::CountyError::Ambiguous { slugs }) => Err(NamingError::Ambiguous {
+                        slugs: slugs.into_iter().map(str::to_owned).collect(),
+                    }),
+                    Err(county::CountyError::NotFound { .. }) => Err(unknown),
+                }
+            }
+            found => found,
+        }
+    }
+
+    pub fn resolve(&self, reference: &Reference, scope: Scope) -> Result<Resolved, ResolveError> {
+        let slug = reference.slug();
+        let named = match reference.publisher() {
+            Some(name) => EntryKey::new(
+                self.resolve_publisher(name, scope)?.identity.publisher(),
+                slug.clone(),
+            ),
+            None => self.resolve_bare(slug, scope)?,
+        };
+        if scope == Scope::Own && named.publisher != self.own_id() {
+            return Err(ResolveError::NotOwn);
+        }
+
+        let key = match reference.pin() {
+            Some(_) if scope == Scope::Own => return Err(ResolveError::Pinned),
+            Some(_) => named.clone(),
+            None => self.derived.resolve_subject(&named),
+        };
+        Ok(Resolved {
+            key,
+            named,
+            reference: reference.clone(),
+            scope,
+        })
+    }
+
+    /// Parses and resolves what a user has typed. A failure suggests similar entries.
+    pub fn resolve_text(&self, text: &str, scope: Scope) -> Result<Resolved, Failure> {
+        let failure = match text.parse() {
+            Ok(reference) => match self.resolve(&reference, scope) {
+                Ok(resolved) => return Ok(resolved),
+                Err(error) => self.resolve_failure(text, reference.publisher(), error),
+            },
+            Err(_) => self.malformed(text),
+        };
+        if scope != Scope::Browse {
+            return Err(failure);
+        }
+
+        // A title may contain any character.
+        match self.mirror_titled(text) {
+            Ok(Some(key)) => Ok(self.resolved(key)),
+            Ok(None) => Err(failure),
+            Err(error) => Err(self.resolve_failure(text, None, error)),
+        }
+    }
+
+    /// Returns what the full name of the entry `key` resolves to.
+    pub fn resolved(&self, key: EntryKey) -> Resolved {
+        Resolved {
+            reference: Reference::new(Some(self.derived.slug_of(&key.publisher)), key.slug.clone()),
+            named: key.clone(),
+            key,
+            scope: Scope::Exact,
+        }
+    }
+
+    /// Like [`Self::entry`], but a user may look at a former member's entry after naming its id, or
+    /// if the county uses it.
+    pub fn state(&self, resolved: &Resolved) -> Result<EntryState<'_>, Failure> {
+        let key = &resolved.key;
+        let is_by_id = resolved
+            .reference
+            .publisher()
+            .is_some_and(|name| name.parse() == Ok(key.publisher));
+        if resolved.scope == Scope::Browse
+            && (is_by_id || in_use(&self.derived, self.own_id(), key).is_some())
+        {
+            self.stored_entry(key)
+        } else {
+            self.entry(key)
+        }
+    }
+
+    /// Returns the entry that a user has named, or explains its `state`.
+    pub fn require_live<'a>(
+        &self,
+        resolved: &Resolved,
+        state: EntryState<'a>,
+    ) -> Result<LiveEntry<'a>, Failure> {
+        let key = &resolved.key;
+        let name = self.name(key);
+        Err(match state {
+            EntryState::Live(live) => return Ok(*live),
+            EntryState::Withdrawn { reason } | EntryState::Erased { reason } => Failure::new(
+                ErrorCode::Withdrawn,
+                msg!("error-withdrawn-reason", ref = name, %reason),
+            ),
+            EntryState::Unblocked => Failure::new(
+                ErrorCode::Withdrawn,
+                msg!("error-withdrawn-unblocked", ref = name),
+            ),
+            EntryState::Blocked => self.block_failure(key),
+            EntryState::NotMember => self.admission_failure(&key.publisher),
+            EntryState::Missing => self.missing_failure(resolved),
+            EntryState::Damaged => Failure::new(
+                ErrorCode::StoreDamaged,
+                msg!("error-store_damaged-ref", ref = name),
+            ),
+        })
+    }
+
+    /// Returns the leaf of an entry, whatever has become of it. Fails if no stored catalog has its name.
+    pub fn require_leaf(&self, resolved: &Resolved) -> Result<Leaf, Failure> {
+        let EntryKey { publisher, slug } = &resolved.named;
+        match self.reader.leaf(publisher, slug).map_err(read_failure)? {
+            Some(leaf) => Ok(leaf),
+            None if self.membership.is_member_or_own(publisher) => {
+                Err(self.missing_failure(resolved))
+            }
+            None => Err(self.admission_failure(publisher)),
+        }
+    }
+
+    /// Returns the failure for a publisher that is blocked, or no member.
+    pub fn admission_failure(&self, id: &PublisherId) -> Failure {
+        self.membership
+            .admission_failure(id, &self.derived.slug_of(id))
+    }
+
+    fn resolve_bare(&self, slug: &Slug, scope: Scope) -> Result<EntryKey, ResolveError> {
+        if scope == Scope::Browse && self.reader.leaf(&self.own_id(), slug)?.is_none() {
+            let guess = self
+                .mirror_titled(slug.as_str())?
+                .or_else(|| self.only_entry_named(slug));
+            if let Some(key) = guess {
+                return Ok(key);
+            }
+        }
+        if self.membership.is_reader() {
+            return Err(ResolveError::Unqualified);
+        }
+        Ok(EntryKey::new(self.own_id(), slug.clone()))
+    }
+
+    fn mirror_titled(&self, title: &str) -> Result<Option<EntryKey>, ResolveError> {
+        let mirrors = self.solutions().mirrors_named(title).take(MIRRORS_MAX);
+        let mut keys: Vec<EntryKey> = mirrors.map(|row| row.subject.clone()).collect();
+        if keys.len() > 1 {
+            return Err(ResolveError::Ambiguous(keys));
+        }
+        Ok(keys.pop())
+    }
+
+    fn only_entry_named(&self, slug: &Slug) -> Option<EntryKey> {
+        let rows = self
+            .derived
+            .publishers
+            .keys()
+            .filter_map(|id| self.derived.model.row(&EntryKey::new(*id, slug.clone())))
+            .filter(|row| row.has_listed_kind());
+        let mut rows = self.solutions().shown(rows);
+        let first = rows.next()?;
+        rows.next().is_none().then(|| first.subject.clone())
+    }
+
+    /// Explains why `text`, which names `publisher`, could not be resolved.
+    fn resolve_failure(&self, text: &str, publisher: Option<&str>, error: ResolveError) -> Failure {
+        let publisher = publisher.unwrap_or_default();
+        match error {
+            ResolveError::Publisher(
+                error @ (NamingError::Unknown { .. } | NamingError::NoCatalog { .. }),
+            ) => self.add_suggestions(text, naming_failure(publisher, error)),
+            ResolveError::Publisher(error) => naming_failure(publisher, error),
+            ResolveError::Unqualified => {
+                let failure = self.not_found(text, msg!("error-not_found-ref", ref = text));
+                let publishers = failure.suggested_publishers();
+                if publishers.is_empty() {
+                    return failure;
+                }
+                let message = msg!(
+                    "error-not_found-unqualified",
+                    typed = text,
+                    publishers = Value::list(publishers)
+                );
+                failure.with_message(message)
+            }
+            ResolveError::Ambiguous(keys) => {
+                let names: Vec<String> = keys.iter().map(|key| self.name(key)).collect();
+                naming_failure(
+                    text,
+                    NamingError::Ambiguous {
+                        slugs: names.clone(),
+                    },
+                )
+                .with_suggestions(names)
+            }
+            ResolveError::NotOwn => Failure::new(
+                ErrorCode::Usage,
+                msg!("error-usage-foreign_entry", ref = text),
+            ),
+            ResolveError::Pinned => {
+                Failure::new(ErrorCode::Usage, msg!("error-usage-slug", value = text))
+            }
+            ResolveError::Read(error) => read_failure(error),
+        }
+    }
+
+    fn missing_failure(&self, resolved: &Resolved) -> Failure {
+        let name = self.name(&resolved.key);
+        let message = msg!("error-not_found-ref", ref = name);
+        if resolved.scope == Scope::Own {
+            let mut similar = self.similar_entries(&name);
+            similar.retain(|key| key.publisher == self.own_id());
+            let names: Vec<String> = similar.iter().map(|key| self.name(key)).collect();
+            return Failure::new(ErrorCode::NotFound, message).with_suggestions(names);
+        }
+
+        let typed = resolved.reference.to_string();
+        match resolved.reference.publisher() {
+            Some(_) => self.not_found(&typed, message),
+            None => self.not_found(&typed, msg!("error-not_found-bare", typed)),
+        }
+    }
+}
+
+/// Converts a name resolution error into an API error.
+pub fn naming_failure(name: &str, error: NamingError) -> Failure {
+    match error {
+        NamingError::NoIdentity => needs_identity(),
+        NamingError::Unknown {
+            nearest: Some(nearest),
+        } => Failure::new(
+            ErrorCode::NotFound,
+            msg!("error-not_found-county", county = name),
+        )
+        .hint(msg!("hint-not_found-nearest", %nearest)),
+        NamingError::Unknown { nearest: None } => Failure::new(
+            ErrorCode::NotFound,
+            msg!("error-not_found-county", county = name),
+        )
+        .hint(msg!("hint-not_found-county")),
+        NamingError::NoCatalog { slug } => Failure::new(
+            ErrorCode::NotFound,
+            msg!("error-not_found-no_catalog", county = %slug),
+        )
+        .hint(msg!("hint-not_found-no_catalog")),
+        NamingError::Ambiguous { slugs } => Failure::new(
+            ErrorCode::Ambiguous,
+            msg!(
+                "error-ambiguous-candidates",
+                name,
+                candidates = Value::list(slugs)
+            ),
+        ),
+    }
+}
