@@ -15,6 +15,8 @@ use serde_bytes::ByteBuf;
 
 use crate::{Blob, WriteError};
 
+pub(super) type Records = BTreeMap<Digest, Kept>;
+
 const RECORD_BYTES_MAX: usize = MANIFEST_BYTES_MAX + FILES_MAX + 1_024;
 /// The least that a file counts against its publisher's quota, in bytes.
 pub(super) const FILE_CLAIM_MIN: u64 = 16 << 10;

@@ -11,14 +11,13 @@ use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_identity::{Digest, PublisherId};
 
 use super::record::{
-    self, Audience, FileSet, Kept, Purpose, RequestStamp, Retention, claimed_bytes, fingerprint,
+    self, Audience, FileSet, Kept, Purpose, Records, RequestStamp, Retention, claimed_bytes,
+    fingerprint,
 };
 use super::{BlobStore, lock, sync_folder};
 use crate::ReceiveError;
 use crate::gaps::Gaps;
 use crate::{Blob, RoomError, WriteError};
-
-pub(super) type Records = BTreeMap<Digest, Kept>;
 
 impl BlobStore {
     /// Starts to keep a file set. The files that are held for other versions of the entry are held

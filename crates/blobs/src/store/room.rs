@@ -14,8 +14,7 @@ use std::time::{Duration, Instant};
 use kreisnetz_identity::{Digest, PublisherId};
 use rustix::fs::statvfs;
 
-use super::record::{FileSet, Kept, Purpose, claimed_bytes};
-use super::retention::Records;
+use super::record::{FileSet, Kept, Purpose, Records, claimed_bytes};
 use super::{BlobStore, lock};
 use crate::{ManifestSummary, WriteError};
 
@@ -103,13 +102,14 @@ impl BlobStore {
         Ok(self.room(&copies(&lock(&self.kept)))? / QUOTAS_PER_ROOM)
     }
 
-    /// Checks that a copy, or the rest of it, may be fetched. Evicts nothing, since the files may
-    /// never arrive.
+    /// Checks that a copy may be kept, and that its `missing` bytes may be fetched. Evicts nothing,
+    /// since the files may never arrive.
     pub fn admit_copy(
         &self,
         set: &FileSet,
         summary: &ManifestSummary,
         purpose: Purpose,
+        missing: u64,
     ) -> Result<(), RoomError> {
         let id = set.id();
         let kept = self.get(&id);
@@ -134,9 +134,6 @@ impl BlobStore {
         beyond_quota(&copies, &new, limit).ok_or(RoomError::Quota { limit })?;
         beyond_room(&copies, &new, room).ok_or(RoomError::Total { limit: room })?;
 
-        let missing = summary
-            .bytes
-            .saturating_sub(kept.map_or(0, |kept| kept.received));
         if *lock(&self.intake).of(set.publisher, Instant::now()) + missing > limit {
             return Err(RoomError::Daily { limit });
         }

@@ -55,6 +55,7 @@ fn admit(store: &BlobStore, publisher: u8, bytes: u64, purpose: Purpose) -> Resu
             files: 1,
         },
         purpose,
+        bytes,
     )
 }
 
@@ -214,6 +215,26 @@ fn publisher_gets_its_quota_only_once_a_day() {
         Err(RoomError::Daily { .. })
     ));
     admit(store, 2, 3_000_000, FIRST).unwrap();
+}
+
+#[test]
+fn files_of_an_earlier_release_do_not_count_again_that_day() {
+    let fixture = TestStore::empty();
+    let store = &fixture.store;
+    let large = content(1, 3_000_000);
+    receive(store, (1, "a"), &large, Purpose::Retired { since: 0 });
+
+    let fixed = manifest(&[("a", &large), ("b", b"fix")]);
+    let set = store
+        .get(&keep(store, (1, "a"), &fixed, FIRST))
+        .unwrap()
+        .set;
+    let summary = ManifestSummary {
+        digest: fixed.digest(),
+        bytes: fixed.bytes(),
+        files: 2,
+    };
+    store.admit_copy(&set, &summary, FIRST, 3).unwrap();
 }
 
 #[test]

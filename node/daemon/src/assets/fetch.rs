@@ -354,7 +354,10 @@ impl Assets {
         let admitted = match self.store.get(&id) {
             // A repair takes no more room than the copy has already.
             Some(kept) if purpose.is_copy() && kept.valid.is_some() => Ok(()),
-            _ if purpose.is_copy() => self.store.admit_copy(&asset.set(), &asset.summary, purpose),
+            _ if purpose.is_copy() => {
+                self.store
+                    .admit_copy(&asset.set(), &asset.summary, purpose, bytes)
+            }
             // What is stored can be read even on a full disk.
             Some(_) if bytes == 0 => Ok(()),
             _ => self.store.check_room(purpose, bytes),
