@@ -8,7 +8,7 @@ use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use kreisnetz_api::endpoint::Cbor;
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -39,8 +39,9 @@ pub(crate) async fn fetch(
     client: &Client,
     request: &FetchRequest,
 ) -> Result<FetchData, Failure> {
+    let started = Instant::now();
     let (progress, mut progress_rx) = watch::channel(FetchProgress::default());
-    let mut fetching = std::pin::pin!(client.fetch(request, session.sync_time, &progress));
+    let mut fetching = std::pin::pin!(client.fetch(request, session.time_spent, &progress));
 
     // New files can take minutes to reach a node that this one can dial.
     let first_byte = async {
@@ -53,6 +54,7 @@ pub(crate) async fn fetch(
         Some(fetched) => fetched,
         None => show_download(session, fetching, &progress_rx).await,
     };
+    session.time_spent += started.elapsed();
 
     let site = session.config().network.site.trim_end_matches('/');
     fetched.map_err(|failure| match failure.code() {
@@ -142,14 +144,19 @@ pub(crate) async fn export(
         return Err(Failure::from(ErrorCode::HashMismatch));
     }
 
-    let request = ContentRequest {
-        reference: request.reference,
-        entry: request.entry,
-        manifest: request.manifest,
-        despite_recall: request.despite_recall,
+    let content = ContentRequest {
+        reference: fetched.reference.clone(),
+        entry: fetched.entry.clone(),
+        manifest: fetched.manifest.clone(),
+        despite_recall: fetched.recalled,
     };
-    let source = client.download(&request).await?;
-    write_folder(session, source, manifest, to).await
+    let source = client.download(&content, session.time_spent).await?;
+    let written = write_folder(session, source, manifest, to).await;
+    if written.is_err() {
+        // A stream that has begun cannot say that its entry was erased. A new request can.
+        client.call(&request).await?;
+    }
+    written
 }
 
 async fn write_folder(

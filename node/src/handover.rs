@@ -53,7 +53,7 @@ pub(crate) async fn connect_synced(session: &mut Session<'_>) -> Result<Node, Fa
     if is_temporary(session, &node) && !session.global.dry_run {
         let started = Instant::now();
         catch_up(session, &node).await;
-        session.sync_time = started.elapsed();
+        session.time_spent = started.elapsed();
     }
     Ok(node)
 }

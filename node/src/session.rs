@@ -35,8 +35,8 @@ pub(super) struct Session<'a> {
     pub(super) can_edit_lines: bool,
     /// Created at the first such prompt.
     pub(super) line_editor: Option<rustyline::DefaultEditor>,
-    /// How long the command has synced with peers. It counts against the `--timeout` of a download.
-    pub(super) sync_time: Duration,
+    /// How long the command has synced and fetched. It counts against the `--timeout` of a download.
+    pub(super) time_spent: Duration,
 }
 
 impl<'a> Session<'a> {
@@ -77,7 +77,7 @@ impl<'a> Session<'a> {
                 && process.terminals.stdout
                 && screen.layout() == crate::render::screen::Layout::Terminal,
             line_editor: None,
-            sync_time: Duration::ZERO,
+            time_spent: Duration::ZERO,
             terminal: (process.terminals.stdin && !global.no_input)
                 .then(|| process.tty_path.clone()),
             has_alternate_screen,

@@ -2,12 +2,13 @@
 //! the wait for each piece. It limits a fetch as a whole.
 
 use std::fs::File;
+use std::future::pending;
 use std::io::{self, Read};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
-use futures::stream;
+use futures::{FutureExt, stream};
 use http_body_util::{BodyExt, StreamBody};
 use hyper::body::{Bytes, Frame, Incoming};
 use kreisnetz_api::endpoint::Endpoint;
@@ -54,7 +55,7 @@ impl Client {
             .hint(msg!("hint-store_damaged-export"));
         Ok(Export {
             plan: plan.unwrap_or_default(),
-            chunks: self.receive(response.into_body(), truncated),
+            chunks: self.receive(response.into_body(), truncated, pending()),
             source: AnswerSource::Node,
             as_of: Moment::now(),
         })
@@ -66,7 +67,7 @@ impl Client {
         // The node logs the cause.
         let truncated = Failure::new(ErrorCode::StoreDamaged, msg!("error-store_damaged-export"))
             .hint(msg!("hint-store_damaged-export"));
-        Ok(ChunkReader::new(self.receive(body, truncated)))
+        Ok(ChunkReader::new(self.receive(body, truncated, pending())))
     }
 
     /// Uploads a bundle, counting the uploaded bytes in `sent`.
@@ -83,10 +84,21 @@ impl Client {
         serde_json::from_slice(&body).map_err(malformed_response)
     }
 
-    /// Opens a reader for one or all files of a locally stored asset.
-    pub async fn download(&self, request: &impl Endpoint) -> Result<ChunkReader, Failure> {
-        let body = self.open_stream(request).await?;
-        let chunks = self.receive(body, ErrorCode::NodeNotRunning.into());
+    /// Opens a reader for one or all files of a locally stored asset. For `spent`, see [`Self::fetch`].
+    pub async fn download(
+        &self,
+        request: &impl Endpoint,
+        spent: Duration,
+    ) -> Result<ChunkReader, Failure> {
+        let mut expiry = Box::pin(
+            self.expiry(spent)
+                .map(|limit| unfinished(&FetchProgress::default(), limit)),
+        );
+        let body = tokio::select! {
+            body = self.open_stream(request) => body?,
+            failure = &mut expiry => return Err(failure),
+        };
+        let chunks = self.receive(body, ErrorCode::NodeNotRunning.into(), expiry);
         Ok(ChunkReader::new(chunks))
     }
 
@@ -98,14 +110,21 @@ impl Client {
         spent: Duration,
         progress: &watch::Sender<FetchProgress>,
     ) -> Result<FetchData, Failure> {
-        let fetching = self.read_fetch(request, progress);
-        let Patience::Fixed(limit) = self.patience else {
-            return fetching.await;
-        };
-        let left = limit.saturating_sub(spent).max(FETCH_TIME_MIN);
-        match tokio::time::timeout(left, fetching).await {
-            Ok(fetched) => fetched,
-            Err(_) => Err(unfinished(&progress.borrow(), limit)),
+        tokio::select! {
+            fetched = self.read_fetch(request, progress) => fetched,
+            limit = self.expiry(spent) => Err(unfinished(&progress.borrow(), limit)),
+        }
+    }
+
+    /// Yields the `--timeout` when it is over, of which `spent` is used up. Never ends without one.
+    fn expiry(&self, spent: Duration) -> impl Future<Output = Duration> + use<> {
+        let patience = self.patience.clone();
+        async move {
+            let Patience::Fixed(limit) = patience else {
+                return pending().await;
+            };
+            tokio::time::sleep(limit.saturating_sub(spent).max(FETCH_TIME_MIN)).await;
+            limit
         }
     }
 
@@ -135,13 +154,23 @@ impl Client {
         Ok(response.into_body())
     }
 
-    /// Forwards a response body to a channel. Sends the error `truncated` if the body ends early.
-    fn receive(&self, mut body: Incoming, truncated: Failure) -> mpsc::Receiver<Chunk> {
+    /// Forwards a response body to a channel. Sends the error `truncated` if the body ends early,
+    /// and that of `expiry` if it comes first.
+    fn receive(
+        &self,
+        mut body: Incoming,
+        truncated: Failure,
+        mut expiry: impl Future<Output = Failure> + Send + Unpin + 'static,
+    ) -> mpsc::Receiver<Chunk> {
         let (sender, receiver) = chunks::channel();
         let client = self.clone();
         tokio::spawn(async move {
             loop {
-                let chunk = match client.wait(body.frame()).await {
+                let frame = tokio::select! {
+                    frame = client.wait(body.frame()) => frame,
+                    failure = &mut expiry => Err(failure),
+                };
+                let chunk = match frame {
                     Ok(None) => return,
                     Ok(Some(Ok(frame))) => match frame.into_data() {
                         Ok(data) => Ok(data),

@@ -76,7 +76,10 @@ pub(super) async fn run(
             despite_recall: args.despite_recall,
             path,
         };
-        let reader = client.as_owner().download(&request).await?;
+        let reader = client
+            .as_owner()
+            .download(&request, session.time_spent)
+            .await?;
         if to_stdout {
             return print(session, reader, sha256, &warnings).await.map(|()| 0);
         }

@@ -149,7 +149,10 @@ async fn load(session: &mut Session<'_>, reference: &str) -> Result<Readme, Fail
         path,
         ..FileRequest::default()
     };
-    let reader = client.as_owner().download(&request).await?;
+    let reader = client
+        .as_owner()
+        .download(&request, session.time_spent)
+        .await?;
     let read = move || {
         let mut bytes = Vec::new();
         let mut verified = spool(reader, &file.sha256)?.take(BYTES_MAX);
