@@ -128,7 +128,7 @@ pub(crate) async fn export(
 ) -> Result<(), Failure> {
     let client = client.as_owner();
     let request = ManifestRequest {
-        reference: fetched.reference.clone(),
+        reference: fetched.reference.to_string(),
         entry: fetched.entry.clone(),
         manifest: fetched.manifest.clone(),
         despite_recall: fetched.recalled,
@@ -145,7 +145,7 @@ pub(crate) async fn export(
     }
 
     let content = ContentRequest {
-        reference: fetched.reference.clone(),
+        reference: fetched.reference.to_string(),
         entry: fetched.entry.clone(),
         manifest: fetched.manifest.clone(),
         despite_recall: fetched.recalled,

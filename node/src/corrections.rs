@@ -2,6 +2,7 @@
 
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
+use kreisnetz_entries::reference::Reference;
 
 /// More corrections than this would hide the error.
 const CORRECTIONS_MAX: usize = 3;
@@ -16,7 +17,8 @@ pub(super) fn add(failure: Failure, words: &[String]) -> Failure {
         return failure;
     };
     let publishers = failure.suggested_publishers();
-    let lacks_publisher = failure.code() == ErrorCode::NotFound && !typed.contains('/');
+    let lacks_publisher =
+        failure.code() == ErrorCode::NotFound && Reference::split(typed).publisher.is_none();
     if !lacks_publisher || publishers.is_empty() {
         return failure;
     }

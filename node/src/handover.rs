@@ -267,9 +267,9 @@ impl Handover {
     pub(crate) fn update(&self, published: &mut PublishData) {
         published.held_by.clone_from(&self.data.held_by);
         for change in &mut published.changes {
-            let slug = change.reference.rsplit('/').next();
+            let slug = change.reference.slug().as_str();
             let mut assets = self.data.assets.iter();
-            if let Some(asset) = assets.find(|asset| Some(asset.slug.as_str()) == slug) {
+            if let Some(asset) = assets.find(|asset| asset.slug == slug) {
                 change.files_held_by = Some(asset.held_by.len() as u64);
             }
         }

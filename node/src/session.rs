@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{ApiResponse, Document};
 use kreisnetz_home::config::{Config, LoadedConfig};
@@ -199,8 +200,8 @@ impl<'a> Session<'a> {
     }
 
     /// Preferred language tag for titles.
-    pub(super) fn lang(&self) -> Option<String> {
-        Some(self.output.language.tag().to_owned())
+    pub(super) fn lang(&self) -> Option<Language> {
+        Some(self.output.language)
     }
 
     /// Converts a row number or URL into an entry reference. Other text is unchanged.

@@ -23,7 +23,7 @@ pub use recall::RecallView;
 use std::collections::BTreeSet;
 pub use views::{
     AdoptionView, AssetView, Contact, CostsView, CountyView, FileView, Link, ManifestSummary,
-    MirrorView, NodeView, PeerView, Product, ReportView,
+    MirrorView, NodeView, OfferView, PeerView, Product, ProgrammeView, ReportView,
 };
 
 pub use crate::{
@@ -307,6 +307,20 @@ impl Entry {
         self.body()?.uint("pages")
     }
 
+    /// Whether the author has ruled out that the words of the files become searchable.
+    pub fn declines_words(&self) -> bool {
+        self.body()
+            .and_then(|body| body.get("searchable")?.as_bool())
+            == Some(false)
+    }
+
+    /// Iterates over those for whom the entry is meant (vocabulary `audience`).
+    pub fn audiences(&self) -> impl Iterator<Item = &str> {
+        self.body()
+            .into_iter()
+            .flat_map(|body| body.texts("audience"))
+    }
+
     /// Returns the version of an asset, such as `2.1.0`, or `None` for other kinds.
     pub fn content_version(&self) -> Option<&str> {
         if self.kind() == Some(Kind::Asset) {
@@ -429,6 +443,14 @@ impl Entry {
     /// Returns a typed view if this is a report.
     pub fn report(&self) -> Option<ReportView<'_>> {
         self.body_of(Kind::Report).map(ReportView)
+    }
+
+    pub fn offer(&self) -> Option<OfferView<'_>> {
+        self.body_of(Kind::Offer).map(OfferView)
+    }
+
+    pub fn programme(&self) -> Option<ProgrammeView<'_>> {
+        self.body_of(Kind::Programme).map(ProgrammeView)
     }
 
     fn body_of(&self, kind: Kind) -> Option<&TreeMap> {

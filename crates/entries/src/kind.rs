@@ -4,7 +4,11 @@
 //! cannot write such entries.
 
 use std::fmt;
+use std::ops::Deref;
 use std::str::FromStr;
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
 
 use crate::schema;
 pub use crate::schema::Kind;
@@ -19,6 +23,69 @@ pub enum KindError {
         /// The most similar kind, if any is close.
         nearest: Option<&'static str>,
     },
+}
+
+/// The kind that an entry states. It is serialised as its name.
+#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(from = "String", into = "String")]
+#[schemars(with = "String", inline)]
+pub enum EntryKind {
+    Known(Kind),
+    /// A kind that a later version has added.
+    Unknown(String),
+}
+
+impl EntryKind {
+    pub const fn known(&self) -> Option<Kind> {
+        match self {
+            Self::Known(kind) => Some(*kind),
+            Self::Unknown(_) => None,
+        }
+    }
+
+    pub fn schema(&self) -> Option<&'static schema::Schema> {
+        self.known().map(schema::of)
+    }
+
+    pub fn as_str(&self) -> &str {
+        match self {
+            Self::Known(kind) => kind.name(),
+            Self::Unknown(name) => name,
+        }
+    }
+}
+
+impl From<&str> for EntryKind {
+    fn from(name: &str) -> Self {
+        name.parse()
+            .map_or_else(|_| Self::Unknown(name.to_owned()), Self::Known)
+    }
+}
+
+impl From<String> for EntryKind {
+    fn from(name: String) -> Self {
+        name.as_str().into()
+    }
+}
+
+impl From<EntryKind> for String {
+    fn from(kind: EntryKind) -> Self {
+        kind.as_str().to_owned()
+    }
+}
+
+impl Deref for EntryKind {
+    type Target = str;
+
+    fn deref(&self) -> &str {
+        self.as_str()
+    }
+}
+
+impl PartialEq<Kind> for EntryKind {
+    fn eq(&self, kind: &Kind) -> bool {
+        self.known() == Some(*kind)
+    }
 }
 
 impl Kind {

@@ -4,7 +4,11 @@
 //! requires access to the catalogs.
 
 use std::fmt;
+use std::ops::Deref;
 use std::str::FromStr;
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
 
 use crate::Slug;
 use crate::entry::Version;
@@ -21,6 +25,106 @@ pub struct Reference {
     publisher: Option<String>,
     slug: Slug,
     pin: Option<Pin>,
+}
+
+/// The name by which a node shows an entry, `county/slug`.
+#[derive(
+    Clone, Debug, Deserialize, Eq, Hash, JsonSchema, Ord, PartialEq, PartialOrd, Serialize,
+)]
+#[serde(try_from = "String", into = "String")]
+#[schemars(with = "String", inline)]
+pub struct EntryName {
+    text: String,
+    slug: Slug,
+}
+
+impl EntryName {
+    pub fn new(publisher: &str, slug: &Slug) -> Self {
+        Self {
+            text: format!("{publisher}/{slug}"),
+            slug: slug.clone(),
+        }
+    }
+
+    pub fn publisher(&self) -> &str {
+        &self.text[..self.text.len() - self.slug.as_str().len() - 1]
+    }
+
+    pub const fn slug(&self) -> &Slug {
+        &self.slug
+    }
+
+    pub fn as_str(&self) -> &str {
+        &self.text
+    }
+}
+
+impl FromStr for EntryName {
+    type Err = ReferenceError;
+
+    fn from_str(text: &str) -> Result<Self, ReferenceError> {
+        match text.parse()? {
+            Reference { pin: Some(_), .. } => Err(ReferenceError::Pin),
+            Reference {
+                publisher: None, ..
+            } => Err(ReferenceError::Publisher),
+            Reference {
+                publisher: Some(publisher),
+                slug,
+                ..
+            } => Ok(Self::new(&publisher, &slug)),
+        }
+    }
+}
+
+impl TryFrom<String> for EntryName {
+    type Error = ReferenceError;
+
+    fn try_from(text: String) -> Result<Self, ReferenceError> {
+        text.parse()
+    }
+}
+
+impl From<EntryName> for String {
+    fn from(name: EntryName) -> Self {
+        name.text
+    }
+}
+
+impl Deref for EntryName {
+    type Target = str;
+
+    fn deref(&self) -> &str {
+        &self.text
+    }
+}
+
+impl AsRef<str> for EntryName {
+    fn as_ref(&self) -> &str {
+        &self.text
+    }
+}
+
+impl PartialEq<&str> for EntryName {
+    fn eq(&self, other: &&str) -> bool {
+        self.text == *other
+    }
+}
+
+impl fmt::Display for EntryName {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.text.fmt(formatter)
+    }
+}
+
+/// The parts of a text that is meant as a reference. They may be invalid.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub struct Parts<'a> {
+    /// Everything before the version.
+    pub name: &'a str,
+    pub publisher: Option<&'a str>,
+    pub slug: &'a str,
+    pub version: Option<&'a str>,
 }
 
 /// The version name or sequence number after the `@` in a reference.
@@ -63,6 +167,24 @@ impl Reference {
             publisher,
             slug,
             pin: None,
+        }
+    }
+
+    /// Splits `text` without checking its parts.
+    pub fn split(text: &str) -> Parts<'_> {
+        let (name, version) = match text.split_once('@') {
+            Some((name, version)) => (name, Some(version)),
+            None => (text, None),
+        };
+        let (publisher, slug) = match name.rsplit_once('/') {
+            Some((publisher, slug)) => (Some(publisher), slug),
+            None => (None, name),
+        };
+        Parts {
+            name,
+            publisher,
+            slug,
+            version,
         }
     }
 
@@ -109,20 +231,18 @@ impl FromStr for Reference {
     fn from_str(text: &str) -> Result<Self, ReferenceError> {
         let from_url = from_page_url(text);
         let text = from_url.as_deref().unwrap_or(text);
-        let (rest, pin) = match text.split_once('@') {
-            Some((rest, pin)) => (rest, Some(pin)),
-            None => (text, None),
-        };
-        let (publisher, slug) = match rest.rsplit_once('/') {
-            Some((publisher, slug)) => (Some(publisher), slug),
-            None => (None, rest),
-        };
+        let Parts {
+            publisher,
+            slug,
+            version,
+            ..
+        } = Self::split(text);
 
         if publisher.is_some_and(|publisher| !is_publisher(publisher)) {
             return Err(ReferenceError::Publisher);
         }
         let slug = slug.parse().map_err(|_| ReferenceError::Slug)?;
-        let pin = pin
+        let pin = version
             .map(|pin| pin.parse().map(Pin))
             .transpose()
             .map_err(|_| ReferenceError::Pin)?;

@@ -1,7 +1,9 @@
 //! Publisher, entry and file types shared by all responses.
 
+use kreisnetz_entries::ProductKey;
+use kreisnetz_entries::kind::EntryKind;
+use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::vocabulary::{AssetType, Availability, Stage, State};
-use kreisnetz_entries::{ProductKey, schema};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -114,9 +116,9 @@ pub struct FileCounts {
 pub struct Entry {
     /// Reference of the entry, `county/slug`.
     #[serde(rename = "ref")]
-    pub reference: String,
+    pub reference: EntryName,
     /// The kind, such as `asset`.
-    pub kind: String,
+    pub kind: EntryKind,
     /// The type of an asset or a report, or `answer` for an offer that answers a question.
     #[serde(rename = "type")]
     pub subtype: Option<String>,
@@ -138,6 +140,9 @@ pub struct Entry {
     pub state: Option<State>,
     /// The stage of an adoption.
     pub stage: Option<Stage>,
+    /// Whether the adopted entry is a document. The stage `operation` then means that it is reused.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub adopts_document: bool,
     pub freshness: Freshness,
     /// Time at which the publisher last signed its catalog, if that was more than 30 days ago;
     /// otherwise `null`.
@@ -182,10 +187,11 @@ pub struct Entry {
 impl Entry {
     /// Whether this is an asset that is read and adapted, and not operated.
     pub fn is_document(&self) -> bool {
-        self.subtype
-            .as_deref()
-            .and_then(AssetType::from_value)
-            .is_some_and(AssetType::is_document)
+        self.asset_type().is_some_and(AssetType::is_document)
+    }
+
+    pub fn asset_type(&self) -> Option<AssetType> {
+        AssetType::from_value(self.subtype.as_deref()?)
     }
 
     /// Whether this node's publisher has signed the entry.
@@ -208,7 +214,7 @@ impl Entry {
 
     /// Whether a county can adopt this entry.
     pub fn is_adoptable(&self) -> bool {
-        schema::by_name(&self.kind).is_some_and(|schema| schema.adoptable)
+        self.kind.schema().is_some_and(|schema| schema.adoptable)
     }
 
     /// Whether another county can reuse or join it.
@@ -248,7 +254,7 @@ impl Entry {
 pub struct Product {
     /// For an adoption, `county/slug` of the mirror that stands for the product, if there is one.
     #[serde(rename = "ref")]
-    pub reference: Option<String>,
+    pub reference: Option<EntryName>,
     pub name: UntrustedText,
     pub vendor: Option<UntrustedText>,
 }

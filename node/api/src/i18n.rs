@@ -85,13 +85,17 @@ pub use number::{decimal, decimal_from_str, integer, size, with_fraction};
 
 use std::str::FromStr;
 
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
-#[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[schemars(inline)]
 pub enum Language {
     #[default]
+    #[serde(rename = "en")]
     English,
-    /// German, addressing the reader with *Sie*.
+    #[serde(rename = "de")]
     German,
 }
 

@@ -9,11 +9,13 @@
 
 use std::collections::BTreeSet;
 
+use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::vocabulary;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::endpoint::{Body, Bundle, Cbor, Concatenated, Download, Json, Route, Tar, endpoints};
+use crate::i18n::Language;
 use crate::schema::{entry_ref, like, one_of};
 use crate::{
     AcknowledgeData, AdoptData, AdoptersData, AdoptionsData, ApiResponse, CharterData,
@@ -234,7 +236,7 @@ pub struct SearchRequest {
     #[schemars(range(max = 10_000))]
     pub offset: u64,
     /// Language for titles, `de` or `en`.
-    pub lang: Option<String>,
+    pub lang: Option<Language>,
     /// The facets to count, for a page that does not show all of them.
     #[serde(skip)]
     pub counted_facets: Option<&'static [&'static str]>,
@@ -249,7 +251,7 @@ pub struct ShowRequest {
     /// Whether to include the changes since the version that this county adopted.
     pub diff: bool,
     /// Language for titles, `de` or `en`.
-    pub lang: Option<String>,
+    pub lang: Option<Language>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
@@ -263,7 +265,7 @@ pub struct CompareRequest {
     /// Whether to return only the rows in which the entries differ.
     pub only_diff: bool,
     /// Language for titles, `de` or `en`.
-    pub lang: Option<String>,
+    pub lang: Option<Language>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
@@ -278,7 +280,7 @@ pub struct TaskRequest {
     #[schemars(transform = like("uelzen"))]
     pub like: Option<String>,
     /// Language for titles, `de` or `en`.
-    pub lang: Option<String>,
+    pub lang: Option<Language>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
@@ -301,21 +303,21 @@ pub struct CountyRequest {
     #[schemars(range(max = 10_000))]
     pub offset: u64,
     /// Language for titles, `de` or `en`.
-    pub lang: Option<String>,
+    pub lang: Option<Language>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct OverviewRequest {
     /// Language for titles, `de` or `en`.
-    pub lang: Option<String>,
+    pub lang: Option<Language>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct InboxRequest {
     /// Language for titles, `de` or `en`.
-    pub lang: Option<String>,
+    pub lang: Option<Language>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
@@ -325,7 +327,7 @@ pub struct ReadRequest {
     #[schemars(transform = like("all"))]
     pub id: String,
     /// Language for titles, `de` or `en`.
-    pub lang: Option<String>,
+    pub lang: Option<Language>,
     pub dry_run: bool,
 }
 
@@ -364,7 +366,7 @@ pub struct AdoptersRequest {
     /// Whether ended adoptions are included.
     pub all: bool,
     /// Language for the adopters' texts, `de` (the default) or `en`.
-    pub lang: Option<String>,
+    pub lang: Option<Language>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
@@ -602,7 +604,7 @@ pub struct RecallRequest {
 
 impl RecallRequest {
     fn check(&self) -> Option<Vec<String>> {
-        let slug = self.slug.rsplit('/').next().unwrap_or_default();
+        let slug = Reference::split(&self.slug).slug;
         unless_dry_run(self.dry_run, &["show", &format!("self/{slug}")])
     }
 }
@@ -670,7 +672,7 @@ pub struct AdoptRequest {
     /// nothing is signed.
     pub shown: Option<String>,
     /// Language of entry text in the response.
-    pub lang: Option<String>,
+    pub lang: Option<Language>,
     pub dry_run: bool,
 }
 

@@ -1,6 +1,7 @@
 //! Converts requests to and from paths and query strings (`application/x-www-form-urlencoded`).
 
 use kreisnetz_entries::reference::OWN_NAME;
+use kreisnetz_entries::reference::Reference;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -44,7 +45,12 @@ pub(crate) fn fill_path(template: &str, mut fields: Fields) -> (String, Fields) 
     {
         // An empty segment would match a different route.
         let reference = reference.trim_matches('/');
-        let (county, slug) = reference.split_once('/').unwrap_or((OWN_NAME, reference));
+        let parts = Reference::split(reference);
+        let county = parts.publisher.unwrap_or(OWN_NAME);
+        let slug = match parts.version {
+            Some(version) => format!("{}@{version}", parts.slug),
+            None => parts.slug.to_owned(),
+        };
         fields.insert("county".to_owned(), county.into());
         fields.insert("slug".to_owned(), slug.into());
     }

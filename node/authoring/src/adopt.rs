@@ -9,6 +9,7 @@ use std::ops::RangeInclusive;
 use std::path::PathBuf;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
     AdoptData, AdoptRequest, ApiResponse, HeldRelease, PublishData, UntrustedText, Warning,
@@ -18,6 +19,7 @@ use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Entry, EntryRef, ManifestSummary};
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::reference::Pin;
 use kreisnetz_entries::vocabulary::{AssetType, STAGE, Stage};
 use kreisnetz_home::store::read_failure;
@@ -49,7 +51,7 @@ pub(crate) struct Selection {
     /// The field `product` of a new adoption of a mirror.
     pub(crate) product: Option<Table>,
     /// `county/slug` of the entry and its version, unless the request is about a product.
-    pub(crate) entry: Option<(String, AdoptionTarget)>,
+    pub(crate) entry: Option<(EntryName, AdoptionTarget)>,
 }
 
 /// The version of an entry to adopt.
@@ -89,7 +91,7 @@ pub(crate) struct PlannedAdoption {
     earlier: Vec<HeldRelease>,
     slug: Slug,
     adoption: Entry,
-    entry: Option<(String, AdoptionTarget)>,
+    entry: Option<(EntryName, AdoptionTarget)>,
 }
 
 impl<N: Announce> Authoring<N> {
@@ -109,7 +111,7 @@ impl<N: Announce> Authoring<N> {
             plan(sources, &request, &values(&request), None, next)
         };
         let (plan, planned, signed) = self.apply(dry_run, shown, make_plan).await?;
-        let adoption_ref = format!("{}/{}", plan.snapshot.own_publisher()?.slug, planned.slug);
+        let adoption_ref = EntryName::new(&plan.snapshot.own_publisher()?.slug, &planned.slug);
         let published = self.report(plan, signed, dry_run, None).await?;
 
         let data = planned.into_data(adoption_ref, published.data);
@@ -121,7 +123,7 @@ impl<N: Announce> Authoring<N> {
 
 impl PlannedAdoption {
     /// Describes the adoption, before any file is fetched.
-    fn into_data(self, adoption_ref: String, publication: PublishData) -> AdoptData {
+    fn into_data(self, adoption_ref: EntryName, publication: PublishData) -> AdoptData {
         let stage = stage_of(&self.adoption).unwrap_or(Stage::Interest);
         let mut data = AdoptData {
             reference: adoption_ref.clone(),
@@ -685,7 +687,7 @@ fn select_version(
     };
 
     let mut target = AdoptionTarget::load(sources, version, is_public)?;
-    target.add_offer(&entry, request.lang.as_deref().unwrap_or(LANGUAGE));
+    target.add_offer(&entry, request.lang.map(Language::tag).unwrap_or(LANGUAGE));
     Ok(target)
 }
 

@@ -5,6 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use kreisnetz_api::ContactInfo;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Moment, Operation, Problem, Warning};
+use kreisnetz_entries::kind::EntryKind;
+use kreisnetz_entries::reference::EntryName;
 use serde::{Deserialize, Serialize};
 
 /// Number of days after its last saving at which a proposal is deleted.
@@ -219,8 +221,8 @@ pub struct Preview {
 pub struct EntryChange {
     pub op: Operation,
     /// The entry's reference, as `county/slug`.
-    pub reference: String,
-    pub kind: String,
+    pub reference: EntryName,
+    pub kind: EntryKind,
     pub values_before: Values,
     pub values_after: Values,
     /// The words that become searchable, between spaces. Empty if they stay as they are.

@@ -8,8 +8,10 @@ use kreisnetz_api::{ContactInfo, Difference, Operation, PlannedFile, Problem, Pu
 use kreisnetz_catalog::{Change, Leaf, LeafTree, Position, Revision};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::{Entry, EntryRef};
+use kreisnetz_entries::kind::EntryKind;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::schema;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::{Slug, Vouch};
@@ -23,7 +25,7 @@ use crate::PlanSources;
 /// The change to one entry.
 pub(crate) struct EntryChange {
     pub(crate) change: Change,
-    pub(crate) kind: String,
+    pub(crate) kind: EntryKind,
     pub(crate) before: Option<Entry>,
     /// `None` for a withdrawal.
     pub(crate) after: Option<Entry>,
@@ -80,7 +82,7 @@ impl ChangeSet {
                 kind: kind.clone(),
                 entry: entry.bytes().to_vec(),
             },
-            kind,
+            kind: kind.into(),
             before: before.cloned(),
             after: Some(entry.clone()),
         });
@@ -92,7 +94,7 @@ impl ChangeSet {
                 slug: leaf.slug().clone(),
                 reason: reason.to_owned(),
             },
-            kind: leaf.kind().to_owned(),
+            kind: leaf.kind().into(),
             before,
             after: None,
         });
@@ -188,10 +190,10 @@ impl Plan {
                 fields
             });
 
-            let text = |key| Some(change.after.as_ref()?.body()?.text(key)?.to_owned());
+            let asset = change.after.as_ref().and_then(Entry::asset);
             kreisnetz_api::Change {
                 op: change.op(),
-                reference: format!("{county}/{}", change.slug()),
+                reference: EntryName::new(&county, change.slug()),
                 kind: change.kind.clone(),
                 bytes: entry.map_or(0, |entry| entry.bytes().len() as u64)
                     + manifest.map_or(0, Manifest::bytes),
@@ -200,8 +202,8 @@ impl Plan {
                     .as_ref()
                     .map(|entry| entry.digest().to_string()),
                 fields: fields.unwrap_or_default(),
-                licence: text("licence"),
-                version: text("version"),
+                licence: asset.and_then(|asset| asset.licence()).map(str::to_owned),
+                version: asset.and_then(|asset| asset.version()).map(str::to_owned),
                 files: files
                     .map(|file| PlannedFile {
                         path: file.path().to_string(),
@@ -240,7 +242,7 @@ impl Plan {
         };
         let contact = profile.contact()?;
         Some(ContactInfo {
-            reference: format!("{}/{slug}", self.snapshot.own_publisher().ok()?.slug),
+            reference: EntryName::new(&self.snapshot.own_publisher().ok()?.slug, &slug),
             role: contact.role()?.best("de")?.1.into(),
             email: contact.email()?.into(),
             phone: contact.phone().map(Into::into),

@@ -1092,7 +1092,7 @@ async fn prerequisites_are_shown_in_the_requested_language() {
     ] {
         let plan = adopt(&luechow, "uelzen/leitfaden", |request| {
             request.dry_run = true;
-            request.lang = lang.map(str::to_owned);
+            request.lang = lang.map(|tag: &str| tag.parse().unwrap());
         });
         assert_eq!(plan.await.unwrap().needs, Some(needs.into()), "{lang:?}");
     }

@@ -169,9 +169,7 @@ pub(crate) fn is_possible(set: &ChangeSet) -> bool {
 pub(crate) fn save(sources: &PlanSources, set: &ChangeSet) {
     let home = &sources.home;
     let changes = &set.changes;
-    let is_recall = changes
-        .iter()
-        .any(|change| change.kind == Kind::Recall.name());
+    let is_recall = changes.iter().any(|change| change.kind == Kind::Recall);
     if !is_recall && !changes.iter().any(|change| has_form(&change.kind)) {
         return;
     }

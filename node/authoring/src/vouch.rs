@@ -11,6 +11,7 @@ use kreisnetz_catalog::Position;
 use kreisnetz_catalog::admission::VouchStatus;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::schema::VERSION;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::{Slug, Vouch};
@@ -70,7 +71,7 @@ fn plan(
     let id = known.identity.publisher();
     let vouch = Vouch::new(id, known.identity.class(), known.identity.ags());
     let slug = slug_for(&snapshot, &vouch)?;
-    let reference = format!("{}/{slug}", own.slug());
+    let reference = EntryName::new(&own.slug(), &slug);
     let before = sources.published(&slug)?;
     let earlier = before.as_ref().and_then(Vouch::from_entry);
     if before.is_some() && !earlier.is_some_and(|earlier| has_same_subject(&earlier, &vouch)) {

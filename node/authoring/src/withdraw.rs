@@ -51,7 +51,9 @@ pub(crate) fn plan(
         if let Content::Withdrawn { reason: earlier } = leaf.content()
             && (!is_erasure(reason) || earlier == reason)
         {
-            let reference = format!("{}/{slug}", snapshot.own_publisher()?.slug);
+            let key = kreisnetz_entries::EntryKey::new(snapshot.own_id(), slug);
+            snapshot.require_unblocked(&key)?;
+            let reference = snapshot.name(&key);
             return Err(Failure::new(
                 ErrorCode::Withdrawn,
                 msg!("error-withdrawn-reason", ref = %reference, reason = %earlier),

@@ -120,7 +120,7 @@ impl Assets {
 
     /// Returns the reference of a set's entry.
     fn name(&self, set: &FileSet) -> String {
-        self.store_view.snapshot().name(&set.key())
+        self.store_view.snapshot().name(&set.key()).to_string()
     }
 }
 

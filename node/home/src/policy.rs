@@ -9,6 +9,8 @@ use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{Decision, LocalRule, TrustData};
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_entries::EntryKey;
+use kreisnetz_entries::reference::EntryName;
+use kreisnetz_entries::reference::Reference;
 use kreisnetz_identity::PublisherId;
 use serde::Deserialize;
 use toml_edit::{Array, DocumentMut};
@@ -163,8 +165,10 @@ fn parse(text: &str) -> Result<(Policy, BTreeSet<String>), String> {
         format!("line {line}: {}", error.message())
     })?;
 
-    let (entries, publishers): (BTreeSet<_>, _) =
-        file.block.into_iter().partition(|key| key.contains('/'));
+    let (entries, publishers): (BTreeSet<_>, _) = file
+        .block
+        .into_iter()
+        .partition(|key| Reference::split(key).publisher.is_some());
     let hidden: Result<Vec<_>, _> = entries.iter().map(|key| parse_entry(key)).collect();
     let policy = Policy::default()
         .blocking(parse_ids(&publishers)?)
@@ -174,11 +178,14 @@ fn parse(text: &str) -> Result<(Policy, BTreeSet<String>), String> {
 }
 
 fn parse_entry(key: &str) -> Result<EntryKey, String> {
-    let (id, slug) = key.split_once('/').unwrap_or_default();
-    let entry = id.parse().ok().zip(slug.parse().ok());
-    entry
-        .map(EntryKey::from)
-        .ok_or_else(|| format!("\"{key}\" is not an id of 64 hex digits, a slash and a slug"))
+    let name: Option<EntryName> = key.parse().ok();
+    name.and_then(|name| {
+        Some(EntryKey::new(
+            name.publisher().parse().ok()?,
+            name.slug().clone(),
+        ))
+    })
+    .ok_or_else(|| format!("\"{key}\" is not an id of 64 hex digits, a slash and a slug"))
 }
 
 fn parse_ids(texts: &BTreeSet<String>) -> Result<Vec<PublisherId>, String> {

@@ -3,6 +3,7 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_entries::entry::EntryRef;
+use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::reference::Pin;
 use kreisnetz_replica::derived::KnownPublisher;
 use kreisnetz_replica::{EntryState, LiveEntry, Resolved, Scope, naming_failure};
@@ -27,7 +28,7 @@ impl QueryView {
     }
 
     /// Resolves a reference from a signed entry and formats it as `county/slug`.
-    pub(crate) fn target_name(&self, reference: &EntryRef) -> String {
+    pub(crate) fn target_name(&self, reference: &EntryRef) -> EntryName {
         self.name(&self.derived.resolve(reference))
     }
 

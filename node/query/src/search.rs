@@ -14,6 +14,7 @@ mod share;
 use std::time::Instant;
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::search_limits::{HITS_MAX, OFFSET_MAX};
 use kreisnetz_api::{
@@ -92,7 +93,7 @@ impl QueryView {
         }
 
         let style = Style {
-            lang: request.lang.as_deref(),
+            lang: request.lang.map(Language::tag),
             words: words.as_ref(),
         };
 
@@ -182,7 +183,7 @@ impl QueryView {
         let ranked = Ranker::new(self, Order::Relevance, false).rank(&candidates);
         let page: Vec<_> = ranked.into_iter().skip(offset).take(limit).collect();
         let style = Style {
-            lang: request.lang.as_deref(),
+            lang: request.lang.map(Language::tag),
             ..Style::default()
         };
         Ok(Offers {

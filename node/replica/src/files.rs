@@ -13,6 +13,7 @@ use kreisnetz_blobs::{BlobStore, FileSet, Limits, ManifestSummary, RoomError, Wr
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::manifest::Hazard;
+use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::schema::licence::{self, Family};
 use kreisnetz_home::Home;
 use kreisnetz_home::config::Assets as Settings;
@@ -70,7 +71,7 @@ impl AssetFiles {
 #[derive(Clone, Debug)]
 pub struct NamedAsset {
     /// Entry reference, as `county/slug`.
-    pub reference: String,
+    pub reference: EntryName,
     pub subject: EntryKey,
     /// The release, as it is recorded once its files are saved.
     pub holding: Holding,

@@ -8,7 +8,9 @@ use kreisnetz_api::{
     AdoptData, AdoptRequest, ApiResponse, FetchData, FetchRequest, HeldRelease, Resolution,
     ResolveRequest, terminal,
 };
+use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::vocabulary::{OPERATING_MODEL, STAGE, Stage};
+use kreisnetz_wording::adopters;
 use kreisnetz_wording::recalls::version_name;
 
 use crate::args::{Choice, parse_bool, parse_number};
@@ -242,7 +244,7 @@ async fn fetch_files(
     }
 
     let request = FetchRequest {
-        reference: plan.reference,
+        reference: plan.reference.to_string(),
         entry: Some(plan.digest),
         despite_recall: adoption.despite_recall,
         path: None,
@@ -433,20 +435,15 @@ fn render_planned_files(data: &AdoptData, screen: &Screen) -> String {
 
 /// Renders the change to the catalog.
 fn render_publication(data: &AdoptData, has_values: bool, screen: &Screen) -> String {
-    if !data.is_document {
-        return preview::render(&data.publication, has_values, screen);
-    }
-
-    // Nobody operates a document, but the signed vocabulary has no other stage for using one.
     let mut publication = data.publication.clone();
     let fields = publication
         .changes
         .iter_mut()
         .flat_map(|change| &mut change.fields);
-    for stage in fields.filter(|field| field.field == "stage") {
+    for stage in fields.filter(|field| field.field == FieldName::Stage.as_str()) {
         for value in stage.before.iter_mut().chain(&mut stage.after) {
-            if *value == Stage::Operation.value() {
-                *value = screen.say(msg!("adopt-reused")).into();
+            if let Some(stage) = value.as_str().and_then(Stage::from_value) {
+                *value = adopters::stage(screen.language, stage, data.is_document, None).into();
             }
         }
     }

@@ -6,8 +6,9 @@ use kreisnetz_api::{
     AdoptionItem, AdoptionsData, AdoptionsRequest, ApiResponse, Day, ProviderState,
 };
 use kreisnetz_entries::vocabulary::{STAGE, Stage};
+use kreisnetz_wording::adopters;
+use kreisnetz_wording::notices;
 use kreisnetz_wording::text::{join_nonempty, line};
-use kreisnetz_wording::{labels, notices};
 
 use crate::args::Choice;
 use crate::connect::open;
@@ -37,7 +38,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: AdoptionsArgs) -> Resul
     session.remember_rows(
         Numbered::References,
         "adoptions",
-        items.iter().map(|item| item.reference.clone()),
+        items.iter().map(|item| item.reference.to_string()),
     );
     session.print(&response, render)?;
     Ok(0)
@@ -101,16 +102,12 @@ fn services_note(data: &AdoptionsData, screen: &Screen) -> String {
     if data.through_services.is_empty() {
         return String::new();
     }
-    let names = data.through_services.join(", ");
+    let names = kreisnetz_api::i18n::Value::list(&data.through_services);
     message_line(screen, msg!("adoptions-services", names))
 }
 
 fn row(number: usize, item: &AdoptionItem, screen: &Screen) -> Vec<Cell> {
-    let stage = if item.is_document && item.stage == Stage::Operation {
-        screen.say(msg!("adopt-reused"))
-    } else {
-        labels::stage(screen.language, item.stage)
-    };
+    let stage = adopters::stage(screen.language, item.stage, item.is_document, None);
     vec![
         Cell::literal(number.to_string()),
         Cell::literal(&item.reference),

@@ -7,6 +7,7 @@ use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, CompareData, CompareKey, CompareRequest, Entry};
 use kreisnetz_entries::county;
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::reference::Reference;
 use kreisnetz_wording::comparison;
 use kreisnetz_wording::comparison::Row;
 use kreisnetz_wording::entry::age_notes;
@@ -57,7 +58,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: CompareArgs) -> Result<
     let mut references = session.references(&args.references)?;
     let are_counties = references
         .iter()
-        .all(|name| !name.contains('/') && county::find(name).is_ok());
+        .all(|name| Reference::split(name).publisher.is_none() && county::find(name).is_ok());
     if are_counties {
         for name in &mut references {
             *name = format!("{name}/{}", Kind::County.name());
@@ -179,10 +180,7 @@ fn render_notes(data: &CompareData, rows: &[Row<'_>], screen: &Screen) -> String
     if has_costs {
         text.push_str(&message_line(screen, msg!("cost-compared")));
     }
-    let has_counties = data
-        .items
-        .iter()
-        .any(|item| item.kind == Kind::County.name());
+    let has_counties = data.items.iter().any(|item| item.kind == Kind::County);
     if has_counties {
         text.push_str(&sources(screen));
     }

@@ -8,6 +8,7 @@ use kreisnetz_api::{
     AdoptionItem, AdoptionsRequest, AnswerSource, ApiResponse, FetchData, FetchRequest, ShowData,
     ShowRequest,
 };
+use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::text::slugify;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_wording::text::{join_nonempty, line};
@@ -90,7 +91,7 @@ impl Context {
             adoptions.find(|item| item.reference == saved.reference && item.stage != Stage::Ended);
 
         let mut request = ShowRequest {
-            reference: saved.reference.clone(),
+            reference: saved.reference.to_string(),
             diff: ours.is_some(),
             lang: session.lang(),
         };
@@ -121,7 +122,7 @@ fn default_folder(typed: &str, fetched: &FetchData) -> PathBuf {
     let mut parts = vec![slug_in(in_url.as_deref().unwrap_or(typed))];
     // The same number stands for another entry in the next list.
     if row_numbers::parse_row_number(typed).is_some() {
-        parts.push(slug_in(&fetched.reference));
+        parts.push(fetched.reference.slug().to_string());
     }
     if let Some(version) = &fetched.version {
         let is_special = |c: char| !c.is_ascii_alphanumeric() && c != '.';
@@ -131,9 +132,12 @@ fn default_folder(typed: &str, fetched: &FetchData) -> PathBuf {
 }
 
 fn slug_in(reference: &str) -> String {
-    let entry = reference.split('@').next().unwrap_or_default();
-    let slug = entry.rsplit('/').map(slugify).find(|slug| !slug.is_empty());
-    slug.unwrap_or_else(|| "download".to_owned())
+    let slug = slugify(Reference::split(reference.trim_end_matches('/')).slug);
+    if slug.is_empty() {
+        "download".to_owned()
+    } else {
+        slug
+    }
 }
 
 fn render_plan(data: &FetchData, screen: &Screen) -> String {
@@ -157,10 +161,13 @@ fn render(data: &FetchData, context: &Context, screen: &Screen) -> Page {
     }
 
     let shown = context.shown.as_ref();
-    let (county, slug) = data.reference.split_once('/').unwrap_or_default();
+
     let (title, signer) = match shown {
         Some(shown) => (line(&shown.entry.title), line(&shown.entry.publisher.name)),
-        None => (slug.to_owned(), county.to_owned()),
+        None => (
+            reference.slug().to_string(),
+            reference.publisher().to_owned(),
+        ),
     };
     let version = data.version.as_ref().map(line);
     let done = msg!(

@@ -14,6 +14,7 @@ use kreisnetz_authoring::draft_text;
 use kreisnetz_entries::draft::Draft;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::path::WHOLE_FOLDER;
+use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::task;
 use kreisnetz_entries::template::Template;
 use kreisnetz_home::{SECRET_MODE, write_new};
@@ -182,7 +183,7 @@ async fn answer(
 
 pub(super) async fn edit(session: &mut Session<'_>, args: EditArgs) -> Result<u8, Failure> {
     let slug = page_url::reference(&args.slug)?.unwrap_or(args.slug);
-    let typed = slug.rsplit('/').next().map(str::to_owned);
+    let typed = Some(Reference::split(&slug).slug.to_owned());
     let mut response = node_or_embedded(session)
         .await?
         .call(&DraftRequest { slug })

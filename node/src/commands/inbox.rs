@@ -1,11 +1,9 @@
 //! `inbox`: lists messages that concern this county, and marks them as read.
 
+use kreisnetz_api::InboxEvent;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Language, SuggestedCommand, msg, utc_day};
-use kreisnetz_api::{
-    InboxData, InboxItem, InboxKind, InboxRequest, ReadRequest, UntrustedText, terminal,
-};
-use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_api::i18n::{SuggestedCommand, msg, utc_day};
+use kreisnetz_api::{InboxData, InboxItem, InboxKind, InboxRequest, ReadRequest, UntrustedText};
 use kreisnetz_wording::text::{join_nonempty, line};
 use kreisnetz_wording::{labels, notices, recalls};
 
@@ -74,7 +72,7 @@ pub fn render(data: &InboxData, screen: &Screen) -> Page {
         return nothing.into();
     };
     let count = screen.say(msg!("inbox-count", unread = data.unread));
-    let is_question = matches!(first.what, InboxKind::Request | InboxKind::Questions);
+    let is_question = matches!(first.what(), InboxKind::Request | InboxKind::Questions);
     if is_question || first.next.runs("show") {
         page.with_details_footer(screen, count)
     } else if first.unresolved.is_some() {
@@ -110,12 +108,13 @@ fn steps(item: &InboxItem, items: &[InboxItem], screen: &Screen) -> String {
         return command(screen, msg!("recall-steps", ref = item.reference));
     }
 
-    let shows_entry = item.next == SuggestedCommand::new(["show", &item.reference]);
-    let step = match item.what {
-        InboxKind::HandedOver => msg!("inbox-follow", command = item.next),
-        InboxKind::Request | InboxKind::Adoption | InboxKind::Withdrawn => return String::new(),
-        InboxKind::Questions if item.questions.len() == 1 => return String::new(),
-        _ if shows_entry => return String::new(),
+    let step = match &item.event {
+        InboxEvent::HandedOver { .. } => msg!("inbox-follow", command = item.next),
+        InboxEvent::Request { .. } | InboxEvent::Adoption { .. } | InboxEvent::Withdrawn { .. } => {
+            return String::new();
+        }
+        InboxEvent::Questions { questions, .. } if questions.len() == 1 => return String::new(),
+        _ if item.next == SuggestedCommand::new(["show", &item.reference]) => return String::new(),
         _ => msg!("inbox-next", command = item.next),
     };
     command(screen, step)
@@ -124,7 +123,7 @@ fn steps(item: &InboxItem, items: &[InboxItem], screen: &Screen) -> String {
 fn row(item: &InboxItem, screen: &Screen) -> Row {
     let language = screen.language;
     let name = item.title.as_ref().map(line);
-    let mut title = name.unwrap_or_else(|| item.reference.clone());
+    let mut title = name.unwrap_or_else(|| item.reference.to_string());
     let text = match recalls::in_row(language, item) {
         Some((versions, text)) => {
             title = format!("{title} {versions}");
@@ -137,20 +136,20 @@ fn row(item: &InboxItem, screen: &Screen) -> Row {
 
     let mut details = Vec::new();
     if item.title.is_some() {
-        details.push(item.reference.clone());
+        details.push(item.reference.to_string());
     }
     // These have no timestamp.
-    let is_undated = item.what.is_about_charter()
-        || matches!(item.what, InboxKind::Blocked | InboxKind::VouchRequest);
+    let is_undated = item.what().is_about_charter()
+        || matches!(item.what(), InboxKind::Blocked | InboxKind::VouchRequest);
     if !is_undated {
         details.push(utc_day(language, item.at));
     }
 
     Row {
-        reference: item.reference.clone(),
-        needs_action: item.what.needs_decision(),
+        reference: item.reference.to_string(),
+        needs_action: item.what().needs_decision(),
         title,
-        sort: language.say(item.what.label()),
+        sort: language.say(item.what().label()),
         texts,
         details,
         ..Row::default()
@@ -159,62 +158,55 @@ fn row(item: &InboxItem, screen: &Screen) -> Row {
 
 fn text(item: &InboxItem, screen: &Screen) -> String {
     let language = screen.language;
-    if let Some(problem) = item.problems.first() {
-        return join_nonempty(
-            [problem.key.clone(), Some(screen.say(&problem.message))],
-            ": ",
-        );
-    }
-    let about = item.about_title.as_ref().map(line).or(item.about.clone());
+    let about = item
+        .about_title
+        .as_ref()
+        .map(line)
+        .or(item.about.clone().map(String::from));
     let about = about.unwrap_or_default();
-
-    match item.what {
-        InboxKind::VouchRequest => {
-            let applicant = msg!(
-                "inbox-vouch-request",
-                name = item
-                    .publisher
+    let before = item.version_before.as_ref().map(line);
+    match &item.event {
+        InboxEvent::Refused { problems } => {
+            let first = problems.iter().take(1);
+            join_nonempty(
+                first.flat_map(|problem| [problem.key.clone(), Some(screen.say(&problem.message))]),
+                ": ",
+            )
+        }
+        InboxEvent::VouchRequest { check_digits } => {
+            let name = item
+                .publisher
+                .as_ref()
+                .map(labels::publisher)
+                .unwrap_or_default();
+            language.say(msg!("inbox-vouch-request", name, digits = check_digits))
+        }
+        InboxEvent::Request { text } | InboxEvent::Answer { text } => {
+            text.as_ref().map(line).unwrap_or_default()
+        }
+        InboxEvent::NewVersion {
+            version_after,
+            release_notes,
+        } => {
+            let versions = match (before, version_after.as_ref().map(line)) {
+                (Some(before), Some(after)) => {
+                    Some(language.say(msg!("version-change", before, after)))
+                }
+                (before, after) => after.or(before),
+            };
+            join_nonempty([versions, release_notes.as_ref().map(line)], ": ")
+        }
+        InboxEvent::Withdrawn { withdrawal_reason } => notices::text(language, item)
+            .unwrap_or_else(|| {
+                let reason = withdrawal_reason
                     .as_ref()
-                    .map(labels::publisher)
-                    .unwrap_or_default(),
-                digits = item.check_digits.as_deref().unwrap_or_default()
-            );
-            language.say(applicant)
-        }
-        InboxKind::Request | InboxKind::Answer => item.text.as_ref().map(line).unwrap_or_default(),
-        InboxKind::NewVersion => {
-            let notes = item.release_notes.as_ref().map(line);
-            join_nonempty([Some(change_detail(item, language)), notes], ": ")
-        }
-        InboxKind::Offer | InboxKind::Report | InboxKind::Variant => {
+                    .map(|reason| labels::withdrawal(language, reason));
+                join_nonempty([before, reason], ", ")
+            }),
+        InboxEvent::Offer | InboxEvent::Report | InboxEvent::Variant => {
             language.say(msg!("inbox-about-own", title = about))
         }
-        InboxKind::Adoption | InboxKind::Revised => notices::summary(language, item, &about),
-        _ => notices::text(language, item).unwrap_or_else(|| change_detail(item, language)),
-    }
-}
-
-/// Describes the new version, or else what has become of the old one.
-fn change_detail(item: &InboxItem, language: Language) -> String {
-    let line = |text: &Option<UntrustedText>| {
-        text.as_ref()
-            .map(|text| terminal::line(text.as_untrusted()))
-    };
-    match (line(&item.version_before), line(&item.version_after)) {
-        (Some(before), Some(after)) => language.say(msg!("version-change", before, after)),
-        (None, Some(after)) => after,
-        (before, None) => {
-            let state = item.stage.map(|stage| labels::stage(language, stage));
-            let reason = item
-                .withdrawal_reason
-                .as_ref()
-                .map(|reason| labels::withdrawal(language, reason));
-            [state, before, reason]
-                .into_iter()
-                .flatten()
-                .collect::<Vec<_>>()
-                .join(", ")
-        }
+        _ => notices::summary(language, item, &about),
     }
 }
 
@@ -222,8 +214,8 @@ fn change_detail(item: &InboxItem, language: Language) -> String {
 fn record(item: &InboxItem) -> Vec<String> {
     vec![
         item.id.clone(),
-        item.what.name().to_owned(),
-        item.reference.clone(),
+        item.what().name().to_owned(),
+        item.reference.to_string(),
         plain_detail(item),
         item.at.to_string(),
         item.title.as_ref().map(line).unwrap_or_default(),
@@ -231,40 +223,43 @@ fn record(item: &InboxItem) -> Vec<String> {
 }
 
 fn plain_detail(item: &InboxItem) -> String {
-    let versions = [&item.version_before, &item.version_after]
-        .map(|version| version.as_ref().map(|version| version.as_untrusted()));
-    let cause = plain_cause(item);
-    let words = versions
-        .into_iter()
-        .chain([item.stage.map(Stage::value), cause.as_deref()]);
-    let mailboxes = item.other_users.iter().map(UntrustedText::as_untrusted);
-    let recall = item.recall.iter().map(|recall| &recall.reason);
-    words
-        .flatten()
-        .chain(recall.map(UntrustedText::as_untrusted))
-        .chain(mailboxes)
-        .collect::<Vec<_>>()
-        .join(" ")
+    let event = &item.event;
+    let plain = |text: &UntrustedText| text.as_untrusted().to_owned();
+    let mut words: Vec<String> = item.version_before.iter().map(plain).collect();
+    words.extend(plain_cause(event));
+    words.extend(event.recall().map(|recall| plain(&recall.reason)));
+    words.extend(event.other_users().unwrap_or_default().iter().map(plain));
+    words.join(" ")
 }
 
 /// Returns the value that tells a script what has caused the message.
-fn plain_cause(item: &InboxItem) -> Option<String> {
-    match item.what {
-        InboxKind::Recall | InboxKind::RecallOther | InboxKind::AllClear => {
-            Some(InboxKind::Recall.name().to_owned())
-        }
-        InboxKind::Blocked => Some(item.blocked_by?.name().to_owned()),
-        InboxKind::Charter => Some(item.charter_version?.to_string()),
-        InboxKind::Refused => {
-            let rules = item.problems.iter().map(|problem| {
+fn plain_cause(event: &InboxEvent) -> Option<String> {
+    Some(match event {
+        InboxEvent::Recall { .. }
+        | InboxEvent::RecallOther { .. }
+        | InboxEvent::AllClear { .. } => InboxKind::Recall.name().to_owned(),
+        InboxEvent::Blocked { blocked_by, .. } => blocked_by.as_ref()?.name().to_owned(),
+        InboxEvent::Charter {
+            charter_version, ..
+        } => charter_version.to_string(),
+        InboxEvent::Refused { problems } => {
+            let rules = problems.iter().map(|problem| {
                 let field = problem.key.as_deref().unwrap_or_default();
                 format!("{field}: {}", problem.slug)
             });
-            Some(join_nonempty(rules, ", "))
+            join_nonempty(rules, ", ")
         }
-        InboxKind::Withdrawn => item.withdrawal_reason.clone(),
-        InboxKind::HandedOver => Some(item.successor.as_ref()?.reference.clone()),
-        InboxKind::VouchRequest => item.check_digits.clone(),
-        _ => Some(item.last_day?.to_string()),
-    }
+        InboxEvent::Withdrawn { withdrawal_reason } => withdrawal_reason.clone()?,
+        InboxEvent::HandedOver { successor, .. } => successor.reference.to_string(),
+        InboxEvent::NewVersion { version_after, .. } => {
+            version_after.as_ref()?.as_untrusted().to_owned()
+        }
+        InboxEvent::VouchRequest { check_digits } => check_digits.clone(),
+        InboxEvent::Adoption { stage } => stage.value().to_owned(),
+        InboxEvent::PublisherReturned { last_day }
+        | InboxEvent::PublisherSilent { last_day, .. }
+        | InboxEvent::MaintenanceEnded { last_day, .. }
+        | InboxEvent::MaintenanceEnding { last_day, .. } => last_day.to_string(),
+        _ => return None,
+    })
 }

@@ -338,14 +338,13 @@ fn render_replicas(data: &PublishData, screen: &Screen) -> String {
     let mut by_holders: BTreeMap<u64, Vec<&str>> = BTreeMap::new();
     for change in &data.changes {
         if let Some(count) = change.files_held_by {
-            by_holders.entry(count).or_default().push(&change.reference);
+            by_holders
+                .entry(count)
+                .or_default()
+                .push(change.reference.slug().as_str());
         }
     }
-    for (count, references) in by_holders {
-        let slugs: Vec<&str> = references
-            .iter()
-            .filter_map(|reference| reference.rsplit('/').next())
-            .collect();
+    for (count, slugs) in by_holders {
         let held = screen.say(msg!("publish-files-held", count, slug = slugs.join(", ")));
         out.push_str(&hanging(screen, "", 0, &held, None));
     }

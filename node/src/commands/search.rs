@@ -208,8 +208,8 @@ pub(super) fn shell_safe(text: &str) -> String {
 /// Returns the columns of an entry in a pipe.
 fn record(entry: &Entry) -> Vec<String> {
     vec![
-        entry.reference.clone(),
-        entry.kind.clone(),
+        entry.reference.to_string(),
+        entry.kind.to_string(),
         entry.adopters.in_use.to_string(),
         entry.updated.to_string(),
         standing(entry).to_owned(),

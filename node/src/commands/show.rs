@@ -14,6 +14,7 @@ use kreisnetz_api::{
     Admission, AdoptionItem, AdoptionsRequest, ApiResponse, CharterRequest, FetchRequest, File,
     PublisherRequest, ShowData, ShowRequest, WarningKind, terminal,
 };
+use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::task;
 use kreisnetz_entries::vocabulary::{Stage, TOPIC};
 use kreisnetz_wording::{self as wording, difference};
@@ -111,7 +112,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
     };
     let backend = open(session).await?;
     let name = &request.reference;
-    let is_bare = !name.contains(['/', '@']) && !args.wants_entry();
+    let is_bare = Reference::split(name).slug == name && !args.wants_entry();
 
     // An own entry wins, so that no publisher can take over a name by joining.
     let response = match backend.call(&request).await {

@@ -46,7 +46,7 @@ pub(super) async fn run(session: &mut Session<'_>, _: SyncArgs) -> Result<u8, Fa
 
     let items = node.call(&InboxRequest::default()).await?.data.items;
     let unresolved = items.into_iter().filter(|item| item.unresolved.is_some());
-    let references: BTreeSet<_> = unresolved.map(|item| item.reference).collect();
+    let references: BTreeSet<_> = unresolved.map(|item| item.reference.to_string()).collect();
     for reference in references {
         let message = msg!("warning-unresolved", where = reference);
         response

@@ -60,7 +60,7 @@ fn entry(publisher: Publisher, slug: &str, kind: &str, in_use: u64, updated: &st
     Entry {
         format: None,
         pages: None,
-        reference: format!("{}/{slug}", publisher.slug),
+        reference: format!("{}/{slug}", publisher.slug).parse().unwrap(),
         kind: kind.into(),
         title: slug.into(),
         summary: None,
@@ -78,6 +78,7 @@ fn entry(publisher: Publisher, slug: &str, kind: &str, in_use: u64, updated: &st
         updated: moment(updated),
         licence: Some("EUPL-1.2".into()),
         stage: None,
+        adopts_document: false,
         tasks: vec!["ehrenamt".into()],
         adopters: AdoptionCounts {
             in_use,

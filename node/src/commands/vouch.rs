@@ -114,7 +114,7 @@ async fn withdraw(
     let slug = own
         .iter()
         .find(|vouch| vouch.id == target.id)
-        .and_then(entry_slug);
+        .map(|vouch| vouch.reference.slug().to_string());
     let slug = slug.ok_or_else(|| {
         Failure::new(
             ErrorCode::NotFound,
@@ -155,14 +155,6 @@ async fn unambiguous_slug(client: &Client, data: &VouchData) -> Option<String> {
     let county = publisher.slug.clone();
     let found = client.call(&TrustRequest { county }).await.ok()?;
     (found.data.publisher.id == publisher.id).then(|| publisher.slug.clone())
-}
-
-/// Extracts the entry slug from the vouch's `publisher/slug` reference.
-fn entry_slug(vouch: &VouchItem) -> Option<String> {
-    vouch
-        .reference
-        .split_once('/')
-        .map(|(_, slug)| slug.to_owned())
 }
 
 /// Renders a new or planned vouch, or the list of this county's vouches.

@@ -22,7 +22,7 @@ pub(crate) fn of_hit(language: Language, hit: &SearchHit) -> Row {
 }
 
 pub(crate) fn of_entry(language: Language, entry: &Entry, prices: &CostSummary) -> Row {
-    let mut details = vec![entry.reference.clone()];
+    let mut details = vec![entry.reference.to_string()];
     if entry.adopters.in_use > 0 {
         details.push(language.say(msg!("row-used-by", count = entry.adopters.in_use)));
     }
@@ -40,7 +40,7 @@ pub(crate) fn of_entry(language: Language, entry: &Entry, prices: &CostSummary) 
     }
 
     Row {
-        reference: entry.reference.clone(),
+        reference: entry.reference.to_string(),
         title: line(&entry.title),
         sort: view::sort(language, entry),
         texts: entry.summary.iter().map(line).collect(),

@@ -158,11 +158,11 @@ fn is_new_mirror(change: &Change) -> bool {
 }
 
 fn slug(change: &Change) -> &str {
-    change.reference.rsplit('/').next().unwrap_or_default()
+    change.reference.slug().as_str()
 }
 
 fn is_own_asset(change: &Change) -> bool {
-    change.kind == Kind::Asset.name() && change.op != Operation::Withdraw && !is_new_mirror(change)
+    change.kind == Kind::Asset && change.op != Operation::Withdraw && !is_new_mirror(change)
 }
 
 /// Renders each problem once, with all the files that have it.

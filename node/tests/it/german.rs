@@ -20,18 +20,18 @@ fn german_output_contains_no_internal_codes() {
         home: &home,
         node: None,
     };
-    let lang = Some("de".to_owned());
+    let lang = Some(Language::German);
     let screen = Screen {
         width: 400,
         ..wide_screen(demo::DAYS)
     };
-    let news = InboxRequest { lang: lang.clone() }.run(&context).unwrap();
+    let news = InboxRequest { lang }.run(&context).unwrap();
     assert_no_codes("inbox", &inbox::render(&news.data, &screen).text);
     let ours = AdoptionsRequest::default().run(&context).unwrap();
     assert_no_codes("adoptions", &adoptions::render(&ours, &screen));
     let request = kreisnetz_api::SearchRequest {
         limit: Some(200),
-        lang: lang.clone(),
+        lang,
         ..Default::default()
     };
     let hits = catalogs.search(&request).unwrap();
@@ -44,17 +44,17 @@ fn german_output_contains_no_internal_codes() {
         let request = ShowRequest {
             reference: reference.to_owned(),
             diff: false,
-            lang: lang.clone(),
+            lang,
         };
         let shown = request.run(&context).unwrap();
         assert_no_codes(reference, &view(&shown, &screen));
         assert_no_codes(reference, &full_view(&shown, &screen));
-        if let Some(other) = last_of_kind.insert(&hit.entry.kind, reference) {
+        if let Some(other) = last_of_kind.insert(hit.entry.kind.as_str(), reference) {
             let references = vec![other.to_owned(), reference.to_owned()];
             let request = CompareRequest {
                 references,
                 only_diff: false,
-                lang: lang.clone(),
+                lang,
             };
             assert_no_codes(
                 reference,

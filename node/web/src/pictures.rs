@@ -118,7 +118,7 @@ pub(crate) fn has_picture_extension(path: &str) -> bool {
 }
 
 fn slug(entry: &Entry) -> &str {
-    entry.reference.rsplit('/').next().unwrap_or_default()
+    entry.reference.slug().as_str()
 }
 
 fn gallery(ui: &Ui<'_>, entry: &Entry) -> Gallery {

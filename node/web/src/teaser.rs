@@ -53,7 +53,7 @@ impl Teaser {
         facts.retain(|fact| !fact.text.is_empty());
 
         Self {
-            reference: entry.reference.clone(),
+            reference: entry.reference.to_string(),
             href: ui.entry_href(&entry.reference),
             logo: Logo::of(ui, entry),
             tag: Tag::of_entry(ui, entry),
@@ -64,7 +64,7 @@ impl Teaser {
             terms: solution::programme_terms(language, hit),
             facts,
             is_comparable: entry.is_adoptable() || ui.all("kind") == [entry.kind.as_str()],
-            is_picked: ui.all("ref").contains(&entry.reference),
+            is_picked: ui.all("ref").contains(&entry.reference.to_string()),
         }
     }
 }

@@ -65,7 +65,7 @@ impl<'a> Ui<'a> {
             .unwrap_or_else(|| negotiate_language(&request.accept_language));
 
         let overview = source.overview(&OverviewRequest {
-            lang: Some(language.tag().to_owned()),
+            lang: Some(language),
         })?;
         Ok(Self {
             source,
@@ -279,8 +279,8 @@ impl<'a> Ui<'a> {
     }
 
     /// Returns the `lang` value for API requests.
-    pub(crate) fn lang(&self) -> Option<String> {
-        Some(self.language.tag().to_owned())
+    pub(crate) fn lang(&self) -> Option<Language> {
+        Some(self.language)
     }
 
     /// Returns a search request that covers all searchable entry kinds.

@@ -3,8 +3,9 @@
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Admission, Adopter, ReportInfo};
 use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_wording::adopters;
+use kreisnetz_wording::costs;
 use kreisnetz_wording::text::{join_nonempty, line, quoted};
-use kreisnetz_wording::{costs, labels};
 
 use crate::card::Tag;
 use crate::links::{Link, mailto};
@@ -82,7 +83,8 @@ impl UserRow {
         let mut described = Self::new(ui, row);
         described.county.href = ui.use_href(solution, &user.publisher);
         if user.stage != Stage::Operation {
-            described.county.note = labels::stage(ui.language, user.stage);
+            described.county.note =
+                adopters::stage(ui.language, user.stage, user.is_document, None);
         }
         described.verdict = report.and_then(|report| Tag::of_report(ui, report));
         described.quotation = said

@@ -43,20 +43,18 @@ pub fn other_counts(language: Language, counts: AdoptionCounts) -> String {
     parts.join(", ")
 }
 
-/// Formats an adoption stage with its start date, such as "in Betrieb seit 01.12.2022".
-pub fn stage(language: Language, stage: Stage, since: Option<Day>) -> String {
-    let Some(since) = since else {
-        return match stage {
-            Stage::Operation => labels::inline(&STAGE, language, stage.value()),
-            _ => labels::stage(language, stage),
-        };
-    };
-    let label = labels::stage(language, stage);
-    language.say(match stage {
-        Stage::Ended => msg!("course-on", stage = label, day = since),
-        Stage::Operation => msg!("course-running", stage = label, day = since),
-        Stage::Interest | Stage::Introduction => msg!("course-since", stage = label, day = since),
-    })
+/// Names the stage of an adoption, such as "in Betrieb seit 01.12.2022".
+pub fn stage(language: Language, stage: Stage, is_document: bool, since: Option<Day>) -> String {
+    let label = stage.label(language.tag());
+    match (stage, since) {
+        // Nobody operates a document, but the signed vocabulary has no other stage for using one.
+        (Stage::Operation, _) if is_document => language.say(msg!("course-reused")),
+        (Stage::Operation, None) => labels::inline(&STAGE, language, stage.value()),
+        (_, None) => label.to_owned(),
+        (Stage::Operation, Some(day)) => language.say(msg!("course-running", stage = label, day)),
+        (Stage::Ended, Some(day)) => language.say(msg!("course-on", stage = label, day)),
+        (_, Some(day)) => language.say(msg!("course-since", stage = label, day)),
+    }
 }
 
 /// Formats the adopter's size, such as "92.572 Einwohner".
@@ -81,7 +79,7 @@ pub fn provider(language: Language, adopter: &Adopter) -> Option<String> {
 
 /// Formats an adopter's full report as lines of text.
 pub fn report(language: Language, adopter: &Adopter) -> Vec<String> {
-    let stage = stage(language, adopter.stage, adopter.since);
+    let stage = stage(language, adopter.stage, adopter.is_document, adopter.since);
     let effort = adopter
         .effort_days
         .map(|days| language.say(msg!("cost-days", count = days)));

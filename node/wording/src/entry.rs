@@ -1,6 +1,6 @@
 //! Text for an entry's state, warnings and signature.
 
-use kreisnetz_entries::vocabulary::{STAGE, STATE};
+use kreisnetz_entries::vocabulary::STATE;
 
 use super::{Fact, labels};
 use kreisnetz_api::i18n::{Language, Value, msg, utc_day};
@@ -13,7 +13,7 @@ pub fn state(language: Language, entry: &kreisnetz_api::Entry) -> Option<String>
         .map(|state| labels::inline(&STATE, language, state.value()));
     state.or(entry
         .stage
-        .map(|stage| labels::inline(&STAGE, language, stage.value())))
+        .map(|stage| super::adopters::stage(language, stage, entry.adopts_document, None)))
 }
 
 /// Returns the warnings to show for an entry, such as a recall.

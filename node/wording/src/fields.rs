@@ -5,6 +5,7 @@
 //! phrase. Without these messages, the schema's label and the bare value are used.
 
 use kreisnetz_entries::county;
+use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::schema::{self, Field, Shape};
 use kreisnetz_entries::vocabulary::MAINTENANCE;
 use serde_json::{Map, Value};
@@ -82,7 +83,7 @@ pub fn body(data: &ShowData) -> Map<String, Value> {
         .as_ref()
         .is_some_and(|product| product.reference.is_some())
     {
-        body.remove("product");
+        body.remove(FieldName::Product.as_str());
     }
     body
 }

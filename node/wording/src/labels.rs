@@ -7,7 +7,6 @@ use kreisnetz_api::{
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::licence::PROPRIETARY;
-use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_entries::vocabulary::{REL, Vocabulary, WITHDRAW_REASON};
 
 use super::text::{join_nonempty, line};
@@ -36,18 +35,6 @@ pub fn licence(language: Language, value: &str) -> String {
         PROPRIETARY => language.say(msg!("licence-proprietary")),
         _ => terminal::line(value),
     }
-}
-
-pub fn stage(language: Language, stage: Stage) -> String {
-    stage.label(language.tag()).to_owned()
-}
-
-/// Returns the label of the state or stage of an entry.
-pub fn state(language: Language, entry: &Entry) -> Option<String> {
-    let state = entry.state.map(|state| state.label(language.tag()));
-    state
-        .or(entry.stage.map(|stage| stage.label(language.tag())))
-        .map(str::to_owned)
 }
 
 /// Returns the label of a membership status.
@@ -169,7 +156,7 @@ pub fn variant(language: Language, entry: &Entry) -> Option<String> {
 
 /// Returns the advice for an asset that states no licence.
 pub fn missing_licence(language: Language, entry: &Entry) -> Option<String> {
-    let is_missing = entry.kind == Kind::Asset.name() && entry.licence.is_none();
+    let is_missing = entry.kind == Kind::Asset && entry.licence.is_none();
     is_missing.then(|| language.say(msg!("licence-unstated")))
 }
 
@@ -183,11 +170,9 @@ pub fn date_of(language: Language, entry: &Entry) -> String {
     match entry.mirror {
         Some(_) => language.say(msg!("origin-listed-on", day = entry.updated.day())),
         // Old code and old documents can be published today.
-        None if entry.kind == Kind::Asset.name() => {
-            released(language, entry).unwrap_or_else(|| {
-                language.say(msg!("view-listed", day = utc_day(language, entry.updated)))
-            })
-        }
+        None if entry.kind == Kind::Asset => released(language, entry).unwrap_or_else(|| {
+            language.say(msg!("view-listed", day = utc_day(language, entry.updated)))
+        }),
         None => updated(language, entry.updated.day()),
     }
 }

@@ -1,9 +1,12 @@
 //! Text for notices about the support and succession of adopted entries.
 
 use super::solution;
+use super::text::join_nonempty;
 use super::text::quoted;
 use super::text::{entry_name, line};
 use super::{adopters, labels};
+use kreisnetz_api::InboxEvent;
+use kreisnetz_api::UntrustedText;
 use kreisnetz_api::i18n::{Language, Message, msg};
 use kreisnetz_api::{
     AdoptionCounts, AdoptionItem, BlockSource, Entry, Freshness, InboxItem, InboxKind,
@@ -31,23 +34,23 @@ pub fn summary(language: Language, item: &InboxItem, about: &str) -> String {
 fn news(language: Language, item: &InboxItem, about: &str) -> Message {
     let name = publisher_name(item);
     let title = entry_name(language, item.title.as_ref(), &item.reference);
-    match item.what {
-        InboxKind::Adoption => match item.stage.unwrap_or(Stage::Operation) {
+    match item.event {
+        InboxEvent::Adoption { stage } => match stage {
             Stage::Interest => msg!("web-news-text-adoption-interest", name, about),
             Stage::Introduction => msg!("web-news-text-adoption-introduction", name, about),
             Stage::Operation => msg!("web-news-text-adoption-operation", name, about),
             Stage::Ended => msg!("web-news-text-adoption-ended", name, about),
         },
-        InboxKind::Answer => msg!("web-news-text-answer", about, name),
-        InboxKind::NewVersion => msg!("web-news-text-new_version", name),
-        InboxKind::Offer => msg!("web-news-text-offer", about, name, title),
-        InboxKind::Refused => msg!("web-news-text-refused"),
-        InboxKind::Report => msg!("web-news-text-report", about, name, title),
-        InboxKind::Request => msg!("web-news-text-request", about, name, title),
-        InboxKind::Revised => msg!("web-news-text-revised", name),
-        InboxKind::Variant => msg!("web-news-text-variant", about, name, title),
-        InboxKind::Withdrawn => msg!("web-news-text-withdrawn", name),
-        what => what.label(),
+        InboxEvent::Answer { .. } => msg!("web-news-text-answer", about, name),
+        InboxEvent::NewVersion { .. } => msg!("web-news-text-new_version", name),
+        InboxEvent::Offer => msg!("web-news-text-offer", about, name, title),
+        InboxEvent::Refused { .. } => msg!("web-news-text-refused"),
+        InboxEvent::Report => msg!("web-news-text-report", about, name, title),
+        InboxEvent::Request { .. } => msg!("web-news-text-request", about, name, title),
+        InboxEvent::Revised => msg!("web-news-text-revised", name),
+        InboxEvent::Variant => msg!("web-news-text-variant", about, name, title),
+        InboxEvent::Withdrawn { .. } => msg!("web-news-text-withdrawn", name),
+        _ => item.what().label(),
     }
 }
 
@@ -70,94 +73,72 @@ fn notice(language: Language, item: &InboxItem) -> Option<String> {
     if let Some(text) = super::recalls::message(language, item) {
         return Some(text);
     }
-    if let Some(notice) = &item.charter {
-        return Some(super::charter::notice(language, notice));
-    }
-    if let Some(text) = handover(language, item).or_else(|| quotation(language, item)) {
-        return Some(text);
-    }
-
-    let event = language.say(event(language, item)?);
-    if item.what.is_loss_of_support() {
-        return Some(format!("{event} {}", other_users(language, item)));
-    }
-    Some(event)
-}
-
-/// Names the successor of an entry, if `item` has one.
-fn handover(language: Language, item: &InboxItem) -> Option<String> {
-    let successor = item.successor.as_ref()?;
-    let publisher = item.publisher.as_ref()?;
-    Some(language.say(msg!(
-        "notice-handed_over",
-        name = publisher.name,
-        entry = entry_name(language, item.title.as_ref(), &item.reference),
-        successor = solution::with_maker(&successor.title, successor.maker.as_ref())
-    )))
-}
-
-/// Quotes the question or answer, if `item` has one.
-fn quotation(language: Language, item: &InboxItem) -> Option<String> {
-    let text = item.text.as_ref()?;
-    if item.what == InboxKind::Questions {
-        return Some(line(text));
-    }
-    let name = &item.publisher.as_ref()?.name;
-    let text = quoted(language, text, QUOTE_CHARS_MAX);
-    Some(language.say(match item.what {
-        InboxKind::Answer => msg!("notice-answer", name, text),
-        InboxKind::Request => msg!("notice-request", name, text),
-        _ => return None,
-    }))
+    let text = match &item.event {
+        InboxEvent::Charter { charter, .. } => super::charter::notice(language, charter.as_ref()?),
+        InboxEvent::Questions { text, .. } => line(text),
+        _ => language.say(event(language, item)?),
+    };
+    let others = item
+        .event
+        .other_users()
+        .map(|users| other_users(language, users));
+    Some(join_nonempty([Some(text), others], " "))
 }
 
 /// Says what has happened to an entry or its publisher, if that deserves a notice.
 fn event(language: Language, item: &InboxItem) -> Option<Message> {
     let name = publisher_name(item);
     let entry = entry_name(language, item.title.as_ref(), &item.reference);
-    Some(match item.what {
-        InboxKind::Withdrawn => {
-            let reason = item.withdrawal_reason.as_deref()?;
-            if !ERASING_REASONS.contains(&reason) {
-                return None;
-            }
+    let quote = |text| quoted(language, text, QUOTE_CHARS_MAX);
+    Some(match &item.event {
+        InboxEvent::Answer { text: Some(text) } => msg!("notice-answer", name, text = quote(text)),
+        InboxEvent::Request { text: Some(text) } => {
+            msg!("notice-request", name, text = quote(text))
+        }
+        InboxEvent::HandedOver { successor, .. } => {
+            let successor = solution::with_maker(&successor.title, successor.maker.as_ref());
+            msg!("notice-handed_over", name, entry, successor)
+        }
+        InboxEvent::Withdrawn {
+            withdrawal_reason: Some(reason),
+        } if ERASING_REASONS.contains(&reason.as_str()) => {
             let reason = labels::withdrawal(language, reason);
             msg!("notice-erased", ref = item.reference, reason)
         }
-        InboxKind::Blocked => {
-            let block = match item.blocked_by? {
+        InboxEvent::Blocked {
+            blocked_by: Some(source),
+            ..
+        } => {
+            let block = match source {
                 BlockSource::Charter => msg!("notice-blocked-charter", ref = item.reference),
                 BlockSource::Policy => msg!("notice-blocked-policy", ref = item.reference),
             };
             msg!("notice-blocked", block)
         }
-        InboxKind::Discontinued => msg!("notice-discontinued", name, entry),
-        InboxKind::Unavailable => msg!("notice-unavailable", entry),
-        InboxKind::MaintenanceEnded => {
-            msg!("notice-maintenance_ended", entry, day = item.last_day?)
+        InboxEvent::Discontinued { .. } => msg!("notice-discontinued", name, entry),
+        InboxEvent::Unavailable { .. } => msg!("notice-unavailable", entry),
+        InboxEvent::MaintenanceEnded { last_day: day, .. } => {
+            msg!("notice-maintenance_ended", entry, day)
         }
-        InboxKind::MaintenanceEnding => {
-            msg!("notice-maintenance_ending", entry, day = item.last_day?)
+        InboxEvent::MaintenanceEnding { last_day: day, .. } => {
+            msg!("notice-maintenance_ending", entry, day)
         }
-        InboxKind::PublisherSilent => {
-            msg!("notice-publisher_silent", name, entry, day = item.last_day?)
+        InboxEvent::PublisherSilent { last_day: day, .. } => {
+            msg!("notice-publisher_silent", name, entry, day)
         }
-        InboxKind::PublisherReturned => msg!(
-            "notice-publisher_returned",
-            name,
-            entry,
-            day = item.last_day?
-        ),
-        InboxKind::NewIdentity => msg!("notice-new_identity", name, entry),
+        InboxEvent::PublisherReturned { last_day: day } => {
+            msg!("notice-publisher_returned", name, entry, day)
+        }
+        InboxEvent::NewIdentity => msg!("notice-new_identity", name, entry),
         _ => return None,
     })
 }
 
 /// Lists the email addresses of the other users of an entry.
-fn other_users(language: Language, item: &InboxItem) -> String {
-    let listed = item.other_users.iter().take(ADDRESSES_MAX);
+fn other_users(language: Language, users: &[UntrustedText]) -> String {
+    let listed = users.iter().take(ADDRESSES_MAX);
     let mut mailboxes: Vec<String> = listed.map(line).collect();
-    if item.other_users.len() > ADDRESSES_MAX {
+    if users.len() > ADDRESSES_MAX {
         mailboxes.push("…".to_owned());
     }
     if mailboxes.is_empty() {

@@ -1,5 +1,6 @@
 //! Text for recalls and releases.
 
+use kreisnetz_api::InboxEvent;
 use kreisnetz_api::i18n::{Language, Value, msg};
 use kreisnetz_api::{InboxItem, InboxKind, RecallInfo, ShowData, UntrustedText};
 
@@ -25,7 +26,7 @@ pub fn beside_entry(language: Language, data: &ShowData) -> impl Iterator<Item =
     let is_new = |recall: &&RecallInfo| {
         data.unresolved
             .iter()
-            .all(|item| item.recall.as_ref() != Some(recall))
+            .all(|item| item.event.recall() != Some(recall))
     };
     // Beside an active recall, the all-clear of another would seem to lift it.
     let is_recalled = data.recalls.iter().any(|recall| recall.all_clear.is_none());
@@ -51,7 +52,7 @@ pub(crate) fn warning(
     let unresolved = item.unresolved.as_ref()?;
     let entry = entry_name(language, item.title.as_ref(), &item.reference);
 
-    let mut sentences = vec![match (&item.recall, item.what) {
+    let mut sentences = vec![match (item.event.recall(), item.what()) {
         (Some(recall), _) => describe(language, recall, &entry),
         (None, InboxKind::Withdrawn) => {
             event.unwrap_or_else(|| language.say(msg!("recall-erased", entry)))
@@ -61,12 +62,12 @@ pub(crate) fn warning(
         }
         (None, _) => language.say(msg!("recall-vanished", entry)),
     }];
-    match &item.recall {
+    match item.event.recall() {
         Some(recall) if recall.all_clear.is_some() => {
             sentences.push(sentence(language, recall, &entry));
             sentences.push(language.say(msg!("recall-confirm")));
         }
-        None if item.what == InboxKind::Recall => {}
+        None if item.what() == InboxKind::Recall => {}
         _ if !unresolved.is_in_force => sentences.push(language.say(msg!("recall-reversed"))),
         _ => {}
     }
@@ -83,8 +84,8 @@ pub(crate) fn warning(
 pub fn in_row(language: Language, item: &InboxItem) -> Option<(String, String)> {
     let unresolved = item.unresolved.as_ref().filter(|open| open.is_in_force)?;
     let recall = item
-        .recall
-        .as_ref()
+        .event
+        .recall()
         .filter(|recall| recall.all_clear.is_none())?;
     let versions = unresolved.versions.iter();
     let names: Option<Vec<_>> = versions.map(|name| name.as_ref().map(line)).collect();
@@ -132,12 +133,12 @@ pub fn marked(language: Language, name: String, is_recalled: bool) -> String {
 pub fn message(language: Language, item: &InboxItem) -> Option<String> {
     let version = item.version_before.as_ref().map(line).unwrap_or_default();
     let entry = entry_name(language, item.title.as_ref(), &item.reference);
-    if item.what == InboxKind::FilesChanged {
+    if item.what() == InboxKind::FilesChanged {
         return Some(language.say(msg!("notice-files_changed", entry, version)));
     }
 
-    let recall = item.recall.as_ref()?;
-    let advice = match item.what {
+    let recall = item.event.recall()?;
+    let advice = match item.what() {
         InboxKind::RecallOther => Some(msg!("recall-other")),
         InboxKind::Recall => Some(msg!("recall-check")),
         _ => None,
@@ -149,6 +150,13 @@ pub fn message(language: Language, item: &InboxItem) -> Option<String> {
 
 /// Formats the release notes of a message about a new version.
 pub fn release_notes(language: Language, item: &InboxItem) -> Option<String> {
+    let InboxEvent::NewVersion {
+        version_after,
+        release_notes,
+    } = &item.event
+    else {
+        return None;
+    };
     let name = item
         .publisher
         .as_ref()
@@ -157,8 +165,8 @@ pub fn release_notes(language: Language, item: &InboxItem) -> Option<String> {
         "notice-release",
         entry = entry_name(language, item.title.as_ref(), &item.reference),
         name = name.unwrap_or_default(),
-        version = item.version_after.as_ref().map(line).unwrap_or_default(),
-        notes = quoted(language, item.release_notes.as_ref()?, NOTES_CHARS_MAX)
+        version = version_after.as_ref().map(line).unwrap_or_default(),
+        notes = quoted(language, release_notes.as_ref()?, NOTES_CHARS_MAX)
     )))
 }
 

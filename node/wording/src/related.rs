@@ -15,7 +15,10 @@ pub fn similar(language: Language, data: &ShowData) -> Vec<Fact> {
                 parts.push(format!("({})", size(language, relative)));
             }
             if !county.adopted.is_empty() {
-                parts.push(language.say(msg!("similar-uses", refs = county.adopted.join(", "))));
+                parts.push(language.say(msg!(
+                    "similar-uses",
+                    refs = join_nonempty(county.adopted.iter().map(ToString::to_string), ", ")
+                )));
             }
             Fact::new(language, msg!("heading-similar"), join_nonempty(parts, " "))
         })

@@ -1,7 +1,7 @@
 //! Text on solutions and their tasks.
 
 use super::text::{format_list, join_nonempty, line};
-use super::{Fact, fields, labels};
+use super::{Fact, fields};
 use kreisnetz_api::i18n::{Language, day, msg};
 use kreisnetz_api::{Entry, KnownSolution, SearchHit, ShowData, UntrustedText};
 use kreisnetz_entries::kind::Kind;
@@ -76,9 +76,8 @@ pub fn with_maker(title: &UntrustedText, maker: Option<&UntrustedText>) -> Strin
     }
 }
 
-/// Formats a solution with its users, such as "TEVIS (Kommunix), genutzt von Uelzen".
-pub fn known(language: Language, solution: &KnownSolution) -> String {
-    let title = with_maker(&solution.title, solution.maker.as_ref());
+/// Formats what follows the title of a solution, such as " (Kommunix), genutzt von Uelzen".
+pub fn after_title(language: Language, solution: &KnownSolution) -> String {
     let names = format_list(language, solution.used_by.iter().map(line), NAMES_MAX);
     let users = match solution.used_by.as_slice() {
         [] => None,
@@ -90,7 +89,15 @@ pub fn known(language: Language, solution: &KnownSolution) -> String {
     let recall = solution
         .recalled
         .then(|| language.say(msg!("freshness-recalled")));
-    join_nonempty([Some(title), recall, users], ", ")
+    let maker = solution
+        .maker
+        .iter()
+        .map(|maker| format!(" ({})", line(maker)));
+    let remarks = recall
+        .into_iter()
+        .chain(users)
+        .map(|remark| format!(", {remark}"));
+    maker.chain(remarks).collect()
 }
 
 /// Returns the link from an adoption to its mirror, or what the source of a mirror says about the
@@ -127,37 +134,9 @@ pub fn product_facts(language: Language, data: &ShowData, max: usize) -> Vec<Fac
     facts
 }
 
-/// Returns each task with up to `max` other solutions and those who plan it.
-pub fn tasks(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
-    let listed = |solution: &KnownSolution| {
-        Fact::new(
-            language,
-            msg!("heading-task-solutions"),
-            known(language, solution),
-        )
-        .see(&solution.reference)
-    };
-    let names = |names: &[UntrustedText]| format_list(language, names.iter().map(line), NAMES_MAX);
-
-    let mut facts = Vec::new();
-    for task in &data.tasks_list {
-        let label = labels::task(language, &task.id);
-        facts.push(Fact {
-            see: kreisnetz_entries::task::by_id(&task.id).map(|_| task.id.clone()),
-            ..Fact::new(language, msg!("heading-task"), label)
-        });
-
-        facts.extend(task.solutions.iter().take(max).map(listed));
-        if !task.planned_by.is_empty() {
-            facts.push(Fact::new(
-                language,
-                msg!("heading-task-planned"),
-                names(&task.planned_by),
-            ));
-        }
-    }
-
-    facts
+/// Names the first few of the counties that plan something for a task.
+pub fn planners(language: Language, names: &[UntrustedText]) -> String {
+    format_list(language, names.iter().map(line), NAMES_MAX)
 }
 
 #[cfg(test)]
@@ -168,15 +147,15 @@ mod tests {
     fn maker_that_is_the_only_user_is_named_once() {
         let used_by = |county: &str| {
             let solution = KnownSolution {
-                reference: "uelzen/kuubu".to_owned(),
+                reference: "uelzen/kuubu".parse().unwrap(),
                 title: "kuubu".into(),
                 maker: Some("Uelzen".into()),
                 used_by: vec![county.into()],
                 recalled: false,
             };
-            known(Language::German, &solution)
+            after_title(Language::German, &solution)
         };
-        assert_eq!(used_by("Uelzen"), "kuubu (Uelzen), dort genutzt");
-        assert_eq!(used_by("Celle"), "kuubu (Uelzen), genutzt von Celle");
+        assert_eq!(used_by("Uelzen"), " (Uelzen), dort genutzt");
+        assert_eq!(used_by("Celle"), " (Uelzen), genutzt von Celle");
     }
 }

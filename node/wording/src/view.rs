@@ -3,7 +3,7 @@
 use kreisnetz_api::i18n::{Language, Message, msg, size, utc_day};
 use kreisnetz_api::{Adopter, Entry, ShowData, UntrustedText, terminal};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::schema;
+use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::vocabulary::State;
 use serde_json::{Map, Value};
 
@@ -17,12 +17,12 @@ const LISTED_MAX: usize = 6;
 pub fn sort(language: Language, entry: &Entry) -> String {
     let name = if entry.is_joinable() {
         language.say(msg!("row-joinable"))
-    } else if entry.kind == Kind::Request.name() {
+    } else if entry.kind == Kind::Request {
         language.say(msg!("inbox-what-request"))
     } else {
         labels::sort(language, entry)
     };
-    if entry.kind == Kind::Asset.name() && entry.files.is_none() {
+    if entry.kind == Kind::Asset && entry.files.is_none() {
         return language.say(msg!("row-link-only", type = name));
     }
     name
@@ -36,7 +36,7 @@ pub fn byline(language: Language, entry: &Entry) -> Vec<String> {
     };
 
     let mut maker = entry.maker().map(line).unwrap_or_default();
-    if schema::by_name(&entry.kind).is_some_and(|schema| schema.third_party) {
+    if entry.kind.schema().is_some_and(|schema| schema.third_party) {
         maker = language.say(msg!("view-listed-by", name = maker));
     }
 
@@ -44,7 +44,7 @@ pub fn byline(language: Language, entry: &Entry) -> Vec<String> {
     let date = match labels::released(language, entry) {
         Some(released) => released,
         // A bare date would pass for the age of a document.
-        None if entry.kind == Kind::Asset.name() || entry.is_outside() => {
+        None if entry.kind == Kind::Asset || entry.is_outside() => {
             language.say(msg!("view-listed", day = updated))
         }
         None => updated,
@@ -91,18 +91,18 @@ impl View<'_> {
         for price in costs::in_view(language, data, LISTED_MAX) {
             facts.push(fact(msg!("view-price"), price));
         }
-        facts.push(fact(msg!("view-terms"), self.take("conditions")));
+        facts.push(fact(msg!("view-terms"), self.take(FieldName::Conditions)));
 
-        let deadline = self.take("deadline") + &self.take("valid_until");
+        let deadline = self.take(FieldName::Deadline) + &self.take(FieldName::ValidUntil);
         let tasks = terminal::line(&entry.tasks.join(", "));
         let contact = data.contact.as_ref().map(labels::format_contact);
         let rest = [
-            fact(msg!("view-needs"), self.take("requirements")),
+            fact(msg!("view-needs"), self.take(FieldName::Requirements)),
             fact(msg!("label-licence"), self.licence()),
             fact(msg!("view-upkeep"), self.upkeep()),
             fact(msg!("label-privacy"), self.privacy()),
             fact(msg!("view-used-by"), self.users()),
-            fact(msg!("view-uses"), self.take("uses")),
+            fact(msg!("view-uses"), self.take(FieldName::Uses)),
             fact(msg!("view-related"), self.related()),
             fact(msg!("view-deadline"), deadline),
             fact(msg!("heading-task"), tasks),
@@ -112,8 +112,11 @@ impl View<'_> {
         ];
 
         // A programme without its funder, or a recall without its reason, would say nothing.
-        let own = schema::by_name(&entry.kind).map_or(&[][..], |schema| schema.overview);
-        facts.extend(own.iter().filter_map(|name| self.take_fact(name)));
+        let own = entry
+            .kind
+            .schema()
+            .map_or(&[][..], |schema| schema.overview);
+        facts.extend(own.iter().filter_map(|name| self.take_by_name(name)));
         facts.extend(rest);
         facts
     }
@@ -149,7 +152,7 @@ impl View<'_> {
         }
 
         facts.extend(solution::product_facts(language, data, usize::MAX));
-        if entry.kind != Kind::Request.name() {
+        if entry.kind != Kind::Request {
             facts.extend(sourcing::related_facts(language, data));
         }
         let size = data.size.map(|size| related::size(language, size));
@@ -158,25 +161,29 @@ impl View<'_> {
         facts
     }
 
-    fn take_fact(&mut self, name: &str) -> Option<Fact> {
+    fn take_fact(&mut self, name: FieldName) -> Option<Fact> {
+        self.take_by_name(name.as_str())
+    }
+
+    fn take_by_name(&mut self, name: &str) -> Option<Fact> {
         let raw = self.body.remove(name)?;
         fields::field_fact(self.language, &self.data.entry.kind, name, &raw)
     }
 
     /// Returns the text of a field, which then counts as shown. Empty if it is not set.
-    fn take(&mut self, name: &str) -> String {
+    fn take(&mut self, name: FieldName) -> String {
         let fact = self.take_fact(name);
         fact.map(|fact| fact.text).unwrap_or_default()
     }
 
     fn main_link(&mut self) -> String {
         let links = &self.data.links;
-        if self.body.contains_key("url") {
-            self.take("url")
+        if self.data.field(FieldName::Url).is_some() {
+            self.take(FieldName::Url)
         } else if let Some(homepage) = links.iter().find(|link| link.rel == "homepage") {
             line(&homepage.url)
-        } else if self.body.contains_key("repository") {
-            self.take("repository")
+        } else if self.data.field(FieldName::Repository).is_some() {
+            self.take(FieldName::Repository)
         } else {
             let first = links.first();
             first.map(|link| line(&link.url)).unwrap_or_default()
@@ -189,28 +196,26 @@ impl View<'_> {
         let is_only_read = entry.is_outside() && entry.is_document() && entry.files.is_none();
         match labels::missing_licence(self.language, entry) {
             Some(advice) if !is_only_read => advice,
-            _ => self.take("licence"),
+            _ => self.take(FieldName::Licence),
         }
     }
 
     fn upkeep(&mut self) -> String {
-        let maintenance = self.body.get("maintenance");
-        let is_unmaintained = maintenance.is_some_and(|raw| raw["type"] == "none");
         // That is the normal state of a document.
-        if is_unmaintained && self.data.entry.is_document() {
+        if self.data.is_unmaintained() && self.data.entry.is_document() {
             return String::new();
         }
 
-        let last_day = self.take_fact("maintained_until");
+        let last_day = self.take_fact(FieldName::MaintainedUntil);
         let until = last_day.map(|last| self.language.say(msg!("view-until", value = last.text)));
-        join_nonempty([Some(self.take("maintenance")), until], ", ")
+        join_nonempty([Some(self.take(FieldName::Maintenance)), until], ", ")
     }
 
     fn privacy(&mut self) -> String {
-        match self.body.get("privacy").and_then(Value::as_str) {
+        match self.data.privacy() {
             Some("unknown") => String::new(),
             Some("none") if self.data.entry.is_document() => String::new(),
-            _ => self.take("privacy"),
+            _ => self.take(FieldName::Privacy),
         }
     }
 
@@ -248,21 +253,21 @@ impl View<'_> {
             |reference: &str, mark: Message| format!("{reference} ({})", language.say(mark));
 
         let mut texts = Vec::new();
-        if let Some(successor) = self.take_fact("successor") {
+        if let Some(successor) = self.take_fact(FieldName::Successor) {
             texts.push(marked(&successor.text, msg!("view-successor")));
         }
-        texts.extend(self.take_fact("about").map(|about| about.text));
+        texts.extend(self.take_fact(FieldName::About).map(|about| about.text));
         let product = data.entry.product.as_ref();
-        texts.extend(product.and_then(|product| product.reference.clone()));
+        texts.extend(product.and_then(|product| product.reference.clone().map(String::from)));
 
         // The answers to a question are rows.
-        if data.entry.kind != Kind::Request.name() {
+        if data.entry.kind != Kind::Request {
             let listed = data.related_list.iter();
             let (joinable, others): (Vec<_>, Vec<_>) = listed.partition(|item| item.is_joinable);
             for service in joinable {
                 texts.push(marked(&service.reference, msg!("row-joinable")));
             }
-            texts.extend(others.iter().map(|item| item.reference.clone()));
+            texts.extend(others.iter().map(|item| item.reference.to_string()));
         }
         terminal::line(&self.first_few(texts))
     }

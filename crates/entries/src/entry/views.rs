@@ -17,9 +17,14 @@ use crate::vocabulary::{AssetType, ReportType, Stage};
 macro_rules! getters {
     ($($(#[doc = $doc:literal])* $name:ident: $get:ident;)*) => {
         $($(#[doc = $doc])* #[must_use] pub fn $name(&self) -> getters!(@type $get) { getters!(@read self, $name, $get) })*
+
+        /// The name and the type of each getter.
+        #[cfg(test)]
+        pub(super) const GETTERS: &'static [(&'static str, &'static str)] = &[$((stringify!($name), stringify!($get))),*];
     };
     (@type text) => { Option<&'a str> };
     (@type uint) => { Option<u64> };
+    (@type flag) => { Option<bool> };
     (@type date) => { Option<Date> };
     (@type lang) => { Option<LangMap<'a>> };
     (@type texts) => { Vec<&'a str> };
@@ -27,6 +32,7 @@ macro_rules! getters {
     (@type reference) => { Option<EntryRef> };
     (@read $self:ident, $name:ident, text) => { $self.0.text(stringify!($name)) };
     (@read $self:ident, $name:ident, uint) => { $self.0.uint(stringify!($name)) };
+    (@read $self:ident, $name:ident, flag) => { $self.0.get(stringify!($name))?.as_bool() };
     (@read $self:ident, $name:ident, date) => { $self.0.text(stringify!($name)).and_then(scalar::date) };
     (@read $self:ident, $name:ident, lang) => { $self.0.get(stringify!($name)).and_then(LangMap::from_tree) };
     (@read $self:ident, $name:ident, texts) => { $self.0.texts(stringify!($name)).collect() };
@@ -174,6 +180,28 @@ impl<'a> PeerView<'a> {
     /// Whether the node runs as a service, and is willing to keep other publishers' files.
     pub fn keeps_copies(&self) -> bool {
         self.0.get("keeps_copies").and_then(Tree::as_bool) == Some(true)
+    }
+}
+
+/// An answer, or a standing offer of help.
+#[derive(Clone, Copy, Debug)]
+pub struct OfferView<'a>(pub(super) &'a TreeMap);
+
+impl<'a> OfferView<'a> {
+    getters! {
+        /// Returns the form of help (vocabulary `support-form`).
+        form: text;
+        paid: flag;
+    }
+}
+
+/// A funding programme.
+#[derive(Clone, Copy, Debug)]
+pub struct ProgrammeView<'a>(pub(super) &'a TreeMap);
+
+impl<'a> ProgrammeView<'a> {
+    getters! {
+        funder: text;
     }
 }
 
@@ -329,5 +357,90 @@ impl<'a> AdoptionView<'a> {
         /// Returns the effort in person-days.
         effort_days: uint;
         experience: lang;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::entry::RecallView;
+    use crate::schema::{self, Field, Kind, Shape};
+
+    fn fields(kind: Kind) -> Vec<Field> {
+        let schema = schema::of(kind);
+        [&schema::envelope(schema), schema.body].concat()
+    }
+
+    /// Returns the fields of a table, or of the tables in a list.
+    fn inner(shape: &Shape) -> &'static [Field] {
+        match shape {
+            Shape::Table(fields) => fields,
+            Shape::List { element, .. } => inner(element),
+            _ => &[],
+        }
+    }
+
+    fn getter_type(shape: &Shape) -> String {
+        let name = match shape {
+            Shape::List { element, .. } => return getter_type(element) + "s",
+            Shape::LangLine { .. } | Shape::LangText { .. } => "lang",
+            Shape::Uint { .. } | Shape::Euro => "uint",
+            Shape::Date | Shape::PastDate => "date",
+            Shape::Bool => "flag",
+            Shape::Ref(_) => "reference",
+            Shape::Table(_) => "table",
+            _ => "text",
+        };
+        name.to_owned()
+    }
+
+    #[test]
+    fn generated_getters_match_the_schema() {
+        let table = |kind, name| {
+            let field = fields(kind).into_iter().find(|field| field.name == name);
+            inner(&field.unwrap().shape).to_vec()
+        };
+        for (getters, fields) in [
+            (AdoptionView::GETTERS, fields(Kind::Adoption)),
+            (AssetView::GETTERS, fields(Kind::Asset)),
+            (CountyView::GETTERS, fields(Kind::County)),
+            (NodeView::GETTERS, fields(Kind::Node)),
+            (OfferView::GETTERS, fields(Kind::Offer)),
+            (ProgrammeView::GETTERS, fields(Kind::Programme)),
+            (RecallView::GETTERS, fields(Kind::Recall)),
+            (ReportView::GETTERS, fields(Kind::Report)),
+            (Contact::GETTERS, table(Kind::Asset, "contact")),
+            (CostsView::GETTERS, table(Kind::Adoption, "costs")),
+            (FileView::GETTERS, table(Kind::Asset, "files")),
+            (Link::GETTERS, table(Kind::Asset, "links")),
+            (MirrorView::GETTERS, table(Kind::Asset, "mirror")),
+            (PeerView::GETTERS, table(Kind::Node, "nodes")),
+        ] {
+            for (name, expected) in getters {
+                let field = fields.iter().find(|field| field.name == *name).expect(name);
+                assert_eq!(getter_type(&field.shape), *expected, "{name}");
+            }
+        }
+    }
+
+    #[test]
+    fn other_getters_read_fields_of_the_schema() {
+        let outer: Vec<Field> = Kind::ALL.iter().copied().flat_map(fields).collect();
+        let nested = outer.iter().flat_map(|field| inner(&field.shape));
+        let names: Vec<&str> = nested
+            .chain(&outer)
+            .map(|field| field.name)
+            .chain(["body"])
+            .collect();
+
+        for source in [include_str!("views.rs"), include_str!("../entry.rs")] {
+            let code = source.split("mod tests").next().unwrap();
+            for method in ["get", "items", "map", "text", "texts", "uint"] {
+                for call in code.split(&format!(".{method}(\"")).skip(1) {
+                    let name = call.split('"').next().unwrap();
+                    assert!(names.contains(&name), "{name}");
+                }
+            }
+        }
     }
 }

@@ -21,7 +21,6 @@ adopt-offered-what = Version { $version }; ihre Dateien werden nicht geladen
 adopt-record-go-on = Diese Version auf diesem Rechner vermerken? [j/N]
 adopt-recorded = Version { $version } auf diesem Rechner vermerkt; nichts wurde veröffentlicht
 adopt-resolve = Nach dem Einspielen der neuen Version: { $kreisnetz } erledigen { $release } --gone
-adopt-reused = nachgenutzt
 adopt-saved = Im Ordner { $to } abgelegt
 adopt-version = Version
 adopt-version-private = bleibt auf diesem Rechner und in seinen Sicherungen

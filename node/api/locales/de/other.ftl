@@ -148,6 +148,7 @@ counts-unknown = noch nicht: Identität hier nicht bekannt
 counts-yes = ja
 
 course-on = { $stage } am { $day }
+course-reused = nachgenutzt
 course-running = in { $stage } seit { $day }
 course-since = { $stage } seit { $day }
 

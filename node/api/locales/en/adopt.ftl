@@ -21,7 +21,6 @@ adopt-offered-what = version { $version }; its files are not fetched
 adopt-record-go-on = Record this version on this machine? [y/N]
 adopt-recorded = Version { $version } recorded on this machine; nothing was published
 adopt-resolve = After installing the new version: { $kreisnetz } resolve { $release } --gone
-adopt-reused = reused
 adopt-saved = Saved in { $to }
 adopt-version = Version
 adopt-version-private = stays on this machine and in its backups

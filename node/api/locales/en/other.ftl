@@ -126,6 +126,7 @@ counts-unknown = not yet: identity not known here
 counts-yes = yes
 
 course-on = { $stage } on { $day }
+course-reused = reused
 course-running = in { $stage } since { $day }
 course-since = { $stage } since { $day }
 

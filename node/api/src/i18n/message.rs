@@ -1,5 +1,6 @@
 //! A message as a value, which has no language yet.
 
+use kreisnetz_entries::reference::EntryName;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::path::{self, Path, PathBuf};
@@ -130,6 +131,8 @@ macro_rules! arguments {
 
 arguments! {
     text: str => Value::Text(text.to_owned()),
+    name: EntryName => name.as_str().to_value(),
+    name: crate::InboxRef => name.as_str().to_value(),
     text: String => Value::Text(text.clone()),
     text: Cow<'_, str> => Value::Text(text.to_string()),
     text: UntrustedText => text.as_untrusted().to_value(),

@@ -1,5 +1,6 @@
 //! Membership responses: `kreisnetz.vouch/1`, `kreisnetz.pending/1` and `kreisnetz.trust/1`.
 
+use kreisnetz_entries::reference::EntryName;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -32,7 +33,7 @@ pub struct IssuedVouch {
     pub op: Operation,
     /// The entry that contains the vouch, `county/slug`.
     #[serde(rename = "ref")]
-    pub reference: String,
+    pub reference: EntryName,
     /// Id of the identity whose earlier vouch is revoked by this one, if any. Both identities have
     /// the same AGS.
     pub replaces: Option<String>,
@@ -53,7 +54,7 @@ pub struct IssuedVouch {
 pub struct VouchItem {
     /// The entry that contains the vouch, `county/slug`.
     #[serde(rename = "ref")]
-    pub reference: String,
+    pub reference: EntryName,
     /// Id of the publisher being vouched for, 64 hex digits.
     pub id: String,
     /// The publisher being vouched for, if this node knows its identity.

@@ -1,5 +1,6 @@
 //! `kreisnetz.adopt/1`: a declared adoption.
 
+use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::vocabulary::Stage;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -12,7 +13,7 @@ use crate::{FetchData, File, Publisher, UntrustedText};
 pub struct AdoptData {
     /// The adopted entry, as `county/slug`. For a mirror, this is the adoption itself.
     #[serde(rename = "ref")]
-    pub reference: String,
+    pub reference: EntryName,
     /// Name of the product, if the adoption names one instead of an entry.
     pub product: Option<UntrustedText>,
     /// The version in use, if known.
@@ -31,7 +32,7 @@ pub struct AdoptData {
     #[serde(default)]
     pub is_document: bool,
     /// `county/slug` of the adoption.
-    pub adoption_ref: String,
+    pub adoption_ref: EntryName,
 
     /// Files that were fetched and verified.
     pub files: Vec<File>,

@@ -1,5 +1,6 @@
 //! `kreisnetz.adopters/1`: the counties that use an entry.
 
+use kreisnetz_entries::reference::EntryName;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -12,7 +13,7 @@ use crate::{AdoptionCounts, CostSummary};
 pub struct AdoptersData {
     /// Reference of the entry, `county/slug`.
     #[serde(rename = "ref")]
-    pub reference: String,
+    pub reference: EntryName,
     /// One item for each county.
     pub items: Vec<Adopter>,
     /// Number of counties in each state of adoption, including those not listed in `items`.

@@ -1,5 +1,6 @@
 //! `kreisnetz.adoptions/1`: the entries that this county uses.
 
+use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::vocabulary::{Stage, State};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -15,7 +16,7 @@ pub struct AdoptionsData {
     /// References of the further solutions that this county uses because its services run on them.
     /// Empty if the request has a filter.
     #[serde(default)]
-    pub through_services: Vec<String>,
+    pub through_services: Vec<EntryName>,
 }
 
 /// One adopted entry.
@@ -23,9 +24,9 @@ pub struct AdoptionsData {
 pub struct AdoptionItem {
     /// `county/slug` of the adopted entry. For a product without a mirror, that of the adoption.
     #[serde(rename = "ref")]
-    pub reference: String,
+    pub reference: EntryName,
     /// `county/slug` of the adoption.
-    pub adoption_ref: String,
+    pub adoption_ref: EntryName,
     /// Publisher of the adopted entry.
     pub publisher: Publisher,
     /// Name of the product, or the German title of the adopted entry.

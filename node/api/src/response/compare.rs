@@ -108,7 +108,7 @@ impl CompareData {
     pub fn field(&self, key: &CompareKey) -> Option<(Kind, &'static Field)> {
         use CompareKey::{Accessibility, MaintainedUntil, Period, Privacy, Released};
         use Kind::{Asset, County, Service};
-        let kind = self.items.first()?.kind.parse().ok()?;
+        let kind = self.items.first()?.kind.known()?;
         let kind = match (kind, key) {
             (Asset | Service, Released | MaintainedUntil | Period | Privacy | Accessibility) => {
                 Asset

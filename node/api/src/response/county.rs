@@ -1,5 +1,6 @@
 //! `kreisnetz.county/1`: who a publisher is, and what it offers and uses.
 
+use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::vocabulary::Stage;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -47,7 +48,7 @@ pub struct Uses {
 pub struct UsedSolution {
     /// `county/slug` of the entry.
     #[serde(rename = "ref")]
-    pub reference: String,
+    pub reference: EntryName,
     pub title: UntrustedText,
     /// Id of the task that it serves there.
     pub task: Option<String>,

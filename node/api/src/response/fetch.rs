@@ -1,5 +1,6 @@
 //! `kreisnetz.fetch/1`: result and progress of fetching an asset's files.
 
+use kreisnetz_entries::reference::EntryName;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -13,7 +14,7 @@ use crate::{File, Publisher, UntrustedText};
 pub struct FetchData {
     /// `county/slug` of the asset.
     #[serde(rename = "ref")]
-    pub reference: String,
+    pub reference: EntryName,
     /// The publisher's version string for the entry.
     pub version: Option<UntrustedText>,
     /// Whether the files are available only because of `despite_recall`.

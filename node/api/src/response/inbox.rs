@@ -1,5 +1,8 @@
 //! `kreisnetz.inbox/1`: messages that concern this county.
 
+use std::ops::Deref;
+
+use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::Digest;
 use schemars::JsonSchema;
@@ -7,7 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::i18n::{Label, Message, SuggestedCommand, msg};
-use crate::{Day, Moment, Problem, Publisher, UntrustedText};
+use crate::{Day, KnownSolution, Moment, Problem, Publisher, RecallInfo, UntrustedText};
 
 /// Messages that concern this county, the most urgent first.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
@@ -26,12 +29,13 @@ pub struct InboxItem {
     /// Id of the message, as accepted by `inbox read`. The id changes when there is a new event on
     /// the same subject, except for `questions`.
     pub id: String,
-    pub what: InboxKind,
+    #[serde(flatten)]
+    pub event: InboxEvent,
     /// `county/slug` of the entry that triggered the message.
     #[serde(rename = "ref")]
-    pub reference: String,
+    pub reference: InboxRef,
     /// `county/slug` of the affected local entry or adoption.
-    pub about: Option<String>,
+    pub about: Option<EntryName>,
     /// Title of that entry.
     pub about_title: Option<UntrustedText>,
     /// Whom to ask about the entry that triggered the message.
@@ -44,49 +48,9 @@ pub struct InboxItem {
     pub title: Option<UntrustedText>,
     /// The version that this county adopted.
     pub version_before: Option<UntrustedText>,
-    /// The version that the entry's publisher offers now.
-    pub version_after: Option<UntrustedText>,
-    /// What is new in `version_after`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub release_notes: Option<UntrustedText>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub recall: Option<crate::RecallInfo>,
     /// The open warning that this event has raised.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub unresolved: Option<crate::Unresolved>,
-    /// The text of a question or an answer, in Markdown.
-    pub text: Option<UntrustedText>,
-    /// `county/slug` of the questions that share this message, up to 20 of each county.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub questions: Vec<String>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub charter: Option<CharterNotice>,
-    /// The entry that an adopted one was handed over to.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub successor: Option<crate::KnownSolution>,
-    /// Stage of an adoption.
-    pub stage: Option<Stage>,
-    /// Reason code of a withdrawal, as its publisher signed it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub withdrawal_reason: Option<String>,
-    /// The last day of maintenance, or the last day on which a publisher signed before a silence.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub last_day: Option<Day>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub blocked_by: Option<BlockSource>,
-    /// Check digits of the identity that asks for a vouch.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub check_digits: Option<String>,
-    /// Number of the charter version that the message is about.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub charter_version: Option<u64>,
-    /// Email addresses of the entry's other adopters. Set if the entry is blocked or unavailable,
-    /// or if support for it has ended or may end soon.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub other_users: Vec<UntrustedText>,
-    /// Validation errors of a local entry.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub problems: Vec<Problem>,
     /// Number of further messages from the same county that are not listed. They appear once the
     /// listed messages have been read.
     #[serde(default)]
@@ -125,79 +89,240 @@ pub struct CharterNotice {
     pub changes: Vec<crate::CharterChange>,
 }
 
-/// The kinds of messages, the most urgent first.
-#[derive(
-    Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Label, Ord, PartialEq, PartialOrd, Serialize,
-)]
-#[serde(rename_all = "snake_case")]
-#[label(label = "inbox-what-{}", heading = "web-news-label-{}")]
-pub enum InboxKind {
+/// What a message is about.
+#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(untagged)]
+#[schemars(with = "String", inline)]
+pub enum InboxRef {
+    Entry(EntryName),
+    /// The name of an applicant, or `charter`.
+    Other(String),
+}
+
+impl InboxRef {
+    pub fn as_str(&self) -> &str {
+        match self {
+            Self::Entry(name) => name,
+            Self::Other(name) => name,
+        }
+    }
+}
+
+impl Deref for InboxRef {
+    type Target = str;
+
+    fn deref(&self) -> &str {
+        self.as_str()
+    }
+}
+
+impl From<&EntryName> for InboxRef {
+    fn from(name: &EntryName) -> Self {
+        Self::Entry(name.clone())
+    }
+}
+
+impl<T: AsRef<str>> PartialEq<T> for InboxRef {
+    fn eq(&self, name: &T) -> bool {
+        self.as_str() == name.as_ref()
+    }
+}
+
+macro_rules! events {
+    ($($(#[$doc:meta])* $name:literal => $variant:ident $({ $($fields:tt)* })?,)*) => {
+        /// What a message reports.
+        #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+        #[serde(tag = "what")]
+        pub enum InboxEvent {
+            $($(#[$doc])* #[serde(rename = $name)] $variant $({ $($fields)* })?,)*
+        }
+
+        /// The variants of [`InboxEvent`] without their data, the most urgent first.
+        #[derive(Clone, Copy, Debug, Eq, Label, Ord, PartialEq, PartialOrd)]
+        #[label(label = "inbox-what-{}", heading = "web-news-label-{}")]
+        pub enum InboxKind {
+            $($variant,)*
+        }
+
+        impl InboxEvent {
+            pub const fn kind(&self) -> InboxKind {
+                match self {
+                    $(Self::$variant { .. } => InboxKind::$variant,)*
+                }
+            }
+        }
+
+        impl InboxKind {
+            /// Returns the name used in JSON.
+            pub const fn name(self) -> &'static str {
+                match self {
+                    $(Self::$variant => $name,)*
+                }
+            }
+        }
+    };
+}
+
+events! {
     /// A recall may affect the version that this county uses.
-    Recall,
+    "recall" => Recall {
+        /// Omitted if the recall can no longer be read.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        recall: Option<RecallInfo>,
+    },
     /// The charter or the local policy blocks an adopted entry or its publisher.
-    Blocked,
+    "blocked" => Blocked {
+        /// Omitted if the block has ended, or the entry was only downloaded.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        blocked_by: Option<BlockSource>,
+        /// Email addresses of the entry's other adopters.
+        other_users: Vec<UntrustedText>,
+    },
     /// The charter has a new version.
-    Charter,
+    "charter" => Charter {
+        charter_version: u64,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        charter: Option<CharterNotice>,
+    },
     /// The publisher of an adopted entry has signed again after more than 180 days of silence.
-    PublisherReturned,
+    "publisher_returned" => PublisherReturned {
+        /// The last day on which the publisher signed before its silence.
+        last_day: Day,
+    },
     /// The files of an adopted entry changed, but its version did not.
-    FilesChanged,
+    "files_changed" => FilesChanged,
     /// A local entry is invalid, so no node indexes it.
-    Refused,
+    "refused" => Refused {
+        problems: Vec<Problem>,
+    },
     /// An adopted entry was withdrawn for a reason other than a recall.
-    Withdrawn,
+    "withdrawn" => Withdrawn {
+        /// The reason code, as the publisher signed it.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        withdrawal_reason: Option<String>,
+    },
     /// An adopted entry was discontinued.
-    Discontinued,
+    "discontinued" => Discontinued {
+        /// Email addresses of the entry's other adopters.
+        other_users: Vec<UntrustedText>,
+    },
     /// The publisher of an adopted entry is no longer a member, and the entry has no successor.
-    Unavailable,
+    "unavailable" => Unavailable {
+        /// Email addresses of the entry's other adopters.
+        other_users: Vec<UntrustedText>,
+    },
     /// The maintenance of an adopted entry has ended.
-    MaintenanceEnded,
+    "maintenance_ended" => MaintenanceEnded {
+        /// The last day of maintenance.
+        last_day: Day,
+        /// Email addresses of the entry's other adopters.
+        other_users: Vec<UntrustedText>,
+    },
     /// An adopted entry will stop being maintained within 180 days.
-    MaintenanceEnding,
+    "maintenance_ending" => MaintenanceEnding {
+        /// The last day of maintenance.
+        last_day: Day,
+        /// Email addresses of the entry's other adopters.
+        other_users: Vec<UntrustedText>,
+    },
     /// The publisher of an adopted entry has signed nothing for 30 days.
-    PublisherSilent,
+    "publisher_silent" => PublisherSilent {
+        /// The last day on which the publisher signed before its silence.
+        last_day: Day,
+        /// Email addresses of the entry's other adopters.
+        other_users: Vec<UntrustedText>,
+    },
     /// The publisher of an adopted entry has named another entry as its successor.
-    HandedOver,
+    "handed_over" => HandedOver {
+        successor: KnownSolution,
+        /// Whether this county has yet to adopt the successor.
+        is_new: bool,
+    },
     /// The county behind an adopted entry now publishes under a new identity.
-    NewIdentity,
+    "new_identity" => NewIdentity,
     /// An adopted entry was recalled, but the version that this county uses is not affected.
-    RecallOther,
+    "recall_other" => RecallOther {
+        recall: RecallInfo,
+    },
     /// The recall of an entry that this county uses was lifted.
-    AllClear,
+    "all_clear" => AllClear {
+        recall: RecallInfo,
+    },
     /// An adopted entry has a new version.
-    NewVersion,
-
+    "new_version" => NewVersion {
+        /// The version that is on offer now.
+        version_after: Option<UntrustedText>,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        release_notes: Option<UntrustedText>,
+    },
     /// The content of an adopted entry changed without a new version number.
-    Revised,
-
+    "revised" => Revised,
     /// A non-member asks this county to vouch for it. The applicant's name is unverified.
-    VouchRequest,
+    "vouch_request" => VouchRequest {
+        /// Check digits of the applicant's identity.
+        check_digits: String,
+    },
     /// An answer to a request of this county.
-    Answer,
+    "answer" => Answer {
+        /// In Markdown.
+        text: Option<UntrustedText>,
+    },
     /// A request for a task for which this county uses or plans something.
-    Request,
+    "request" => Request {
+        /// In Markdown.
+        text: Option<UntrustedText>,
+    },
     /// All other open questions of the last 30 days. `title` counts them, `text` names the first few,
     /// and `ref` is the first. There is no `publisher`.
-    Questions,
+    "questions" => Questions {
+        text: UntrustedText,
+        /// Up to 20 of each county.
+        questions: Vec<EntryName>,
+    },
     /// An offer for a task of this county, or about an entry that this county uses.
-    Offer,
+    "offer" => Offer,
     /// Another publisher adopted a local entry or updated its adoption.
-    Adoption,
+    "adoption" => Adoption {
+        stage: Stage,
+    },
     /// Another publisher builds on a local or adopted entry.
-    Variant,
+    "variant" => Variant,
     /// A report about a local or adopted entry.
-    Report,
+    "report" => Report,
+}
+
+impl InboxEvent {
+    pub const fn recall(&self) -> Option<&RecallInfo> {
+        match self {
+            Self::Recall { recall } => recall.as_ref(),
+            Self::RecallOther { recall } | Self::AllClear { recall } => Some(recall),
+            _ => None,
+        }
+    }
+
+    /// Returns the email addresses of the other adopters, if the event is a loss of support.
+    pub fn other_users(&self) -> Option<&[UntrustedText]> {
+        match self {
+            Self::Blocked { other_users, .. }
+            | Self::Discontinued { other_users }
+            | Self::Unavailable { other_users }
+            | Self::MaintenanceEnded { other_users, .. }
+            | Self::MaintenanceEnding { other_users, .. }
+            | Self::PublisherSilent { other_users, .. } => Some(other_users),
+            _ => None,
+        }
+    }
+
+    /// Whether the event warns that an adopted entry may become unsupported.
+    pub fn is_loss_of_support(&self) -> bool {
+        self.other_users().is_some()
+    }
 }
 
 impl InboxKind {
     /// Whether the message requires action by the county.
     pub fn needs_decision(self) -> bool {
         self <= Self::NewVersion
-    }
-
-    /// Whether the message warns that an adopted entry may become unsupported.
-    pub fn is_loss_of_support(self) -> bool {
-        self == Self::Blocked || (Self::Discontinued..=Self::PublisherSilent).contains(&self)
     }
 
     /// Returns what a mail asks its reader to do, if anything.
@@ -212,38 +337,6 @@ impl InboxKind {
     pub const fn is_about_charter(self) -> bool {
         matches!(self, Self::Charter)
     }
-
-    /// Returns the name used in JSON.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Recall => "recall",
-            Self::RecallOther => "recall_other",
-            Self::AllClear => "all_clear",
-            Self::FilesChanged => "files_changed",
-            Self::Blocked => "blocked",
-            Self::Charter => "charter",
-            Self::PublisherReturned => "publisher_returned",
-            Self::Refused => "refused",
-            Self::Withdrawn => "withdrawn",
-            Self::Discontinued => "discontinued",
-            Self::Unavailable => "unavailable",
-            Self::MaintenanceEnded => "maintenance_ended",
-            Self::MaintenanceEnding => "maintenance_ending",
-            Self::PublisherSilent => "publisher_silent",
-            Self::HandedOver => "handed_over",
-            Self::NewIdentity => "new_identity",
-            Self::Revised => "revised",
-            Self::NewVersion => "new_version",
-            Self::VouchRequest => "vouch_request",
-            Self::Adoption => "adoption",
-            Self::Answer => "answer",
-            Self::Request => "request",
-            Self::Questions => "questions",
-            Self::Offer => "offer",
-            Self::Variant => "variant",
-            Self::Report => "report",
-        }
-    }
 }
 
 impl Document for InboxData {
@@ -251,15 +344,19 @@ impl Document for InboxData {
 }
 
 impl InboxItem {
+    pub const fn what(&self) -> InboxKind {
+        self.event.kind()
+    }
+
     /// Returns the ids under which the message is remembered as read or as mailed.
     ///
     /// Each of the `questions` has its own. So their message is news again when one is added, but not
     /// when one is closed or grows old.
     pub fn event_ids(&self) -> Vec<String> {
-        if self.questions.is_empty() {
+        let InboxEvent::Questions { questions, .. } = &self.event else {
             return vec![self.id.clone()];
-        }
-        self.questions
+        };
+        questions
             .iter()
             .map(|reference| Digest::of(reference.as_bytes()).to_string())
             .collect()

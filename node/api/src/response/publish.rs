@@ -1,5 +1,7 @@
 //! `kreisnetz.publish/1`: response to `publish` and `withdraw`.
 
+use kreisnetz_entries::kind::EntryKind;
+use kreisnetz_entries::reference::EntryName;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -61,9 +63,9 @@ pub struct Change {
     pub op: Operation,
     /// Reference of the entry, `county/slug`.
     #[serde(rename = "ref")]
-    pub reference: String,
+    pub reference: EntryName,
     /// Kind of the entry, such as `asset`.
-    pub kind: String,
+    pub kind: EntryKind,
 
     /// Combined size of the entry and its files.
     pub bytes: u64,

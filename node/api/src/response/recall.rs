@@ -1,5 +1,6 @@
 //! Recalls, as shown with an entry and in the inbox, and the warnings that they raise.
 
+use kreisnetz_entries::reference::EntryName;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -10,7 +11,7 @@ use crate::{Day, UntrustedText};
 pub struct RecallInfo {
     /// The recalled entry, as `county/slug`.
     #[serde(rename = "ref")]
-    pub reference: String,
+    pub reference: EntryName,
     /// Title of the recalled entry, unless it has been withdrawn.
     pub title: Option<UntrustedText>,
     /// Name of the publisher that signed the recall.
@@ -60,7 +61,7 @@ pub enum Resolution {
 pub struct HeldRelease {
     /// The entry, as `county/slug`.
     #[serde(rename = "ref")]
-    pub reference: String,
+    pub reference: EntryName,
     /// `null` if the version is unknown.
     pub version: Option<UntrustedText>,
     pub has_warning: bool,

@@ -1,5 +1,6 @@
 //! `kreisnetz.recover/1`: a recovery, or its preview.
 
+use kreisnetz_entries::kind::EntryKind;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
@@ -70,7 +71,7 @@ pub enum CatalogSource {
 pub struct RecoveredEntry {
     pub slug: String,
     /// Entry kind, such as `service`.
-    pub kind: String,
+    pub kind: EntryKind,
     /// Title of the entry, unless it is withdrawn.
     pub title: Option<UntrustedText>,
     /// Reason code of the withdrawal; `null` if the entry is not withdrawn.

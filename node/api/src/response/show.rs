@@ -1,5 +1,8 @@
 //! `kreisnetz.show/1`: one entry in full.
 
+use kreisnetz_entries::kind::EntryKind;
+use kreisnetz_entries::reference::EntryName;
+use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::vocabulary::{ReportType, Stage};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -78,6 +81,46 @@ pub struct ShowData {
 }
 
 impl ShowData {
+    pub fn field(&self, name: FieldName) -> Option<&Value> {
+        self.body.get(name.as_str())
+    }
+
+    /// Returns the entry that an adoption or a recall is about.
+    pub fn about(&self) -> Option<EntryName> {
+        self.field(FieldName::About)?["ref"].as_str()?.parse().ok()
+    }
+
+    /// Returns the first asset that a service uses.
+    pub fn runs_on(&self) -> Option<EntryName> {
+        self.field(FieldName::Uses)?[0]["ref"]
+            .as_str()?
+            .parse()
+            .ok()
+    }
+
+    pub fn deadline(&self) -> Option<Day> {
+        self.field(FieldName::Deadline)?.as_str()?.parse().ok()
+    }
+
+    /// Returns what a programme grants, in cents.
+    pub fn amount(&self) -> Option<u64> {
+        self.field(FieldName::Amount)?.as_u64()
+    }
+
+    pub fn recommendation(&self) -> Option<&str> {
+        self.field(FieldName::Recommendation)?.as_str()
+    }
+
+    pub fn privacy(&self) -> Option<&str> {
+        self.field(FieldName::Privacy)?.as_str()
+    }
+
+    /// Whether the entry states that nobody maintains it.
+    pub fn is_unmaintained(&self) -> bool {
+        self.field(FieldName::Maintenance)
+            .is_some_and(|maintenance| maintenance["type"] == "none")
+    }
+
     /// Returns current adopters, followed by former ones.
     pub fn all_adopters(&self) -> impl Iterator<Item = &Adopter> {
         self.adopters_list.iter().chain(&self.ended_list)
@@ -145,9 +188,9 @@ pub struct Usage {
 pub struct RefInfo {
     /// Reference of the entry, `county/slug`.
     #[serde(rename = "ref")]
-    pub reference: String,
+    pub reference: EntryName,
     /// Entry kind; `null` if the entry is not stored.
-    pub kind: Option<String>,
+    pub kind: Option<EntryKind>,
     pub title: Option<UntrustedText>,
 }
 
@@ -156,7 +199,7 @@ pub struct RefInfo {
 pub struct ContactInfo {
     /// `county/slug` of the entry that contains the contact.
     #[serde(rename = "ref")]
-    pub reference: String,
+    pub reference: EntryName,
     /// Name of the office to contact.
     pub role: UntrustedText,
     pub email: UntrustedText,
@@ -185,11 +228,14 @@ pub struct Adopter {
     /// How much the adopter differs from this node's county; `null` unless the two are similar.
     pub distance: Option<f64>,
     /// `county/slug` of the adoption.
-    pub adoption_ref: String,
+    pub adoption_ref: EntryName,
 
     /// Time of the last signed change to the adoption.
     pub updated: Moment,
     pub stage: Stage,
+    /// Whether the adopted entry is a document. The stage `operation` then means that it is reused.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_document: bool,
     /// Day on which this stage began.
     pub since: Option<Day>,
     /// The version in use, if the adopter published it.
@@ -216,7 +262,7 @@ pub struct Adopter {
 pub struct ReportInfo {
     /// `county/slug` of the report.
     #[serde(rename = "ref")]
-    pub reference: String,
+    pub reference: EntryName,
     /// The type, as the author chose it.
     #[serde(rename = "type")]
     pub report_type: ReportType,
@@ -256,7 +302,7 @@ pub struct SimilarCounty {
     /// Components of `distance`.
     pub parts: DistanceComponents,
     /// References (`county/slug`) to the entries that the county has in operation.
-    pub adopted: Vec<String>,
+    pub adopted: Vec<EntryName>,
     /// Size of the similar county relative to the shown county.
     pub size: Option<CountySize>,
 }

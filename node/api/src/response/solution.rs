@@ -1,5 +1,6 @@
 //! Other solutions, as they are listed beside an entry.
 
+use kreisnetz_entries::reference::EntryName;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -10,7 +11,7 @@ use crate::UntrustedText;
 pub struct KnownSolution {
     /// `county/slug` of the entry.
     #[serde(rename = "ref")]
-    pub reference: String,
+    pub reference: EntryName,
     pub title: UntrustedText,
     /// The publisher. For a mirror that is not contested, the vendor.
     pub maker: Option<UntrustedText>,

@@ -1,5 +1,7 @@
 //! How a county can obtain a solution: services, offers and papers to copy.
 
+use kreisnetz_entries::kind::EntryKind;
+use kreisnetz_entries::reference::EntryName;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -11,8 +13,8 @@ use crate::{Publisher, UntrustedText};
 pub struct Related {
     /// `county/slug` of the entry.
     #[serde(rename = "ref")]
-    pub reference: String,
-    pub kind: String,
+    pub reference: EntryName,
+    pub kind: EntryKind,
     /// Whether it is software, which then builds on the shown entry.
     #[serde(default)]
     pub is_software: bool,

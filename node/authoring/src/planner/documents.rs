@@ -11,7 +11,6 @@ use kreisnetz_entries::draft::{Content, Context, Draft, ListedFile};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::{FileMode, ManifestFile};
-use kreisnetz_entries::tree::Tree;
 use kreisnetz_entries::{Slug, schema};
 use kreisnetz_extract::{Hidden, Obstacle, Reading, dropped_words, merge_words};
 use kreisnetz_home::{io_failure, open_file};
@@ -177,9 +176,9 @@ impl Planner<'_> {
 fn kept_content(draft: &Draft, before: &Entry) -> Option<Content> {
     let listed = draft.files();
     let paths: BTreeSet<&str> = listed.iter().map(|file| file.path.as_str()).collect();
-    let had_declined = before.body()?.get("searchable") == Some(&Tree::Bool(false));
+
     let is_same = paths == before.files().filter_map(|file| file.path()).collect()
-        && had_declined == draft.declines_words();
+        && before.declines_words() == draft.declines_words();
     is_same.then(|| Content {
         words: before.words().to_owned(),
         pages: before.pages(),

@@ -104,9 +104,9 @@ impl Planner<'_> {
         }
         let input = reference.to_string();
         let similar = self.snapshot.similar_entries(&input);
-        similar
-            .first()
-            .map_or(error, |key| RefError::Similar(self.snapshot.name(key)))
+        similar.first().map_or(error, |key| {
+            RefError::Similar(self.snapshot.name(key).to_string())
+        })
     }
 
     pub(super) fn find(&self, reference: &Reference, kinds: &[&str]) -> Result<EntryRef, RefError> {

@@ -8,6 +8,7 @@ use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_entries::draft::Context;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::schema::Path;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::{ProductKey, Slug};
@@ -85,7 +86,7 @@ pub(crate) fn complete(
     }
 
     let today = Tree::from(planner.today().to_string());
-    let keeps_since = carry_over(&mut body, old, "since");
+    let keeps_since = carry_over(&mut body, old, FieldName::Since.as_str());
 
     if let Some(before) = before
         && body == *old
@@ -95,8 +96,9 @@ pub(crate) fn complete(
     }
 
     // A use may be years old when it is first declared, so only a change of its stage is dated.
-    if keeps_since && before.is_some() && body.get("stage") != old.get("stage") {
-        body.insert("since", today);
+    let stage = |entry: &Entry| entry.adoption().map(|adoption| adoption.stage());
+    if keeps_since && before.is_some_and(|before| stage(before) != stage(entry)) {
+        body.insert(FieldName::Since.as_str(), today);
     }
 
     root.insert("body", Tree::Map(body));

@@ -11,6 +11,7 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::lenient;
 use kreisnetz_entries::manifest::ManifestFile;
+use kreisnetz_entries::reference::EntryName;
 use kreisnetz_identity::Digest;
 
 use super::store::Record;
@@ -129,7 +130,7 @@ fn entry_changes(sources: &PlanSources, plan: &Plan) -> Result<Vec<EntryChange>,
             [&change.before, &change.after].map(|entry| entry.as_ref().map_or("", Entry::words));
         EntryChange {
             op: change.op(),
-            reference: format!("{county}/{}", change.slug()),
+            reference: EntryName::new(&county, change.slug()),
             kind: change.kind.clone(),
             values_before: values(&change.before),
             values_after: values(&change.after),

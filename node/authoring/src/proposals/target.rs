@@ -10,6 +10,7 @@ use kreisnetz_api::{AdoptRequest, terminal};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::schema::{self};
 use kreisnetz_entries::text::shorten;
 use kreisnetz_query::Context;
@@ -177,7 +178,7 @@ impl Target {
             kind: Kind::Adoption.name().to_owned(),
             entry: selected.before,
             defaults: selected.defaults,
-            adopted: selected.entry.map(|(name, _)| name),
+            adopted: selected.entry.map(|(name, _)| name.into()),
             ..Self::default()
         })
     }
@@ -186,7 +187,7 @@ impl Target {
 /// Returns the entry that an adoption is about, without a version or a part.
 fn adopted_reference(draft: &Table) -> Option<String> {
     let about = draft.get("about")?.as_str()?;
-    about.split('@').next().map(str::to_owned)
+    Some(Reference::split(about).name.to_owned())
 }
 
 /// Returns the title of the entry `reference`, or else the reference itself.

@@ -255,7 +255,7 @@ async fn endorsement_omits_the_name_of_the_endorsed_organisation() {
     let partner = add_identity(&uelzen, "", "Büro Mustermann").await;
     let issued = vouch(&uelzen, "buero-mustermann").await.unwrap().given;
     let slug = format!("vouch-{}", &partner.to_string()[..16]);
-    assert_eq!(issued.unwrap().reference, format!("uelzen/{slug}"));
+    assert_eq!(issued.unwrap().reference.as_str(), format!("uelzen/{slug}"));
     let entry = own_entry(&uelzen, &slug);
     assert!(!String::from_utf8_lossy(entry.bytes()).contains("ustermann"));
     assert_eq!(

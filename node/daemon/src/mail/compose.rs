@@ -7,10 +7,13 @@ use std::borrow::Borrow;
 use std::collections::BTreeSet;
 use std::time::SystemTime;
 
+use kreisnetz_api::InboxEvent;
+use kreisnetz_api::InboxRef;
 use kreisnetz_api::i18n::{self, Installation, Language, SuggestedCommand, msg};
 use kreisnetz_api::{Check, InboxItem, InboxKind, encode_path, terminal};
 use kreisnetz_entries::contact::is_email;
 use kreisnetz_entries::county;
+use kreisnetz_entries::reference::EntryName;
 use kreisnetz_home::Home;
 use kreisnetz_home::config::Config;
 use kreisnetz_identity::{Digest, Timestamp};
@@ -59,7 +62,7 @@ impl Composer {
             .map_or("", |section| section.heading.as_str());
         let more = sections.len().saturating_sub(1);
         let subject = self.say(msg!("mail-subject-alert", first, more));
-        let audience = if items.iter().all(|item| item.what.is_about_charter()) {
+        let audience = if items.iter().all(|item| item.what().is_about_charter()) {
             Audience::Admins
         } else {
             Audience::Staff
@@ -113,16 +116,16 @@ impl Composer {
         let county = county.map_or_else(|| self.say(msg!("mail-partner")), str::to_owned);
 
         let details = self.item_details(item);
-        let next = if item.what.is_about_charter() {
-            self.command(&item.next)
-        } else if item.what == InboxKind::Questions {
-            let list = self.link("/entries?kind=request&sort=fresh");
-            list.unwrap_or_else(|| self.command(&item.next))
-        } else {
-            self.entry_link(&item.reference)
+        let next = match &item.reference {
+            _ if item.what() == InboxKind::Questions => {
+                let list = self.link("/entries?kind=request&sort=fresh");
+                list.unwrap_or_else(|| self.command(&item.next))
+            }
+            InboxRef::Entry(name) => self.entry_link(name),
+            InboxRef::Other(_) => self.command(&item.next),
         };
         Section {
-            heading: self.say(heading(item.what, &county)),
+            heading: self.say(heading(item.what(), &county)),
             details: details.iter().map(|detail| defang(detail)).collect(),
             next: Some(next),
             origin: Some(item.id.clone()),
@@ -140,7 +143,7 @@ impl Composer {
 
         let mut details = Vec::new();
         if let Some(title) = &item.title {
-            let title = match item.what {
+            let title = match item.what() {
                 InboxKind::Questions => line(title),
                 _ => quoted(language, title, SUMMARY_CHARS),
             };
@@ -150,7 +153,11 @@ impl Composer {
         }
         details.push(summary);
 
-        if let Some(after) = &item.version_after {
+        if let InboxEvent::NewVersion {
+            version_after: Some(after),
+            ..
+        } = &item.event
+        {
             let versions = match &item.version_before {
                 Some(before) => msg!("mail-versions", before, after),
                 None => msg!("mail-version", after),
@@ -160,10 +167,10 @@ impl Composer {
         if item.unresolved.is_some() {
             let steps = self.say(msg!("recall-steps", ref = item.reference));
             details.extend(steps.lines().map(str::to_owned));
-        } else if let Some(to_do) = item.what.to_do() {
+        } else if let Some(to_do) = item.what().to_do() {
             details.push(self.say(to_do));
         }
-        if item.successor.is_some() {
+        if item.what() == InboxKind::HandedOver {
             details.push(self.say(msg!("mail-command", command = item.next)));
         }
         if let Some(contact) = &item.contact {
@@ -241,9 +248,12 @@ impl Composer {
         self.page.as_ref().map(|page| format!("{page}{path}"))
     }
 
-    fn entry_link(&self, reference: &str) -> String {
-        let segments: Vec<String> = reference.split('/').map(encode_path).collect();
-        let link = self.link(&format!("/entries/{}", segments.join("/")));
+    fn entry_link(&self, reference: &EntryName) -> String {
+        let link = self.link(&format!(
+            "/entries/{}/{}",
+            encode_path(reference.publisher()),
+            reference.slug()
+        ));
         link.unwrap_or_else(|| defang(&self.command(&SuggestedCommand::new(["show", reference]))))
     }
 }

@@ -5,6 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kreisnetz_api::InboxEvent;
 use kreisnetz_api::health::CheckId;
 use kreisnetz_api::{Check, InboxItem, InboxKind, Level};
 use serde::{Deserialize, Serialize};
@@ -151,7 +152,7 @@ impl Schedule {
     /// A backup holds the open warnings, but not the other counties' catalogs that explain them.
     pub(super) fn awaits_catalogs(&self, items: &[InboxItem]) -> bool {
         let is_unexplained = |item: &InboxItem| {
-            let lacks_reason = item.what == InboxKind::Recall && item.recall.is_none();
+            let lacks_reason = item.event == InboxEvent::Recall { recall: None };
             item.unresolved.is_some() && (item.publisher.is_none() || lacks_reason)
         };
         self.last_digest.is_none() && items.iter().any(is_unexplained)
@@ -198,7 +199,7 @@ impl Schedule {
         self.digested = ids(items.iter());
         let skipped = items
             .iter()
-            .filter(|item| item.what != InboxKind::Recall && item.unresolved.is_none());
+            .filter(|item| item.what() != InboxKind::Recall && item.unresolved.is_none());
         self.alerted = ids(skipped);
     }
 
@@ -240,7 +241,7 @@ fn is_among(ids: &[CheckId], check: &Check) -> bool {
 const fn is_urgent(item: &InboxItem) -> bool {
     item.unresolved.is_some()
         || matches!(
-            item.what,
+            item.what(),
             InboxKind::Recall
                 | InboxKind::RecallOther
                 | InboxKind::AllClear

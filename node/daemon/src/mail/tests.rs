@@ -2,6 +2,7 @@ use std::io::{BufRead, BufReader, Write};
 use std::net::{TcpListener, TcpStream};
 use std::time::Duration;
 
+use kreisnetz_api::InboxEvent;
 use kreisnetz_api::health::CheckId;
 use kreisnetz_api::{Check, InboxItem, Level};
 use kreisnetz_home::Home;
@@ -42,7 +43,11 @@ fn at(seconds: u64) -> Composer {
 
 fn item(what: &str, county: &str, id: impl std::fmt::Display) -> InboxItem {
     let publisher = json!({"id": county, "slug": county, "name": county, "kind": "partner", "admission": "founding"});
+    let recall =
+        json!({"ref": "a/e", "by": county, "day": "2027-01-04", "versions": [], "reason": "Why"});
     serde_json::from_value(json!({
+        "recall": (what != "recall").then_some(recall), "stage": "operation", "other_users": [],
+        "last_day": "2027-01-04", "charter_version": 2,
         "id": format!("{what} {county} {id}"), "what": what, "ref": format!("{county}/e{id}"),
         "publisher": publisher, "at": "2027-01-04T12:00:00Z", "title": "Secret", "read": true,
         "next": "kreisnetz inbox",
@@ -113,9 +118,11 @@ fn digest_repeats_the_open_questions_only_with_a_new_one() {
     let mut digest = |day: u64, questions: &[&str]| {
         let row = InboxItem {
             publisher: None,
-            text: Some("Who knows evil.example?".into()),
-            questions: questions.iter().map(ToString::to_string).collect(),
-            ..item("questions", "a", 1)
+            event: InboxEvent::Questions {
+                text: "Who knows evil.example?".into(),
+                questions: questions.iter().map(|name| name.parse().unwrap()).collect(),
+            },
+            ..item("request", "a", 1)
         };
         schedule.digest(&at(day * DAY), &[row]);
         drain(&mut schedule).concat()

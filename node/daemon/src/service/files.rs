@@ -11,6 +11,7 @@ use kreisnetz_api::{
     ManifestRequest, ResolveData, ResolveRequest,
 };
 use kreisnetz_entries::readme;
+use kreisnetz_entries::reference::Reference;
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_query::{PermittedAsset, Requester};
 use kreisnetz_replica::Scope;
@@ -37,7 +38,7 @@ impl Handler for ResolveRequest {
         }
 
         let data = node.read(move |view| {
-            let name = self.reference.split('@').next().unwrap_or_default();
+            let name = Reference::split(&self.reference).name;
             Ok(ResolveData {
                 dry_run: self.dry_run,
                 resolution,

@@ -89,7 +89,7 @@ impl Handler for AdoptRequest {
         // disk, and only for the version that was fetched.
         let despite_recall = self.despite_recall;
         let files = FetchRequest {
-            reference: plan.reference,
+            reference: plan.reference.to_string(),
             entry: Some(plan.digest),
             despite_recall,
             path: None,

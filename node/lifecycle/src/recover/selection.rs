@@ -12,6 +12,7 @@ use kreisnetz_catalog::{Content, Leaf, Ranked, Revision};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_identity::Identity;
@@ -154,9 +155,9 @@ impl<'a> Selection<'a> {
         let mut body = root.map("body").cloned().unwrap_or_default();
 
         if let Some(day) = left {
-            body.insert("left", Tree::from(day.to_string()));
-        } else if body.get("left").is_some() {
-            body.remove("left");
+            body.insert(FieldName::Left.as_str(), Tree::from(day.to_string()));
+        } else if body.get(FieldName::Left.as_str()).is_some() {
+            body.remove(FieldName::Left.as_str());
         } else {
             return None;
         }
@@ -307,7 +308,7 @@ impl<'a> Selection<'a> {
         };
         let entry = |leaf: &&Leaf| RecoveredEntry {
             slug: leaf.slug().to_string(),
-            kind: leaf.kind().to_owned(),
+            kind: leaf.kind().into(),
             title: title(leaf),
             withdrawn: reason(leaf),
         };

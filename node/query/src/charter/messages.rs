@@ -1,7 +1,9 @@
 //! Inbox messages about the charter: one for each new version.
 
+use kreisnetz_api::InboxEvent;
+use kreisnetz_api::InboxRef;
 use kreisnetz_api::i18n::SuggestedCommand;
-use kreisnetz_api::{CharterNotice, InboxItem, InboxKind, midnight};
+use kreisnetz_api::{CharterNotice, InboxItem, midnight};
 use kreisnetz_catalog::Charter;
 
 use super::report::NameResolver;
@@ -26,17 +28,19 @@ impl QueryView {
         let key = version.digest().to_string();
         // A charter has no date.
         let at = midnight(self.today());
+        let event = InboxEvent::Charter {
+            charter_version: version.number(),
+            charter: None,
+        };
         InboxItem {
-            charter_version: Some(version.number()),
             next: SuggestedCommand::new(["help", "charter"]),
-            ..self.message(InboxKind::Charter, "charter", None, at, &key)
+            ..self.message(event, InboxRef::Other("charter".to_owned()), None, at, &key)
         }
     }
 
-    /// Describes the version that `item` is about, or returns `None` if it is another kind of message.
-    pub(crate) fn charter_notice(&self, item: &InboxItem) -> Option<CharterNotice> {
+    /// Describes the version `number`.
+    pub(crate) fn charter_notice(&self, number: u64) -> Option<CharterNotice> {
         let chain = &self.membership.charter;
-        let number = item.charter_version?;
         let numbered = |number: u64| chain.versions().find(|held| held.number() == number);
         let version = numbered(number)?;
 

@@ -7,8 +7,9 @@ use kreisnetz_api::{
 };
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::AdoptionView;
+use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::release::Release;
-use kreisnetz_entries::vocabulary::{AssetType, STAGE, Stage};
+use kreisnetz_entries::vocabulary::{STAGE, Stage};
 use kreisnetz_replica::LiveEntry;
 use kreisnetz_replica::Scope;
 
@@ -64,7 +65,7 @@ impl QueryView {
     }
 
     /// Returns what our services run on, unless it is among the current `adoptions`.
-    fn used_through_services(&self, adoptions: &[AdoptionItem]) -> Vec<String> {
+    fn used_through_services(&self, adoptions: &[AdoptionItem]) -> Vec<EntryName> {
         let is_adopted = |reference: &str| {
             adoptions
                 .iter()
@@ -105,10 +106,6 @@ impl QueryView {
         let silent_since = upstream.and_then(|upstream| upstream.known.silent_since(self.now));
 
         let mirror = self.adopted_mirror(subject);
-        let asset_type = match mirror {
-            Some(row) => row.asset_type,
-            None => upstream.and_then(|upstream| upstream.entry.asset()?.asset_type()),
-        };
         let shown = mirror.map_or(subject, |row| &row.subject);
         let reference = self.name(shown);
         let publisher = self.upstream_publisher(shown);
@@ -120,7 +117,7 @@ impl QueryView {
             (None, None) => (reference.as_str().into(), None),
         };
         let tasks = own_entry.into_iter().flat_map(|entry| entry.tasks());
-        let operating_model = own_entry.and_then(|entry| entry.body()?.text("operating_model"));
+        let operating_model = view.as_ref().and_then(AdoptionView::operating_model);
 
         let mut notices = self.notices(subject, adoption, LANGUAGE)?;
         self.add_warnings(&mut notices, |warned| warned == subject, LANGUAGE)?;
@@ -133,7 +130,7 @@ impl QueryView {
             operating_model: operating_model.map(str::to_owned),
             adoption_ref: self.name(&adoption.key()),
             publisher,
-            is_document: asset_type.is_some_and(AssetType::is_document),
+            is_document: self.adopts_document(&adoption.key()),
             stage: adoption.stage,
             since: adoption.since.map(Day::from),
             newer,

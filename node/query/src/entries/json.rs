@@ -18,7 +18,7 @@ impl QueryView {
             .collect();
         if let Some(reference) = EntryRef::from_map(body) {
             let name = self.target_name(&reference);
-            fields.insert("ref".to_owned(), Value::String(name));
+            fields.insert("ref".to_owned(), Value::String(name.to_string()));
         }
         fields
     }

@@ -5,9 +5,10 @@
 use std::cmp::Reverse;
 
 use jiff::ToSpan;
+use kreisnetz_api::InboxEvent;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::SuggestedCommand;
-use kreisnetz_api::{AllClear, InboxItem, InboxKind, Moment, RecallInfo, UntrustedText, moment_of};
+use kreisnetz_api::{AllClear, InboxItem, Moment, RecallInfo, UntrustedText, moment_of};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::kind::Kind;
@@ -222,15 +223,15 @@ impl QueryView {
         let mut items = Vec::new();
         for Listed { slug, is_relevant } in self.list_recalls(subject, releases) {
             let mut item = self.recall_message(subject, &slug, self.as_of, lang)?;
-            let Some(recall) = &item.recall else {
+            let Some(recall) = item.event.recall().cloned() else {
                 continue;
             };
             if recall.all_clear.is_some() {
-                item.what = InboxKind::AllClear;
-                item.id = message_id(item.what, &item.reference, &item.id);
+                item.event = InboxEvent::AllClear { recall };
+                item.id = message_id(item.what(), &item.reference, &item.id);
             } else if !is_relevant {
                 // The id stays, so that an update does not make the recall news again.
-                item.what = InboxKind::RecallOther;
+                item.event = InboxEvent::RecallOther { recall };
             }
             item.about = Some(self.name(about));
             items.push(item);
@@ -254,9 +255,8 @@ impl QueryView {
         let mut item = InboxItem {
             next: SuggestedCommand::new(["show", &name, "--versions"]),
             title: recall.as_ref().and_then(|recall| recall.title.clone()),
-            recall,
             ..self.message(
-                InboxKind::Recall,
+                InboxEvent::Recall { recall },
                 &name,
                 known,
                 at.unwrap_or(since),

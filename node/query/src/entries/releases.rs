@@ -2,7 +2,7 @@
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::SuggestedCommand;
-use kreisnetz_api::{InboxItem, InboxKind, UntrustedText, moment_of};
+use kreisnetz_api::{InboxEvent, InboxItem, UntrustedText, moment_of};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_replica::LiveEntry;
@@ -32,8 +32,8 @@ const WORDING: [&str; 15] = [
 
 /// How an entry has changed since we adopted it.
 struct Change {
-    kind: InboxKind,
-    /// Distinguishes this change from others of the same `kind`.
+    event: InboxEvent,
+    /// Distinguishes this change from others of the same `event`.
     key: String,
 }
 
@@ -109,14 +109,14 @@ impl QueryView {
         adoption: &Adoption,
         lang: &str,
     ) -> Result<Option<InboxItem>, Failure> {
-        let Some(Change { kind, key }) = self.change_since_adoption(live, adoption)? else {
+        let Some(Change { event, key }) = self.change_since_adoption(live, adoption, lang)? else {
             return Ok(None);
         };
 
         let entry = &live.entry;
         let offered = entry.content_version();
-        let version_before = match kind {
-            InboxKind::FilesChanged => offered.map(Into::into),
+        let version_before = match event {
+            InboxEvent::FilesChanged => offered.map(Into::into),
             _ => self.own_version(adoption)?,
         };
         let name = live.reference();
@@ -127,18 +127,13 @@ impl QueryView {
         };
 
         let at = moment_of(live.known.updated_at(live.leaf.rev(), Some(entry)));
-        let mut item = InboxItem {
+        let item = InboxItem {
             about: Some(self.name(&adoption.key())),
             title: Some(title(entry, lang)),
             version_before,
             next,
-            ..self.message(kind, &name, Some(live.known), at, &key)
+            ..self.message(event, &name, Some(live.known), at, &key)
         };
-        if kind == InboxKind::NewVersion {
-            let notes = entry.asset().and_then(|asset| asset.release_notes());
-            item.version_after = offered.map(Into::into);
-            item.release_notes = best_text(notes, lang);
-        }
         Ok(Some(item))
     }
 
@@ -147,6 +142,7 @@ impl QueryView {
         &self,
         live: &LiveEntry<'_>,
         adoption: &Adoption,
+        lang: &str,
     ) -> Result<Option<Change>, Failure> {
         let entry = &live.entry;
         let before = match self.adopted_entry(adoption)? {
@@ -160,7 +156,7 @@ impl QueryView {
         let files = entry.manifest().map(|files| files.digest().to_string());
         if self.has_changed_files(live)? {
             return Ok(Some(Change {
-                kind: InboxKind::FilesChanged,
+                event: InboxEvent::FilesChanged,
                 key: files.unwrap_or_default(),
             }));
         }
@@ -171,7 +167,13 @@ impl QueryView {
             offered.is_some() && before.as_ref().and_then(Entry::content_version) == offered;
         if !is_known && self.is_newer(live, adoption)? {
             return Ok(Some(Change {
-                kind: InboxKind::NewVersion,
+                event: InboxEvent::NewVersion {
+                    version_after: entry.content_version().map(Into::into),
+                    release_notes: best_text(
+                        entry.asset().and_then(|asset| asset.release_notes()),
+                        lang,
+                    ),
+                },
                 key: offered.map(str::to_owned).or(files).unwrap_or_default(),
             }));
         }
@@ -181,7 +183,7 @@ impl QueryView {
         });
         if is_revised && !entry.is_discontinued() && !self.is_recalled(live) {
             return Ok(Some(Change {
-                kind: InboxKind::Revised,
+                event: InboxEvent::Revised,
                 key: hex::encode(Tree::Map(facts(entry)).encode()),
             }));
         }

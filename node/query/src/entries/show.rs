@@ -1,6 +1,7 @@
 //! The `show` query: a complete entry and the head that signs it.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
     ApiResponse, ApiResult, CountySize, FileCounts, Link, MembershipBasis, ShowData, ShowRequest,
@@ -56,10 +57,10 @@ impl QueryView {
         found: &LiveEntry<'_>,
         request: &ShowRequest,
     ) -> Result<ShowData, Failure> {
-        let entry = self.item(found, request.lang.as_deref());
+        let entry = self.item(found, request.lang.map(Language::tag));
         let lang = entry.lang.clone();
         let usage = self.usage(found, &lang)?;
-        let reader_lang = request.lang.as_deref().unwrap_or(&lang);
+        let reader_lang = request.lang.map(Language::tag).unwrap_or(&lang);
         let (recalls, other_recalls) = self.recalls(found, reader_lang)?;
         let mut data = ShowData {
             entry,

@@ -102,7 +102,7 @@ impl QueryView {
             failed
                 .entry(check)
                 .or_default()
-                .insert(self.name(&set.key()));
+                .insert(self.name(&set.key()).to_string());
         };
         let mut figures = KeptFiles {
             repairs: files.repairs,

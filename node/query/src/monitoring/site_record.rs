@@ -64,7 +64,7 @@ impl QueryView {
                 names.push("…".to_owned());
                 break;
             }
-            names.push(self.name(&subject));
+            names.push(self.name(&subject).to_string());
         }
         Ok(names)
     }

@@ -13,6 +13,7 @@ use kreisnetz_api::{
 use kreisnetz_catalog::admission::{
     Membership, MembershipReason, UnmetRequirement, VOUCHES_RECOMMENDED, VouchStatus,
 };
+use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_identity::{Class, PublisherId};
@@ -414,7 +415,7 @@ pub fn vouch_items(derived: &Derived, membership: &MembershipView) -> Vec<VouchI
         .map(KnownPublisher::slug)
         .unwrap_or_default();
     let to_item = |(entry, (vouch, counting)): (&Slug, (Vouch, VouchStatus))| VouchItem {
-        reference: format!("{slug}/{entry}"),
+        reference: EntryName::new(&slug, entry),
         id: vouch.publisher().to_string(),
         publisher: derived
             .publisher(&vouch.publisher())

@@ -5,11 +5,13 @@
 
 use std::collections::BTreeSet;
 
+use kreisnetz_api::InboxEvent;
+use kreisnetz_api::InboxRef;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::SuggestedCommand;
 use kreisnetz_api::{
-    ApiResult, AskedMember, InboxItem, InboxKind, PendingItem, PendingStatus, VouchersData,
-    VouchersRequest, midnight,
+    ApiResult, AskedMember, InboxItem, PendingItem, PendingStatus, VouchersData, VouchersRequest,
+    midnight,
 };
 use kreisnetz_catalog::admission::{LAENDER_MIN, QUORUM, VOUCHES_RECOMMENDED};
 use kreisnetz_entries::EntryKey;
@@ -134,10 +136,12 @@ impl QueryView {
 
             let name = known.stable_slug();
             let at = midnight(self.today());
+            let event = InboxEvent::VouchRequest {
+                check_digits: item.check_digits,
+            };
             Some(InboxItem {
-                check_digits: Some(item.check_digits),
                 next,
-                ..self.message(InboxKind::VouchRequest, &name, Some(known), at, &item.id)
+                ..self.message(event, InboxRef::Other(name), Some(known), at, &item.id)
             })
         };
         pending.into_iter().filter_map(message).collect()

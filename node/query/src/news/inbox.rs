@@ -7,16 +7,20 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use kreisnetz_api::InboxEvent;
+use kreisnetz_api::InboxRef;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{
     ApiResponse, ApiResult, InboxData, InboxItem, InboxKind, InboxRequest, Moment, Problem,
-    UntrustedText, midnight, moment_of,
+    midnight, moment_of,
 };
 use kreisnetz_catalog::{Content, Leaf};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::{Entry, Status};
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::task;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::Digest;
@@ -40,7 +44,7 @@ const ALL: &str = "all";
 impl QueryView {
     /// Lists unread messages and open warnings.
     pub fn inbox(&self, request: &InboxRequest) -> Result<ApiResponse<InboxData>, Failure> {
-        let lang = request.lang.as_deref().unwrap_or("en");
+        let lang = request.lang.map(Language::tag).unwrap_or("en");
         let (mut items, read_count) = self.messages(lang)?;
         let is_full = items.len() == ITEMS_MAX;
         let unread = items.iter().filter(|item| !item.read).count() as u64;
@@ -108,7 +112,7 @@ impl QueryView {
         // Read messages must not displace unread ones.
         let mut excess = items.len().saturating_sub(ITEMS_MAX);
         items.retain(|item| {
-            let is_dropped = excess > 0 && item.read && !item.what.needs_decision();
+            let is_dropped = excess > 0 && item.read && !item.what().needs_decision();
             if is_dropped {
                 excess -= 1;
             }
@@ -138,9 +142,15 @@ impl QueryView {
         }
 
         items.sort_by_cached_key(|item| {
+            let charter_version = match item.event {
+                InboxEvent::Charter {
+                    charter_version, ..
+                } => charter_version,
+                _ => 0,
+            };
             (
-                item.what,
-                Reverse((item.charter_version, item.at)),
+                item.what(),
+                Reverse((charter_version, item.at)),
                 item.id.clone(),
             )
         });
@@ -162,10 +172,15 @@ impl QueryView {
                 .as_deref()
                 .and_then(|reference| self.find_text(reference).ok());
             item.about_title = about.as_ref().map(|found| self.title(found, lang));
-            if item.what.is_about_charter() {
-                item.charter = self.charter_notice(item);
-            } else if item.what != InboxKind::Questions
-                && let Ok(found) = self.find_text(&item.reference)
+            if let InboxEvent::Charter {
+                charter_version,
+                charter,
+            } = &mut item.event
+            {
+                *charter = self.charter_notice(*charter_version);
+            } else if item.what() != InboxKind::Questions
+                && let InboxRef::Entry(name) = &item.reference
+                && let Ok(found) = self.find_text(name)
                 && found.key().publisher != self.membership.own
             {
                 item.contact = self.contact(&found, lang)?;
@@ -215,13 +230,16 @@ impl QueryView {
                     self.derived.holdings.adopted_digest(adoption)
                 );
                 let adopted = self.adopted_entry(adoption)?;
+                let event = InboxEvent::Withdrawn {
+                    withdrawal_reason: Some(reason.clone()),
+                };
                 Ok(Some(InboxItem {
                     about: Some(self.name(&adoption.key())),
                     title: adopted.map(|entry| title(&entry, lang)),
                     version_before: self.own_version(adoption)?,
-                    withdrawal_reason: Some(reason.clone()),
+
                     next: SuggestedCommand::new(["help", "withdrawn"]),
-                    ..self.message(InboxKind::Withdrawn, &name, Some(known), at, &key)
+                    ..self.message(event, &name, Some(known), at, &key)
                 }))
             }
         }
@@ -278,7 +296,12 @@ impl QueryView {
     }
 
     /// Returns the message that our entry `live`, whose reference is `name`, is invalid.
-    fn refusal_message(&self, live: &LiveEntry<'_>, leaf: &Leaf, name: &str) -> Option<InboxItem> {
+    fn refusal_message(
+        &self,
+        live: &LiveEntry<'_>,
+        leaf: &Leaf,
+        name: &EntryName,
+    ) -> Option<InboxItem> {
         let Status::Invalid(violations) = &live.status else {
             return None;
         };
@@ -288,15 +311,18 @@ impl QueryView {
             .collect();
         let problems = violations
             .iter()
-            .map(|violation| Problem::from_violation(name, violation));
+            .map(|violation| Problem::from_violation(name.as_str(), violation));
 
+        let event = InboxEvent::Refused {
+            problems: problems.collect(),
+        };
         let own = live.known;
         let at = moment_of(own.updated_at(leaf.rev(), Some(&live.entry)));
         Some(InboxItem {
             about: Some(name.to_owned()),
-            problems: problems.collect(),
+
             next: SuggestedCommand::new(["edit", leaf.slug().as_str()]),
-            ..self.message(InboxKind::Refused, name, Some(own), at, &rules.join(" "))
+            ..self.message(event, name, Some(own), at, &rules.join(" "))
         })
     }
 
@@ -306,7 +332,7 @@ impl QueryView {
         adopter: &KnownPublisher,
         adoption: &Adoption,
         leaf: &Leaf,
-        name: &str,
+        name: &EntryName,
         lang: &str,
     ) -> Result<Option<InboxItem>, Failure> {
         let Some(live) =
@@ -315,6 +341,10 @@ impl QueryView {
             return Ok(None);
         };
 
+        let ours = self.live_entry(&EntryKey::new(self.own_id(), leaf.slug().clone()))?;
+        let event = InboxEvent::Adoption {
+            stage: adoption.stage,
+        };
         let at = adopted_at(adopter, adoption, &live.entry);
         let reference = self.name(&adoption.key());
         let key = format!(
@@ -325,14 +355,11 @@ impl QueryView {
         );
         Ok(Some(InboxItem {
             about: Some(name.to_owned()),
-            stage: Some(adoption.stage),
+
             version_before: self.version_in_use(adoption)?,
-            title: match leaf.entry() {
-                Some((digest, _)) => self.title_by_digest(&digest, lang)?,
-                None => None,
-            },
+            title: ours.map(|ours| title(&ours.entry, lang)),
             next: SuggestedCommand::new(["show", name, "--all"]),
-            ..self.message(InboxKind::Adoption, &reference, Some(adopter), at, &key)
+            ..self.message(event, &reference, Some(adopter), at, &key)
         }))
     }
 
@@ -406,12 +433,15 @@ impl QueryView {
             return Ok(None);
         }
 
-        let what = match found.entry.kind() {
-            Some(Kind::Report) => InboxKind::Report,
-            Some(Kind::Offer) if self.is_request(subject)? => InboxKind::Answer,
-            Some(Kind::Offer) => InboxKind::Offer,
+        let entry = &found.entry;
+        let what = match entry.kind() {
+            Some(Kind::Report) => InboxEvent::Report,
+            Some(Kind::Offer) if self.is_request(subject)? => InboxEvent::Answer {
+                text: best_text(entry.description().or(entry.summary()), lang),
+            },
+            Some(Kind::Offer) => InboxEvent::Offer,
             Some(Kind::Asset) if self.derived.bases_of(referrer).contains(subject) => {
-                InboxKind::Variant
+                InboxEvent::Variant
             }
             _ => return Ok(None),
         };
@@ -427,32 +457,23 @@ impl QueryView {
     /// Builds a message that points to `found`, which concerns our entry or solution `about`.
     pub(crate) fn entry_message(
         &self,
-        what: InboxKind,
+        what: InboxEvent,
         found: &LiveEntry<'_>,
-        about: &str,
+        about: &EntryName,
         lang: &str,
     ) -> InboxItem {
         let name = found.reference();
         let key = match what {
             // Its releases are news only to its own adopters.
-            InboxKind::Variant => String::new(),
+            InboxEvent::Variant => String::new(),
             _ => found.entry.digest().to_string(),
         };
         let at = moment_of(found.known.updated_at(found.leaf.rev(), Some(&found.entry)));
         InboxItem {
             about: Some(about.to_owned()),
             title: Some(title(&found.entry, lang)),
-            text: match what {
-                InboxKind::Request => {
-                    best_text(found.entry.summary().or(found.entry.description()), lang)
-                }
-                InboxKind::Answer => {
-                    best_text(found.entry.description().or(found.entry.summary()), lang)
-                }
-                _ => None,
-            },
             next: match what {
-                InboxKind::Request => SuggestedCommand::new(["new", "--answer", &name]),
+                InboxEvent::Request { .. } => SuggestedCommand::new(["new", "--answer", &name]),
                 _ => SuggestedCommand::new(["show", &name]),
             },
             ..self.message(what, &name, Some(found.known), at, &key)
@@ -461,16 +482,17 @@ impl QueryView {
 
     pub(crate) fn message(
         &self,
-        kind: InboxKind,
-        reference: &str,
+        event: InboxEvent,
+        reference: impl Into<InboxRef>,
         known: Option<&KnownPublisher>,
         at: Moment,
         key: &str,
     ) -> InboxItem {
+        let reference = reference.into();
         InboxItem {
-            id: message_id(kind, reference, key),
-            what: kind,
-            reference: reference.to_owned(),
+            id: message_id(event.kind(), &reference, key),
+            event,
+            reference,
             about: None,
             about_title: None,
             contact: None,
@@ -478,37 +500,11 @@ impl QueryView {
             at,
             title: None,
             version_before: None,
-            version_after: None,
-            release_notes: None,
-            recall: None,
             unresolved: None,
-            text: None,
-            questions: Vec::new(),
-            charter: None,
-            successor: None,
-            stage: None,
-            withdrawal_reason: None,
-            last_day: None,
-            blocked_by: None,
-            check_digits: None,
-            charter_version: None,
-            other_users: Vec::new(),
-            problems: Vec::new(),
             more: 0,
             read: false,
             next: SuggestedCommand::new(["inbox"]),
         }
-    }
-
-    fn title_by_digest(
-        &self,
-        digest: &Digest,
-        lang: &str,
-    ) -> Result<Option<UntrustedText>, Failure> {
-        let bytes = self.reader.entry(digest).map_err(read_failure)?;
-        Ok(bytes
-            .and_then(|bytes| Entry::parse(&bytes).ok())
-            .map(|entry| title(&entry, lang)))
     }
 }
 

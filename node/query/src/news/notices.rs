@@ -3,12 +3,11 @@
 
 use jiff::ToSpan;
 use jiff::civil::Date;
+use kreisnetz_api::InboxEvent;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::{Argument, SuggestedCommand, Value, msg};
-use kreisnetz_api::{
-    BlockSource, InboxItem, InboxKind, Moment, UntrustedText, midnight, moment_of,
-};
+use kreisnetz_api::{BlockSource, InboxItem, Moment, UntrustedText, midnight, moment_of};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_replica::LiveEntry;
@@ -36,7 +35,7 @@ struct LiveAdoption<'a> {
 
 /// An actual or upcoming end of support for an entry.
 struct SupportLoss {
-    kind: InboxKind,
+    event: InboxEvent,
     at: Moment,
     /// The last day of maintenance, or the day of the last signature.
     day: Option<Date>,
@@ -97,11 +96,13 @@ impl QueryView {
             return Ok(None);
         };
 
-        let event = successor.reference.clone();
+        let key = successor.reference.clone();
+        let own = self.own_id();
+        let is_new = target.publisher != own && in_use(&self.derived, own, &target).is_none();
+        let event = InboxEvent::HandedOver { successor, is_new };
         Ok(Some(InboxItem {
-            successor: Some(successor),
             next: self.follow_command(used.adoption, &used.live.reference(), &target),
-            ..self.live_notice(InboxKind::HandedOver, used, used.changed, &event, lang)
+            ..self.live_notice(event, used, used.changed, &key, lang)
         }))
     }
 
@@ -111,19 +112,12 @@ impl QueryView {
         used: &LiveAdoption<'_>,
         lang: &str,
     ) -> Result<Vec<InboxItem>, Failure> {
-        let losses = self.support_losses(&used.live, used.changed);
-        if losses.is_empty() {
-            return Ok(Vec::new());
-        }
-
-        let other_users = self.other_adopter_emails(used.subject)?;
+        let losses = self.support_losses(&used.live, used.changed)?;
         let to_notice = |loss: SupportLoss| {
-            let event = loss.day.map(|day| day.to_string()).unwrap_or_default();
+            let key = loss.day.map(|day| day.to_string()).unwrap_or_default();
             InboxItem {
-                last_day: loss.day.map(Into::into),
-                other_users: other_users.clone(),
                 next: SuggestedCommand::new(["show", &used.live.reference(), "--all"]),
-                ..self.live_notice(loss.kind, used, loss.at, &event, lang)
+                ..self.live_notice(loss.event, used, loss.at, &key, lang)
             }
         };
         Ok(losses.into_iter().map(to_notice).collect())
@@ -135,27 +129,27 @@ impl QueryView {
             // Without `--update`, `adopt` moves the adoption to the new entry only if the
             // version is unchanged.
             next: SuggestedCommand::new(["adopt", &used.live.reference()]),
-            ..self.live_notice(InboxKind::NewIdentity, used, used.changed, "", lang)
+            ..self.live_notice(InboxEvent::NewIdentity, used, used.changed, "", lang)
         }
     }
 
-    /// Builds what all notices about a published entry have in common. `event` goes into the id, so
+    /// Builds what all notices about a published entry have in common. `key` goes into the id, so
     /// a notice becomes unread again when it changes.
     fn live_notice(
         &self,
-        kind: InboxKind,
+        event: InboxEvent,
         used: &LiveAdoption<'_>,
         at: Moment,
-        event: &str,
+        key: &str,
         lang: &str,
     ) -> InboxItem {
         let live = &used.live;
         // Include the publisher id so that each identity change produces a new message.
-        let key = format!("{} {event}", used.subject.publisher);
+        let key = format!("{} {key}", used.subject.publisher);
         InboxItem {
             about: Some(self.name(&used.adoption.key())),
             title: Some(self.title(live, lang)),
-            ..self.message(kind, &live.reference(), Some(live.known), at, &key)
+            ..self.message(event, &live.reference(), Some(live.known), at, &key)
         }
     }
 
@@ -212,9 +206,11 @@ impl QueryView {
         Ok(Some(InboxItem {
             about: Some(self.name(&adoption.key())),
             next: SuggestedCommand::new(["show", &name]),
-            last_day: Some(since.into()),
+
             ..self.message(
-                InboxKind::PublisherReturned,
+                InboxEvent::PublisherReturned {
+                    last_day: since.into(),
+                },
                 &name,
                 known,
                 moment_of(until),
@@ -240,18 +236,15 @@ impl QueryView {
 
         let name = self.name(subject);
         let known = self.derived.publisher(publisher);
-        Ok(InboxItem {
-            about: Some(self.name(&adoption.key())),
+        let event = InboxEvent::Blocked {
             blocked_by: Some(source),
             other_users: self.other_adopter_emails(subject)?,
+        };
+        Ok(InboxItem {
+            about: Some(self.name(&adoption.key())),
+
             next: SuggestedCommand::new(["help", "blocked"]),
-            ..self.message(
-                InboxKind::Blocked,
-                &name,
-                known,
-                midnight(self.today()),
-                source.name(),
-            )
+            ..self.message(event, &name, known, midnight(self.today()), source.name())
         })
     }
 
@@ -289,42 +282,65 @@ impl QueryView {
         let at = signed.map(moment_of).or(adoption.modified.map(midnight));
         let at = at.unwrap_or(self.as_of);
         let key = adoption.target.publisher.to_string();
+        let event = InboxEvent::Unavailable {
+            other_users: self.other_adopter_emails(subject)?,
+        };
         let about = self.name(&adoption.key());
         Ok(Some(InboxItem {
             next: SuggestedCommand::new(["show", &about]),
             about: Some(about),
-            other_users: self.other_adopter_emails(subject)?,
-            ..self.message(InboxKind::Unavailable, &name, Some(known), at, &key)
+
+            ..self.message(event, &name, Some(known), at, &key)
         }))
     }
 
     /// Returns notices about the actual or upcoming end of support for an entry, such as an expired
     /// maintenance period.
-    fn support_losses(&self, live: &LiveEntry<'_>, changed: Moment) -> Vec<SupportLoss> {
+    fn support_losses(
+        &self,
+        live: &LiveEntry<'_>,
+        changed: Moment,
+    ) -> Result<Vec<SupportLoss>, Failure> {
+        let other_users = || self.other_adopter_emails(&live.key());
         if live.entry.is_discontinued() {
-            return vec![SupportLoss {
-                kind: InboxKind::Discontinued,
+            return Ok(vec![SupportLoss {
+                event: InboxEvent::Discontinued {
+                    other_users: other_users()?,
+                },
                 at: changed,
                 day: None,
-            }];
+            }]);
         }
 
         let mut losses = Vec::new();
         let today = self.today();
-        if let Some(until) = maintained_until(&live.entry) {
-            let (kind, from) = if until < today {
-                (InboxKind::MaintenanceEnded, until.saturating_add(1.day()))
+        if let Some(until) = maintained_until(&live.entry)
+            && until.saturating_sub(WARNING_DAYS.days()) <= today
+        {
+            let last_day = until.into();
+            let other_users = other_users()?;
+            let (event, days) = if until < today {
+                (
+                    InboxEvent::MaintenanceEnded {
+                        last_day,
+                        other_users,
+                    },
+                    1,
+                )
             } else {
-                let from = until.saturating_sub(WARNING_DAYS.days());
-                (InboxKind::MaintenanceEnding, from)
+                (
+                    InboxEvent::MaintenanceEnding {
+                        last_day,
+                        other_users,
+                    },
+                    -WARNING_DAYS,
+                )
             };
-            if from <= today {
-                losses.push(SupportLoss {
-                    kind,
-                    at: midnight(from).max(changed),
-                    day: Some(until),
-                });
-            }
+            losses.push(SupportLoss {
+                event,
+                at: midnight(until.saturating_add(days.days())).max(changed),
+                day: Some(until),
+            });
         }
 
         // If our own data is stale, a publisher may only seem to be silent.
@@ -336,12 +352,15 @@ impl QueryView {
         {
             let at = moment_of(since.plus(kreisnetz_catalog::SILENT_AFTER_SECONDS));
             losses.push(SupportLoss {
-                kind: InboxKind::PublisherSilent,
+                event: InboxEvent::PublisherSilent {
+                    last_day: day_of(since).into(),
+                    other_users: other_users()?,
+                },
                 at,
                 day: Some(day_of(since)),
             });
         }
-        losses
+        Ok(losses)
     }
 
     /// Returns the email addresses of the other adopters, those in operation first.
@@ -385,12 +404,12 @@ impl QueryView {
         let notices = self.unread_notices().unwrap_or_default();
         let mut names: Vec<Value> = notices
             .iter()
-            .filter(|item| item.what.is_loss_of_support())
+            .filter(|item| item.event.is_loss_of_support())
             .map(|item| {
                 msg!(
                     "check-item",
                     name = item.reference,
-                    detail = item.what.label()
+                    detail = item.what().label()
                 )
             })
             .map(|loss| loss.to_value())

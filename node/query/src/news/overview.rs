@@ -2,6 +2,7 @@
 
 use kreisnetz_api::InboxItem;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{ApiResult, OverviewData, OverviewRequest, moment_of};
 use kreisnetz_catalog::charter::TESTNET_NAME;
 use kreisnetz_entries::kind::Kind;
@@ -58,7 +59,9 @@ impl QueryView {
         news.retain(|item| {
             let is_open = !item.read || item.unresolved.is_some();
             let is_recent = self.as_of.unix() - item.at.unix() <= NEWS_SECONDS;
-            is_open && !item.what.is_about_charter() && (is_recent || item.what.needs_decision())
+            is_open
+                && !item.what().is_about_charter()
+                && (is_recent || item.what().needs_decision())
         });
         Ok(news)
     }
@@ -97,7 +100,7 @@ impl Query for OverviewRequest {
             catalogs
         };
 
-        let news = view.news(self.lang.as_deref().unwrap_or("en"))?;
+        let news = view.news(self.lang.map(Language::tag).unwrap_or("en"))?;
         let needs_first_entry = own.is_some() && !view.has_content();
         Ok(view.respond(OverviewData {
             own: own.map(|own| view.membership.publisher(own)),

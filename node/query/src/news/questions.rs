@@ -3,14 +3,17 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use kreisnetz_api::InboxEvent;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
-use kreisnetz_api::{InboxItem, InboxKind, moment_of};
+use kreisnetz_api::{InboxItem, moment_of};
+use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::vocabulary::State;
 use kreisnetz_identity::Timestamp;
 use kreisnetz_replica::derived::{Key, Row};
 
 use crate::QueryView;
+use crate::news::inbox::message_id;
 use crate::solutions::fair_share::{Shares, in_turns};
 use crate::solutions::item::text_language;
 
@@ -39,7 +42,7 @@ impl QueryView {
     /// which get a message each.
     pub(crate) fn questions_message(
         &self,
-        tasks: &BTreeMap<&'static str, String>,
+        tasks: &BTreeMap<&'static str, EntryName>,
         lang: &str,
     ) -> Result<Option<InboxItem>, Failure> {
         let mut rows = self.open_questions();
@@ -70,11 +73,14 @@ impl QueryView {
 
         let title = text_language(lang).say(msg!("inbox-questions", count = rows.len()));
         let at = moment_of(self.asked_at(newest).unwrap_or(self.now));
-        Ok(Some(InboxItem {
-            reference: self.name(&newest.subject),
-            title: Some(title.into()),
-            text: Some(named.join("; ").into()),
+        let event = InboxEvent::Questions {
+            text: named.join("; ").into(),
             questions: rows.iter().map(|row| self.name(&row.subject)).collect(),
+        };
+        Ok(Some(InboxItem {
+            // The id stays the same whichever question is the newest.
+            id: message_id(event.kind(), "", ""),
+            title: Some(title.into()),
             next: SuggestedCommand::new([
                 "list",
                 "request",
@@ -83,7 +89,7 @@ impl QueryView {
                 "--sort",
                 "fresh",
             ]),
-            ..self.message(InboxKind::Questions, "", None, at, "")
+            ..self.message(event, &self.name(&newest.subject), None, at, "")
         }))
     }
 

@@ -2,12 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use kreisnetz_api::InboxEvent;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{
     HeldRelease, InboxItem, InboxKind, Moment, UNKNOWN_VERSION, UntrustedText, moment_of,
 };
 use kreisnetz_entries::EntryKey;
+use kreisnetz_entries::reference::EntryName;
+use kreisnetz_entries::reference::Parts;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_replica::Scope;
@@ -17,7 +20,7 @@ use crate::QueryView;
 
 impl QueryView {
     /// Returns the references of the entries with an open warning.
-    pub fn unresolved(&self) -> BTreeSet<String> {
+    pub fn unresolved(&self) -> BTreeSet<EntryName> {
         let holdings = self.derived.holdings.iter();
         holdings
             .filter(|(_, holding)| holding.warning.is_some())
@@ -101,19 +104,24 @@ impl QueryView {
         since: Moment,
         lang: &str,
     ) -> Result<InboxItem, Failure> {
-        let kind = match cause {
+        let event = match cause {
             Objection::Recall(slug) => {
                 return self.recall_message(subject, slug, since, lang);
             }
-            Objection::Erasure => InboxKind::Withdrawn,
+            Objection::Erasure => InboxEvent::Withdrawn {
+                withdrawal_reason: None,
+            },
             Objection::EntryBlock | Objection::PublisherBlock | Objection::Hidden => {
-                InboxKind::Blocked
+                InboxEvent::Blocked {
+                    blocked_by: None,
+                    other_users: Vec::new(),
+                }
             }
         };
         let known = self.derived.publisher(&subject.publisher);
         Ok(InboxItem {
             next: SuggestedCommand::new(["help", "resolve"]),
-            ..self.message(kind, &self.current_name(subject), known, since, "")
+            ..self.message(event, &self.current_name(subject), known, since, "")
         })
     }
 
@@ -124,10 +132,7 @@ impl QueryView {
     ///
     /// `not_found` if nothing of that name is recorded.
     pub fn holdings_to_resolve(&self, text: &str) -> Result<Vec<(EntryKey, Holding)>, Failure> {
-        let (name, version) = match text.split_once('@') {
-            Some((name, version)) => (name, Some(version)),
-            None => (text, None),
-        };
+        let Parts { name, version, .. } = Reference::split(text);
         let mut found = self.holdings_named(name);
         if found.is_empty() {
             return Err(Failure::new(
@@ -204,7 +209,7 @@ impl QueryView {
         releases
     }
 
-    fn current_name(&self, subject: &EntryKey) -> String {
+    fn current_name(&self, subject: &EntryKey) -> EntryName {
         self.name(&self.derived.resolve_subject(subject))
     }
 }
@@ -212,13 +217,14 @@ impl QueryView {
 /// Returns the message in `items` that reports the same event as `message`, adding it if necessary.
 fn find_or_add(items: &mut Vec<InboxItem>, message: InboxItem) -> &mut InboxItem {
     // An entry can have many recalls, but only one message about its block or withdrawal.
-    let is_same = |item: &InboxItem| match message.what {
+    let is_same = |item: &InboxItem| match message.what() {
         InboxKind::Recall => item.id == message.id,
-        what => item.what == what && item.reference == message.reference,
+        what => item.what() == what && item.reference == message.reference,
     };
     let index = items.iter().position(is_same).unwrap_or(items.len());
     match items.get_mut(index) {
-        Some(item) => item.what = message.what,
+        Some(item) if item.what() == InboxKind::RecallOther => item.event = message.event,
+        Some(_) => {}
         None => items.push(message),
     }
     &mut items[index]

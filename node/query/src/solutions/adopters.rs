@@ -1,6 +1,7 @@
 //! The `adopters` query: the counties that use an entry, according to what they have signed.
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{Adopter, AdoptionCounts, Costs, moment_of};
 use kreisnetz_api::{AdoptersData, AdoptersRequest, ApiResponse, ApiResult, CostSummary, Day};
 use kreisnetz_entries::release::Release;
@@ -22,7 +23,7 @@ impl QueryView {
         &self,
         request: &AdoptersRequest,
     ) -> Result<ApiResponse<AdoptersData>, Failure> {
-        let lang = request.lang.as_deref().unwrap_or("de");
+        let lang = request.lang.map(Language::tag).unwrap_or("de");
         let resolved = self.resolve_text(&request.reference, Scope::Browse)?;
         let (solution, reference, costs) = match self.state(&resolved)? {
             // The publisher of a withdrawn entry still needs to see its adopters.
@@ -104,6 +105,7 @@ impl QueryView {
             adoption_ref: found.reference(),
             updated: moment_of(known.row_updated_at(one.row)),
             stage: one.stage(),
+            is_document: self.adopts_document(&found.key()),
             since: None,
             recalled: false,
             version: None,

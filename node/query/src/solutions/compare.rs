@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use kreisnetz_api::FactValue::{Adoptions, Bool, Counties, Decimal, Json, Number, Term, Time};
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
     ApiResponse, ApiResult, CompareData, CompareKey, CompareRequest, CompareRow, FactValue,
@@ -64,7 +65,7 @@ impl QueryView {
         check_comparable(&found)?;
 
         let has_mirror = found.iter().any(|one| one.entry.mirror().is_some());
-        let lang = request.lang.as_deref();
+        let lang = request.lang.map(Language::tag);
         let mut columns = Vec::with_capacity(found.len());
         let mut items = Vec::with_capacity(found.len());
         for one in &found {
@@ -156,7 +157,7 @@ impl QueryView {
         let programmes = found
             .entry
             .funding()
-            .map(|programme| self.target_name(&programme));
+            .map(|programme| self.target_name(&programme).to_string());
         let land = found.known.county().map(|county| county.land());
 
         Ok(vec![
@@ -231,7 +232,10 @@ impl QueryView {
             (CompareKey::Title, Some(text(&item.title))),
             (CompareKey::Publisher, publisher.map(text)),
             (CompareKey::Vendor, vendor.map(text)),
-            (CompareKey::Kind, Some(FactValue::Kind(item.kind.clone()))),
+            (
+                CompareKey::Kind,
+                Some(FactValue::Kind(item.kind.to_string())),
+            ),
             (CompareKey::Type, asset_type),
             (CompareKey::Tasks, FactValue::list(tasks)),
             (
@@ -336,7 +340,7 @@ fn check_comparable(found: &[LiveEntry<'_>]) -> Result<(), Failure> {
     let names = |entries: &[&LiveEntry<'_>]| {
         entries
             .iter()
-            .map(|one| one.reference())
+            .map(|one| one.reference().to_string())
             .collect::<Vec<_>>()
     };
     let kinds: Vec<&str> = found.iter().map(|one| one.entry.kind_name()).collect();

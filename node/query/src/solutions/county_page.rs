@@ -1,6 +1,7 @@
 //! The `county` query: who a publisher is, and what it offers and uses.
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
     ApiResult, CountyData, CountyRequest, PublisherRequest, ShowData, ShowRequest,
 };
@@ -16,7 +17,7 @@ impl QueryView {
     pub fn county(&self, request: &CountyRequest) -> ApiResult<CountyData> {
         let known = self.any_publisher(&request.county)?;
         let id = known.identity.publisher();
-        let lang = request.lang.as_deref().unwrap_or("en");
+        let lang = request.lang.map(Language::tag).unwrap_or("en");
         let identity = self.describe_publisher(&PublisherRequest {
             county: request.county.clone(),
         })?;
@@ -27,7 +28,7 @@ impl QueryView {
 
         let mut response = self.respond(CountyData {
             identity: identity.data,
-            profile: self.county_profile(id, lang)?,
+            profile: self.county_profile(id, request.lang)?,
             inhabitants: self.inhabitants(known)?,
             offers: self.offers(id, request)?,
             uses: self.describe_uses(id, &used, lang)?,
@@ -37,7 +38,11 @@ impl QueryView {
         Ok(response)
     }
 
-    fn county_profile(&self, id: PublisherId, lang: &str) -> Result<Option<ShowData>, Failure> {
+    fn county_profile(
+        &self,
+        id: PublisherId,
+        lang: Option<Language>,
+    ) -> Result<Option<ShowData>, Failure> {
         let slug = Kind::County.name().parse().map_err(Failure::internal)?;
         let row = self.derived.model.row(&EntryKey::new(id, slug));
         let Some(row) =
@@ -46,7 +51,7 @@ impl QueryView {
             return Ok(None);
         };
         let request = ShowRequest {
-            lang: Some(lang.to_owned()),
+            lang,
             ..ShowRequest::default()
         };
         let found = self.live_entry(&row.subject)?;

@@ -84,7 +84,7 @@ pub(crate) fn messages(mut items: Vec<InboxItem>) -> Vec<InboxItem> {
     items.sort_by_key(|item| item.read);
     let mut queues: BTreeMap<_, Vec<(usize, InboxItem)>> = BTreeMap::new();
     for (position, item) in items.into_iter().enumerate() {
-        let urgency = item.what.needs_decision().then_some(item.what);
+        let urgency = item.what().needs_decision().then_some(item.what());
         let publisher = item
             .publisher
             .as_ref()

@@ -81,7 +81,7 @@ impl QueryView {
         let key = self.derived.resolve(adoption.about()?);
         let adopted = self.live_entry(&key).ok().flatten();
         let name = adopted.map_or_else(
-            || self.name(&key).into(),
+            || self.name(&key).as_str().into(),
             |adopted| title(&adopted.entry, language),
         );
         let provider = self.derived.publisher(&key.publisher).map_or_else(
@@ -132,7 +132,7 @@ impl QueryView {
         let updated = found.known.updated_at(found.leaf.rev(), Some(entry));
         kreisnetz_api::Entry {
             reference: found.reference(),
-            kind: entry.kind_name().to_owned(),
+            kind: entry.kind_name().into(),
             subtype: self.subtype(found).map(str::to_owned),
             title: self.title(found, lang),
             summary,
@@ -143,6 +143,7 @@ impl QueryView {
             publisher: self.membership.publisher(found.known),
             state: self.current_state(found),
             stage: entry.adoption().map(|adoption| adoption.stage()),
+            adopts_document: self.adopts_document(&found.key()),
             freshness: self.freshness(found, updated),
             silent_since: self.silent_since(found).map(moment_of),
             recalled: self.is_recalled(found),

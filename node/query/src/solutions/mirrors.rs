@@ -15,7 +15,7 @@ impl QueryView {
     /// Returns the references of up to `max` shown mirrors with the title `name`.
     pub(crate) fn mirrors_named(&self, name: &str, max: usize) -> Vec<String> {
         let mirrors = self.solutions().mirrors_named(name).take(max);
-        mirrors.map(|row| self.name(&row.subject)).collect()
+        mirrors.map(|row| self.name(&row.subject).into()).collect()
     }
 
     /// Returns the mirror that stands for the product which the adoption `subject` names.

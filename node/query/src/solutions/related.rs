@@ -6,7 +6,6 @@ use kreisnetz_api::Related;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::tree::Tree;
 use kreisnetz_entries::vocabulary::{AssetType, PAPER_ROLES};
 use kreisnetz_replica::LiveEntry;
 use kreisnetz_replica::derived::{Key, Row, Solution};
@@ -80,13 +79,13 @@ impl QueryView {
 
     fn describe_related(&self, found: &LiveEntry<'_>, lang: &str) -> Related {
         let entry = &found.entry;
-        let body = entry.body();
+        let offer = entry.offer();
         let roles = PAPER_ROLES
             .iter()
             .filter(|role| entry.files().any(|file| file.role() == Some(role)));
         Related {
             reference: found.reference(),
-            kind: entry.kind_name().to_owned(),
+            kind: entry.kind_name().into(),
             is_software: entry.asset().and_then(|asset| asset.asset_type())
                 == Some(AssetType::Software),
             is_joinable: entry.is_joinable(),
@@ -98,10 +97,8 @@ impl QueryView {
                 .asset()
                 .and_then(|asset| asset.licence())
                 .map(Into::into),
-            form: body.and_then(|body| body.text("form")).map(str::to_owned),
-            paid: body
-                .and_then(|body| body.get("paid"))
-                .and_then(Tree::as_bool),
+            form: offer.and_then(|offer| offer.form()).map(str::to_owned),
+            paid: offer.and_then(|offer| offer.paid()),
             text: None,
             files: entry.manifest().map_or(0, |manifest| manifest.files()),
         }

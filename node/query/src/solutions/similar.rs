@@ -65,7 +65,7 @@ impl QueryView {
         size: Option<CountySize>,
     ) -> SimilarCounty {
         let uses = self.uses_of(known.identity.publisher());
-        let mut adopted: Vec<String> = uses
+        let mut adopted: Vec<_> = uses
             .iter()
             .filter(|used| used.is_in_use())
             // A use without an entry appears only on its own county's page.

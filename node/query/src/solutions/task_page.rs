@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
     Adopter, ApiResult, PriceRange, TaskCount, TaskData, TaskRequest, TaskSection, TaskSectionKind,
@@ -226,7 +227,7 @@ impl QueryView {
                 msg!("error-not_found-task", task = %request.task),
             )
         })?;
-        let lang = request.lang.as_deref().unwrap_or("en");
+        let lang = request.lang.map(Language::tag).unwrap_or("en");
         let county = self.compared_county(request.like.as_deref())?;
         let limits = if request.all {
             Limits::ALL

@@ -5,9 +5,11 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
+use kreisnetz_api::InboxEvent;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{InboxItem, InboxKind, KnownSolution, TaskInfo, UntrustedText};
+use kreisnetz_api::{InboxItem, KnownSolution, TaskInfo, UntrustedText};
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::vocabulary::{AssetType, Stage, State};
 use kreisnetz_replica::LiveEntry;
@@ -16,6 +18,7 @@ use kreisnetz_search::Classifier;
 
 use crate::QueryView;
 use crate::solutions::fair_share::Shares;
+use crate::solutions::item::best_text;
 use crate::solutions::mirrors::mirror;
 use crate::solutions::usage::operator_names;
 
@@ -124,18 +127,17 @@ impl QueryView {
     /// this county uses or plans something.
     pub(crate) fn task_messages(
         &self,
-        tasks: &BTreeMap<&'static str, String>,
+        tasks: &BTreeMap<&'static str, EntryName>,
         lang: &str,
     ) -> Result<Vec<InboxItem>, Failure> {
         let mut items = Vec::new();
         for (task, ours) in tasks {
-            for (kind, what) in [
-                (Kind::Request, InboxKind::Request),
-                (Kind::Offer, InboxKind::Offer),
-            ] {
-                for found in self.open_for(task, |row| row.kind == Some(kind))? {
-                    items.push(self.entry_message(what, &found, ours, lang));
-                }
+            for found in self.open_for(task, |row| row.kind == Some(Kind::Request))? {
+                let text = best_text(found.entry.summary().or(found.entry.description()), lang);
+                items.push(self.entry_message(InboxEvent::Request { text }, &found, ours, lang));
+            }
+            for found in self.open_for(task, |row| row.kind == Some(Kind::Offer))? {
+                items.push(self.entry_message(InboxEvent::Offer, &found, ours, lang));
             }
         }
         Ok(items)

@@ -1,5 +1,6 @@
 //! The contact of an entry.
 
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{ApiResponse, ShowData, ShowRequest};
 use kreisnetz_testworld::entries::{county, kuubu};
 use kreisnetz_testworld::scenarios::contacts::association;
@@ -10,7 +11,7 @@ fn show(world: &World, reference: &str) -> ApiResponse<ShowData> {
         .view(3)
         .show(&ShowRequest {
             reference: reference.to_owned(),
-            lang: Some("de".to_owned()),
+            lang: Some(Language::German),
             diff: false,
         })
         .unwrap()

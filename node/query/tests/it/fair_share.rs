@@ -71,7 +71,7 @@ fn message_flood_does_not_hide_other_messages() {
     let inbox = |world: &World| {
         let response = world.view(9).inbox(&InboxRequest { lang: None });
         let mut items = response.unwrap().data.items;
-        items.retain(|item| item.what == InboxKind::Report);
+        items.retain(|item| item.what() == InboxKind::Report);
         items
     };
     let items = inbox(&world);

@@ -1,5 +1,7 @@
 //! The inbox: new versions, recalls, adopters and judgements.
 
+use kreisnetz_api::InboxEvent;
+use kreisnetz_api::UntrustedText;
 use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
@@ -19,7 +21,7 @@ fn inbox(world: &World, days: u64) -> Vec<InboxItem> {
     world
         .view(days)
         .inbox(&InboxRequest {
-            lang: Some("de".to_owned()),
+            lang: Some(Language::German),
         })
         .unwrap()
         .data
@@ -27,13 +29,13 @@ fn inbox(world: &World, days: u64) -> Vec<InboxItem> {
 }
 
 fn kinds(world: &World, days: u64) -> Vec<InboxKind> {
-    inbox(world, days).iter().map(|item| item.what).collect()
+    inbox(world, days).iter().map(|item| item.what()).collect()
 }
 
 fn diff(world: &World) -> Result<Vec<(String, String, String)>, ErrorCode> {
     let request = ShowRequest {
         reference: "uelzen/kuubu".to_owned(),
-        lang: Some("de".to_owned()),
+        lang: Some(Language::German),
         diff: true,
     };
     let data = world
@@ -59,6 +61,13 @@ fn adopted() -> World {
     world
 }
 
+pub(crate) fn offered_version(item: &kreisnetz_api::InboxItem) -> Option<UntrustedText> {
+    match &item.event {
+        InboxEvent::NewVersion { version_after, .. } => version_after.clone(),
+        _ => None,
+    }
+}
+
 #[test]
 fn inbox_reports_new_version_of_a_reused_entry() {
     let mut world = adopted();
@@ -67,14 +76,11 @@ fn inbox_reports_new_version_of_a_reused_entry() {
     world.publish(UELZEN, vec![kuubu("2.2.0")]);
     let items = inbox(&world, 3);
     assert_eq!(
-        (items.len(), items[0].what, items[0].reference.as_str()),
+        (items.len(), items[0].what(), items[0].reference.as_str()),
         (1, InboxKind::NewVersion, "uelzen/kuubu")
     );
     assert_eq!(
-        (
-            items[0].version_before.clone(),
-            items[0].version_after.clone()
-        ),
+        (items[0].version_before.clone(), offered_version(&items[0])),
         (Some("2.1.0".into()), Some("2.2.0".into()))
     );
     assert_eq!(
@@ -137,7 +143,7 @@ fn recall_notice_stays_visible_while_entry_is_used() {
     world.publish(UELZEN, vec![kuubu("2.2.0")]);
     world.recall(UELZEN, "kuubu");
     let items = inbox(&world, 3);
-    assert_eq!(items[0].what, InboxKind::Recall);
+    assert_eq!(items[0].what(), InboxKind::Recall);
     let shown = world
         .view(3)
         .show(&ShowRequest {
@@ -259,11 +265,16 @@ fn publisher_is_notified_of_reactions_to_its_entries() {
     );
     let adoption = inbox(&world, 3)
         .into_iter()
-        .find(|item| item.what == InboxKind::Adoption)
+        .find(|item| item.what() == InboxKind::Adoption)
         .unwrap();
     assert_eq!(
-        (adoption.about.as_deref(), adoption.stage),
-        (Some("uelzen/kuubu"), Some(Stage::Introduction))
+        (adoption.about.as_deref(), adoption.event.clone()),
+        (
+            Some("uelzen/kuubu"),
+            InboxEvent::Adoption {
+                stage: Stage::Introduction
+            }
+        )
     );
     let adopters = world
         .view(3)

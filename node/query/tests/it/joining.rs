@@ -60,7 +60,7 @@ fn inbox_shows_at_most_five_membership_requests() {
         world.store.put_identity(stranger.identity()).unwrap();
     }
     let items = inbox(&world).items;
-    let kinds: Vec<_> = items.iter().map(|item| item.what).collect();
+    let kinds: Vec<_> = items.iter().map(|item| item.what()).collect();
     assert_eq!(kinds, [InboxKind::VouchRequest; 5]);
     let ids = world.view(0).read_ids_after("all").unwrap();
     world.mark_read(&ids);

@@ -39,7 +39,7 @@ fn show(world: &World, reference: &str) -> ShowData {
 
 fn inbox(world: &World) -> Vec<InboxKind> {
     let inbox = world.view(9).inbox(&InboxRequest::default()).unwrap();
-    inbox.data.items.iter().map(|item| item.what).collect()
+    inbox.data.items.iter().map(|item| item.what()).collect()
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Mirrored products: what joins, and what a false claim cannot do.
 
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{SearchData, SearchRequest};
 use kreisnetz_testworld::entries::{adoption, asset, product, product_use};
 use kreisnetz_testworld::scenarios::products::{
@@ -13,7 +14,7 @@ use crate::output::{page_in, show};
 fn find(world: &World, words: &str, change: impl FnOnce(&mut SearchRequest)) -> SearchData {
     let mut request = SearchRequest {
         q: words.to_owned(),
-        lang: Some("de".to_owned()),
+        lang: Some(Language::German),
         ..SearchRequest::default()
     };
     change(&mut request);

@@ -22,7 +22,7 @@ fn show(
 ) -> Result<kreisnetz_api::ApiResponse<kreisnetz_api::ShowData>, Failure> {
     catalogs.show(&ShowRequest {
         reference: reference.to_owned(),
-        lang: Some("de".to_owned()),
+        lang: Some(Language::German),
         diff: false,
     })
 }

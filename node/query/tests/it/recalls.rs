@@ -3,6 +3,7 @@
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{InboxItem, InboxKind, InboxRequest, ShowRequest};
 use kreisnetz_entries::entry::EntryRef;
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_wording::recalls;
 use serde_json::json;
@@ -26,7 +27,7 @@ fn inbox(world: &World) -> Vec<InboxItem> {
 }
 
 fn kinds(world: &World) -> Vec<InboxKind> {
-    inbox(world).iter().map(|item| item.what).collect()
+    inbox(world).iter().map(|item| item.what()).collect()
 }
 
 fn show(world: &World, reference: &str) -> kreisnetz_api::ApiResult<kreisnetz_api::ShowData> {
@@ -47,7 +48,7 @@ fn typo_fix_is_not_reported_as_new_version() {
     assert_eq!(kinds(&world), []);
     world.publish(UELZEN, vec![kuubu("2.2.0")]);
     let first = inbox(&world).remove(0);
-    assert_eq!(first.what, InboxKind::NewVersion);
+    assert_eq!(first.what(), InboxKind::NewVersion);
     world.publish(UELZEN, vec![corrected("2.2.0")]);
     assert_eq!(inbox(&world)[0].id, first.id);
 }
@@ -94,7 +95,7 @@ fn recall_notice_is_shown_for_our_dependent_service() {
     assert_eq!(kinds(&world), [InboxKind::Recall]);
 
     let item = &super::output::show(&world, "coesfeld/portal");
-    assert_eq!(item.entry.kind, "service");
+    assert_eq!(item.entry.kind, Kind::Service);
     let (text, _) = recalls::beside_entry(Language::German, item)
         .next()
         .unwrap();
@@ -145,7 +146,7 @@ fn recall_cancellation_notice_has_a_stable_id() {
     let id = |world: &World| {
         let mut items = inbox(world).into_iter();
         items
-            .find(|item| item.what == InboxKind::AllClear)
+            .find(|item| item.what() == InboxKind::AllClear)
             .unwrap()
             .id
     };

@@ -93,7 +93,7 @@ fn recovery_preserves_message_ids() {
     world.publish(UELZEN, vec![kuubu("2.2.0"), adopted("c", &own)]);
     world.withdraw(UELZEN, "alt", "replaced");
     let before = inbox(&world);
-    let kinds: Vec<_> = before.iter().map(|item| item.what).collect();
+    let kinds: Vec<_> = before.iter().map(|item| item.what()).collect();
     assert_eq!(
         kinds,
         [

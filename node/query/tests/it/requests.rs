@@ -1,5 +1,6 @@
 //! Questions and their answers, and the record of a search.
 
+use kreisnetz_api::InboxEvent;
 use kreisnetz_api::{InboxKind, InboxRequest};
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::tree::Tree;
@@ -48,7 +49,7 @@ fn unread(world: &World, days: u64) -> Vec<(InboxKind, String)> {
         .items;
     items
         .into_iter()
-        .map(|item| (item.what, item.reference))
+        .map(|item| (item.what(), item.reference.to_string()))
         .collect()
 }
 
@@ -150,11 +151,11 @@ fn other_recent_questions_share_one_message() {
 
     let mut inbox = world.view(9).inbox(&InboxRequest::default()).unwrap().data;
     assert_eq!(inbox.unread, 1);
-    inbox.items[0].questions.sort();
-    assert_eq!(
-        inbox.items[0].questions,
-        ["luechow-dannenberg/frage", "uelzen/frage"]
-    );
+    let InboxEvent::Questions { questions, .. } = &mut inbox.items[0].event else {
+        panic!("{inbox:?}")
+    };
+    questions.sort();
+    assert_eq!(*questions, ["luechow-dannenberg/frage", "uelzen/frage"]);
     let page = page_in("de", &world, 9, "/new");
     assert!(page.contains("2 offene Fragen"), "{page}");
     assert!(page.contains(&format!("{CALENDAR} (Uelzen)")), "{page}");

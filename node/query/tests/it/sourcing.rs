@@ -1,6 +1,7 @@
 //! Providers, offers, papers and notes beside a solution.
 
 use kreisnetz_api::{AdoptionsRequest, ShowData, ShowRequest};
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_testworld::entries::kuubu;
 use kreisnetz_testworld::scenarios::sourcing::{
     DETAILS, PRODUCT, offer, paper, product_use, product_world, with_ref,
@@ -23,7 +24,7 @@ fn offers(data: &ShowData) -> Vec<&str> {
     let offers = data
         .related_list
         .iter()
-        .filter(|related| related.kind == "offer");
+        .filter(|related| related.kind == Kind::Offer);
     offers.map(|offer| offer.reference.as_str()).collect()
 }
 
@@ -31,7 +32,7 @@ fn papers(data: &ShowData) -> Vec<&str> {
     let papers = data
         .related_list
         .iter()
-        .filter(|related| related.kind == "asset");
+        .filter(|related| related.kind == Kind::Asset);
     papers.map(|paper| paper.reference.as_str()).collect()
 }
 

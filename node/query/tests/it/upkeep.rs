@@ -50,10 +50,10 @@ fn failing_checks(world: &World, day: u64) -> Vec<String> {
 fn assert_notice_everywhere(world: &World, day: u64, what: InboxKind, words: &str) {
     let items = inbox(world, day);
     assert_eq!(
-        items.iter().map(|item| item.what).collect::<Vec<_>>(),
+        items.iter().map(|item| item.what()).collect::<Vec<_>>(),
         [what]
     );
-    assert_eq!(items[0].other_users, [MAILBOX.into()]);
+    assert_eq!(items[0].event.other_users().unwrap(), [MAILBOX.into()]);
     let catalogs = world.view(day);
     let adoptions = catalogs
         .adoptions(&AdoptionsRequest::default())
@@ -61,7 +61,7 @@ fn assert_notice_everywhere(world: &World, day: u64, what: InboxKind, words: &st
         .data
         .items;
     assert_eq!(
-        (adoptions[0].notices[0].what, adoptions[0].newer),
+        (adoptions[0].notices[0].what(), adoptions[0].newer),
         (what, false)
     );
     assert_eq!(failing_checks(world, day), ["support_ending"]);
@@ -97,7 +97,7 @@ fn inbox_reports_edits_that_keep_the_version_number() {
     );
     let items = inbox(&world, 3);
     assert_eq!(
-        (items[0].what, &items[0].version_after),
+        (items[0].what(), &crate::inbox::offered_version(&items[0])),
         (InboxKind::Revised, &None)
     );
 }

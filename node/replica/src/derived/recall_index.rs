@@ -37,7 +37,7 @@ impl Recall {
             versions: view.versions().into_iter().map(str::to_owned).collect(),
             digests: view.digests(),
             modified: entry.modified(),
-            is_about_theft: entry.body()?.map("reason")?.text("de") == Some(THEFT_REASON),
+            is_about_theft: view.reason()?.get("de") == Some(THEFT_REASON),
             is_cleared: view.all_clear().is_some(),
         })
     }

@@ -6,6 +6,7 @@ use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::EntryKey;
+use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::text::slugify;
 use kreisnetz_identity::PublisherId;
 
@@ -61,7 +62,7 @@ impl Snapshot {
 
     pub(crate) fn add_suggestions(&self, input: &str, failure: Failure) -> Failure {
         let similar = self.similar_entries(input);
-        let suggestions: Vec<String> = similar.iter().map(|key| self.name(key)).collect();
+        let suggestions: Vec<String> = similar.iter().map(|key| self.name(key).into()).collect();
         failure
             .with_suggestions(suggestions.clone())
             .with_cause(Cause::UnknownEntry {
@@ -77,6 +78,7 @@ impl Snapshot {
             return Vec::new();
         };
 
+        let county = county.as_deref();
         let named = self.nearest_publisher(county.unwrap_or(&query));
         let mut publishers: Vec<_> = self
             .derived
@@ -173,16 +175,12 @@ fn drop_noise(found: &mut Vec<Candidate>) {
     }
 }
 
-/// Splits a possibly malformed reference into county and slug.
-fn split_reference(input: &str) -> Option<(Option<&str>, String)> {
-    let name = input
-        .split('@')
-        .next()
-        .filter(|name| name.len() <= INPUT_BYTES_MAX)?;
-    Some(match name.split_once(['/', '\\', ':']) {
-        Some((county, slug)) => (Some(county.trim()), slugify(slug)),
-        None => (None, slugify(name)),
-    })
+/// Returns the county and the slug of a possibly malformed reference.
+fn split_reference(input: &str) -> Option<(Option<String>, String)> {
+    let corrected = input.replace(['\\', ':'], "/");
+    let parts = Reference::split(&corrected);
+    let county = parts.publisher.map(|county| county.trim().to_owned());
+    (parts.name.len() <= INPUT_BYTES_MAX).then(|| (county, slugify(parts.slug)))
 }
 
 fn similarity(query: &str, slug: &str) -> Option<Similarity> {

@@ -105,7 +105,7 @@ fn neutral_terms(entry: &Entry) -> Vec<String> {
     let names = [
         product.and_then(|product| product.vendor),
         adoption.and_then(|adoption| adoption.provider()),
-        entry.body().and_then(|body| body.text("funder")),
+        entry.programme().and_then(|programme| programme.funder()),
     ];
     let terms = names.into_iter().flatten().chain(entry.keywords());
     slug.into_iter().chain(terms.map(str::to_owned)).collect()

@@ -6,6 +6,7 @@ use kreisnetz_catalog::{BLOCKED_REASON, Content, Head, Leaf};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::{Entry, SanitisedEntry, Status};
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::reference::Pin;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::{Digest, Verified};
@@ -52,8 +53,8 @@ impl LiveEntry<'_> {
     }
 
     /// Returns the entry's name, `county/slug`.
-    pub fn reference(&self) -> String {
-        format!("{}/{}", self.known.slug(), self.leaf.slug())
+    pub fn reference(&self) -> EntryName {
+        EntryName::new(&self.known.slug(), self.leaf.slug())
     }
 
     pub fn is_adoption(&self) -> bool {
@@ -165,8 +166,18 @@ impl Snapshot {
     }
 
     /// Returns the name by which users know an entry, `county/slug`.
-    pub fn name(&self, key: &EntryKey) -> String {
-        format!("{}/{}", self.derived.slug_of(&key.publisher), key.slug)
+    pub fn name(&self, key: &EntryKey) -> EntryName {
+        EntryName::new(&self.derived.slug_of(&key.publisher), &key.slug)
+    }
+
+    /// Whether the entry `key` is the adoption of a document.
+    pub fn adopts_document(&self, key: &EntryKey) -> bool {
+        let adopted = self
+            .derived
+            .model
+            .row(key)
+            .and_then(|row| self.derived.adopted_by(row));
+        adopted.is_some_and(|adopted| self.solutions().of_entry(adopted).is_document())
     }
 
     /// Fails if the entry is blocked, and says by whom.

@@ -265,7 +265,7 @@ impl Snapshot {
                 failure.with_message(message)
             }
             ResolveError::Ambiguous(keys) => {
-                let names: Vec<String> = keys.iter().map(|key| self.name(key)).collect();
+                let names: Vec<String> = keys.iter().map(|key| self.name(key).into()).collect();
                 naming_failure(
                     text,
                     NamingError::Ambiguous {
@@ -291,7 +291,7 @@ impl Snapshot {
         if resolved.scope == Scope::Own {
             let mut similar = self.similar_entries(&name);
             similar.retain(|key| key.publisher == self.own_id());
-            let names: Vec<String> = similar.iter().map(|key| self.name(key)).collect();
+            let names: Vec<String> = similar.iter().map(|key| self.name(key).into()).collect();
             return Failure::new(ErrorCode::NotFound, message).with_suggestions(names);
         }
 

@@ -7,6 +7,7 @@ use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{LeavesRequest, OverviewRequest};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::county;
+use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::schema::{self, Listing};
 use kreisnetz_entries::text::slugify;
 
@@ -242,14 +243,14 @@ fn query_flags(process: &Process<'_>) -> Option<Global> {
 }
 
 async fn read(session: &Session<'_>, what: Stored, typed: &str) -> Result<Vec<String>, Failure> {
-    let suffix = match (what, typed.split_once('/')) {
+    let suffix = match (what, Reference::split(typed).publisher) {
         (Stored::Own, _) => {
             let own = entries(session, "self").await?.into_iter();
             return Ok(own
-                .map(|reference| reference.replace("self/", ""))
+                .map(|reference| Reference::split(&reference).slug.to_owned())
                 .collect());
         }
-        (Stored::References, Some((county, _))) => return entries(session, county).await,
+        (Stored::References, Some(county)) => return entries(session, county).await,
         (Stored::References, None) => "/",
         (Stored::Members, _) => "",
     };

@@ -72,7 +72,7 @@ fn list_facts(data: &CountyData, all: bool, screen: &Screen) -> Vec<Fact> {
         (msg!("view-plans"), &data.planned),
     ] {
         let listed = uses.items.iter().take(limit);
-        let mut names: Vec<_> = listed.map(|used| used.reference.clone()).collect();
+        let mut names: Vec<_> = listed.map(|used| used.reference.to_string()).collect();
         let omitted = uses.total.saturating_sub(names.len() as u64);
         if omitted > 0 {
             let more = if all {

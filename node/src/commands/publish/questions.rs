@@ -11,6 +11,7 @@ use kreisnetz_authoring::share::fields::{
     apply_stated, fields_of, is_software, objections, set_main_task, set_text, text_of,
 };
 use kreisnetz_authoring::share::{Evidence, Share};
+use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::schema::{Level, licence};
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::text::{normalise, slugify};
@@ -504,7 +505,7 @@ fn follow_title(guessed: &mut Table, title: &str) {
 fn by_slug<'a>(assets: &'a [DraftText], slug: &str) -> Result<&'a DraftText, Failure> {
     let found = assets
         .iter()
-        .find(|asset| asset.slug.as_deref() == slug.rsplit('/').next());
+        .find(|asset| asset.slug.as_deref() == Some(Reference::split(slug).slug));
     found.ok_or_else(|| {
         Failure::new(
             ErrorCode::NotFound,

@@ -63,7 +63,11 @@ pub(super) fn heading(data: &ShowData, screen: &Screen) -> String {
     for warning in entry::warnings(language, data) {
         text += &hanging(screen, &screen.mark(Mark::Warning), 2, &warning, None);
     }
-    let warned: BTreeSet<_> = data.unresolved.iter().map(|item| &item.reference).collect();
+    let warned: BTreeSet<_> = data
+        .unresolved
+        .iter()
+        .map(|item| item.reference.as_str())
+        .collect();
     for reference in warned {
         let steps = command(screen, msg!("recall-steps", ref = reference));
         text += &textwrap::indent(&steps, "  ");
@@ -98,7 +102,7 @@ pub(super) fn render_facts(screen: &Screen, items: &[wording::Fact]) -> String {
 }
 
 fn is_question(data: &ShowData) -> bool {
-    data.entry.kind == Kind::Request.name()
+    data.entry.kind == Kind::Request
 }
 
 fn rows(language: Language, data: &ShowData, all: bool) -> Vec<Row> {
@@ -122,11 +126,11 @@ fn rows(language: Language, data: &ShowData, all: bool) -> Vec<Row> {
 
 fn answer_row(language: Language, answer: &Related) -> Row {
     Row {
-        reference: answer.reference.clone(),
+        reference: answer.reference.to_string(),
         title: line(&answer.title),
         sort: language.say(msg!("row-answer", files = answer.files)),
         texts: answer.text.iter().map(line).collect(),
-        details: vec![answer.reference.clone()],
+        details: vec![answer.reference.to_string()],
         ..Row::default()
     }
 }
@@ -138,12 +142,12 @@ fn report_row(language: Language, report: &ReportInfo, all: bool) -> Row {
     }
     texts.extend(findings::omitted(language, report));
 
-    let mut details = vec![report.reference.clone()];
+    let mut details = vec![report.reference.to_string()];
     if let Some(value) = &report.recommendation {
         details.push(labels::inline(&RECOMMENDATION, language, value));
     }
     Row {
-        reference: report.reference.clone(),
+        reference: report.reference.to_string(),
         title: line(&report.title),
         sort: findings::origin(language, report),
         texts,

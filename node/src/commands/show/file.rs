@@ -70,7 +70,7 @@ pub(super) async fn run(
     let warnings = warnings(&fetched);
     if !dry_run {
         let request = FileRequest {
-            reference: fetched.reference.clone(),
+            reference: fetched.reference.to_string(),
             entry: fetched.entry.clone(),
             manifest: fetched.manifest.clone(),
             despite_recall: args.despite_recall,

@@ -63,7 +63,7 @@ fn other_recalls(data: &ShowData, screen: &Screen) -> String {
     let mut text = String::new();
     for recall in &data.other_recalls {
         let mut warnings = data.unresolved.iter();
-        if !warnings.any(|item| item.recall.as_ref() == Some(recall)) {
+        if !warnings.any(|item| item.event.recall() == Some(recall)) {
             let sentence = recalls::text(screen.language, recall);
             text += &hanging(screen, &screen.mark(Mark::Warning), 2, &sentence, None);
         }

@@ -130,7 +130,7 @@ fn terminal_json_and_page_agree_on_every_task() {
             sections.extend(
                 section
                     .entries()
-                    .map(|entry| (entry.reference.clone(), section.what)),
+                    .map(|entry| (entry.reference.to_string(), section.what)),
             );
         }
     }
@@ -163,7 +163,7 @@ fn terminal_json_and_page_agree_on_every_county() {
             county: publisher.id,
             limit: Some(1_000),
             offset: 0,
-            lang: Some("de".to_owned()),
+            lang: Some(Language::German),
         };
         let data = through_json(&view.county(&request).unwrap().data);
         let terminal = county::render(&data, true, Window::default(), &screen(300));
@@ -180,10 +180,10 @@ fn terminal_json_and_page_agree_on_every_county() {
             let (section, _) = below.split_once("</section>").unwrap_or_default();
             assert_eq!(section.matches("<a").count() as u64, uses.total);
             for used in &uses.items {
-                assert!(section.contains(&used.reference), "{used:?}");
+                assert!(section.contains(used.reference.as_str()), "{used:?}");
                 assert_in_order(
                     &terminal.text,
-                    &[Language::German.say(&label), used.reference.clone()],
+                    &[Language::German.say(&label), used.reference.to_string()],
                 );
             }
         }
@@ -216,7 +216,7 @@ fn terminal_json_and_page_agree_on_the_lists() {
         node: None,
     };
     let plain = SearchRequest {
-        lang: Some("de".to_owned()),
+        lang: Some(Language::German),
         ..SearchRequest::default()
     };
 
@@ -267,7 +267,7 @@ fn assert_same_rows(hits: &[SearchHit], terminal: &Page, html: &str) {
 
     let mut parts = Vec::new();
     for hit in hits {
-        parts.push(hit.entry.reference.clone());
+        parts.push(hit.entry.reference.to_string());
         if let Some(price) = &hit.usage.costs.year {
             parts.push(costs::figure(Language::German, price).0);
         }
@@ -292,7 +292,7 @@ fn request(task: &str) -> TaskRequest {
         task: task.to_owned(),
         all: false,
         like: None,
-        lang: Some("de".to_owned()),
+        lang: Some(Language::German),
     }
 }
 

@@ -1,10 +1,12 @@
 use std::collections::BTreeMap;
 
 use insta::assert_snapshot;
+use kreisnetz_api::InboxEvent;
+use kreisnetz_api::InboxRef;
 use kreisnetz_api::i18n::{Language, SuggestedCommand};
 use kreisnetz_api::{
-    ApiResponse, CompareData, FactValue, FileCounts, InboxData, InboxItem, InboxKind,
-    MembershipBasis, SearchData, SearchHit, SearchRequest, ShowData, SigningHead, UntrustedText,
+    ApiResponse, CompareData, FactValue, FileCounts, InboxData, InboxItem, MembershipBasis,
+    SearchData, SearchHit, SearchRequest, ShowData, SigningHead, UntrustedText,
 };
 use kreisnetz_entries::vocabulary::State;
 use kreisnetz_entries::vocabulary::TOPIC;
@@ -252,7 +254,7 @@ fn long_reference_is_not_truncated() {
     let mut results = search_response();
     let reference =
         "muehldorf-am-inn/a-very-long-slug-that-somebody-chose-for-a-guide-of-volunteers";
-    results.data.items[0].entry.reference = reference.into();
+    results.data.items[0].entry.reference = reference.parse().unwrap();
     assert!(hits(&results, &screen(Language::German)).contains(reference));
 }
 
@@ -317,34 +319,19 @@ fn strips_and_reports_control_characters() {
     );
 }
 
-fn message(what: InboxKind, id: &str, reference: &str) -> InboxItem {
+fn message(event: InboxEvent, id: &str, reference: &str) -> InboxItem {
     InboxItem {
         id: id.into(),
-        what,
-        charter: None,
-        reference: reference.into(),
-        about: Some("luechow-dannenberg/nachnutzung-kuubu".into()),
+        event,
+        reference: InboxRef::Entry(reference.parse().unwrap()),
+        about: Some("luechow-dannenberg/nachnutzung-kuubu".parse().unwrap()),
         publisher: None,
         at: super::moment("2026-11-20T13:00:00Z"),
         title: Some("kuubu".into()),
         version_before: Some("2.1.0".into()),
-        version_after: None,
-        release_notes: None,
-        recall: None,
         unresolved: None,
         about_title: None,
         contact: None,
-        successor: None,
-        text: None,
-        questions: Vec::new(),
-        stage: None,
-        withdrawal_reason: None,
-        last_day: None,
-        blocked_by: None,
-        check_digits: None,
-        charter_version: None,
-        other_users: Vec::new(),
-        problems: Vec::new(),
         more: 0,
         read: false,
         next: SuggestedCommand::new(["show", reference]),
@@ -353,11 +340,16 @@ fn message(what: InboxKind, id: &str, reference: &str) -> InboxItem {
 
 #[test]
 fn renders_inbox_for_terminal_and_pipe() {
-    let recall = message(InboxKind::Recall, "0a1b2c3d", "uelzen/kuubu");
-    let version = InboxItem {
+    let recall = message(
+        InboxEvent::Recall { recall: None },
+        "0a1b2c3d",
+        "uelzen/kuubu",
+    );
+    let event = InboxEvent::NewVersion {
         version_after: Some("2.2.0".into()),
-        ..message(InboxKind::NewVersion, "4e5f6071", "coesfeld/landraeume")
+        release_notes: None,
     };
+    let version = message(event, "4e5f6071", "coesfeld/landraeume");
     let data = wrap_response(InboxData {
         items: vec![recall, version],
         unread: 2,

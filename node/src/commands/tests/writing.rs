@@ -17,7 +17,7 @@ fn plan() -> ApiResponse<PublishData> {
     };
     let change = |op, slug: &str, kind: &str, before: Option<&str>, after: &str, bytes| Change {
         op,
-        reference: format!("uelzen/{slug}"),
+        reference: format!("uelzen/{slug}").parse().unwrap(),
         kind: kind.into(),
         fields: kreisnetz_api::Difference::between(&version(before), &version(Some(after))),
         bytes,
@@ -95,7 +95,7 @@ fn adoption() -> ApiResponse<AdoptData> {
             ..plan().data
         },
         product: None,
-        reference: "uelzen/kuubu".into(),
+        reference: "uelzen/kuubu".parse().unwrap(),
         version: Some("2.4.0".into()),
         version_public: false,
 
@@ -104,7 +104,7 @@ fn adoption() -> ApiResponse<AdoptData> {
 
         stage: Stage::Introduction,
         is_document: false,
-        adoption_ref: "luechow-dannenberg/nachnutzung-kuubu".into(),
+        adoption_ref: "luechow-dannenberg/nachnutzung-kuubu".parse().unwrap(),
 
         files: vec![file],
         total_bytes: 148_000_000,

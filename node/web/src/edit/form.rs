@@ -7,6 +7,7 @@ use kreisnetz_api::i18n::{Label, msg};
 use kreisnetz_api::{ProblemLevel, ShowData};
 use kreisnetz_authoring::form_values::rows;
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::schema;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_wording::solution;
@@ -83,7 +84,7 @@ pub(super) fn blank(
         }
         (Action::Change { .. }, Some(Kind::Adoption)) => {
             if let Some(about) = proposal.values.get("about") {
-                let about = about.split('@').next().unwrap_or_default();
+                let about = Reference::split(about).name;
                 return Ok(Outcome::SeeOther(ui.href("/edit/use", [("ref", about)])));
             }
         }
@@ -239,7 +240,7 @@ pub(super) fn page(
 
 /// Returns the reference of the question that `proposal` answers, without a version.
 fn answered_question(proposal: &Proposal) -> Option<&str> {
-    proposal.values.get("about[0]")?.split('@').next()
+    Some(Reference::split(proposal.values.get("about[0]")?).name)
 }
 
 /// Whether `action` reports the use of a document.
@@ -303,7 +304,7 @@ fn is_recalled(data: &ShowData) -> bool {
 fn subject_link(ui: &Ui<'_>, data: &ShowData) -> Link {
     let entry = &data.entry;
     // The title of a profile is the name of its publisher.
-    let text = if entry.kind == Kind::County.name() {
+    let text = if entry.kind == Kind::County {
         line(&entry.title)
     } else {
         solution::with_maker(&entry.title, entry.maker())

@@ -130,8 +130,8 @@ fn other_kinds(ui: &Ui<'_>, class: Class) -> Vec<Link> {
 fn published_link(ui: &Ui<'_>, reference: &str) -> Option<Link> {
     let link = ui.entry_link(reference)?;
     let data = ui.show(reference).ok()?.data;
-    match data.entry.kind.parse::<Kind>() {
-        Ok(Kind::Recall) => ui.entry_link(data.body.get("about")?["ref"].as_str()?),
+    match data.entry.kind.known() {
+        Some(Kind::Recall) => ui.entry_link(&data.about()?),
         _ => Some(link),
     }
 }

@@ -59,7 +59,7 @@ fn refer_to(ui: &Ui<'_>, kind: Kind, reference: &str, values: &mut Values) {
 /// Names what we use for the tasks of the question `reference`, if anything.
 fn own_solutions(ui: &Ui<'_>, reference: &str) -> Option<String> {
     let question = ui.show(reference).ok()?.data.entry;
-    if question.kind != Kind::Request.name() {
+    if question.kind != Kind::Request {
         return None;
     }
 
@@ -69,7 +69,7 @@ fn own_solutions(ui: &Ui<'_>, reference: &str) -> Option<String> {
             task,
             all: false,
             like: None,
-            lang: Some(Language::German.tag().to_owned()),
+            lang: Some(Language::German),
         };
         let Ok(response) = ui.source.task(&request) else {
             continue;

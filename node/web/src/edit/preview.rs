@@ -5,6 +5,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, Value, instant, msg};
 use kreisnetz_api::{Operation, ProblemLevel, encode_path, terminal};
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::schema::Field;
 use kreisnetz_wording::labels;
 use kreisnetz_wording::text::{capitalize, join_nonempty};
@@ -136,7 +137,11 @@ fn approve(editor: &Editor<'_>, id: &str, digest: &str) -> Result<String, Failur
 /// Returns the URL of the page that confirms the decision `done`, which has published `entries`.
 pub(super) fn confirmation_href(ui: &Ui<'_>, done: Done, entries: &[String]) -> String {
     // A county's first publication also includes its profile and its addresses.
-    let is_automatic = |entry: &str| entry.ends_with("/county") || entry.ends_with("/node");
+    let is_automatic = |entry: &str| {
+        [Kind::County, Kind::Node]
+            .map(Kind::name)
+            .contains(&Reference::split(entry).slug)
+    };
     let shown: Vec<_> = entries
         .iter()
         .filter(|entry| entries.len() == 1 || !is_automatic(entry))
@@ -146,7 +151,7 @@ pub(super) fn confirmation_href(ui: &Ui<'_>, done: Done, entries: &[String]) -> 
         Done::Created | Done::Released | Done::Reported => true,
         Done::Published => ui
             .show(entry)
-            .is_ok_and(|response| response.data.entry.kind != Kind::Recall.name()),
+            .is_ok_and(|response| response.data.entry.kind != Kind::Recall),
         Done::Recalled | Done::Withdrawn | Done::Discarded => false,
     };
     if let [entry] = shown[..]
@@ -345,9 +350,7 @@ fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
             None => labels::missing_licence(ui.language, &entry),
         };
         facts.push(Detail::new(ui.say(msg!("label-licence")), licence));
-        if entry.kind == Kind::Asset.name()
-            && entry.version.is_none()
-            && preview.version_in_use.is_none()
+        if entry.kind == Kind::Asset && entry.version.is_none() && preview.version_in_use.is_none()
         {
             facts.push(version_fact(ui, None));
         }
@@ -369,7 +372,7 @@ fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
 
 /// Names an asset's licence and version, also if they are missing or have not changed.
 fn release_facts(ui: &Ui<'_>, change: &EntryChange) -> Vec<Detail> {
-    if change.kind != Kind::Asset.name() || change.op == Operation::Withdraw {
+    if change.kind != Kind::Asset || change.op == Operation::Withdraw {
         return Vec::new();
     }
     let licence = match change.values_after.get("licence") {
@@ -389,7 +392,7 @@ fn version_fact(ui: &Ui<'_>, version: Option<String>) -> Detail {
 
 fn describe_change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Change {
     let action = &proposal.summary.action;
-    let is_use = matches!(action, Action::Use { .. }) && change.kind == Kind::Adoption.name();
+    let is_use = matches!(action, Action::Use { .. }) && change.kind == Kind::Adoption;
     let form = if is_use && form::is_reuse(ui, action) {
         REUSE
     } else {

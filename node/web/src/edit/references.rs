@@ -58,7 +58,7 @@ pub(super) fn search(ui: &Ui<'_>, targets: Targets, words: &str) -> Vec<(String,
             ", ",
         );
         let label = format!("{} ({note})", line(&entry.title));
-        (entry.reference, label)
+        (entry.reference.to_string(), label)
     });
     choices.collect()
 }

@@ -135,7 +135,7 @@ fn source_note(ui: &Ui<'_>, item: &Entry) -> String {
 fn column_heading(ui: &Ui<'_>, item: &Entry) -> Cell {
     // A programme is only listed by its publisher, which the sources name.
     let is_third_party = kreisnetz_entries::schema::all()
-        .any(|schema| schema.third_party && item.kind == schema.name);
+        .any(|schema| schema.third_party && item.kind.as_str() == schema.name);
     let publisher = if is_third_party {
         None
     } else {

@@ -6,17 +6,16 @@ mod first_screen;
 mod readme;
 mod usage;
 
-use std::collections::BTreeMap;
-
 use askama::Template;
+use kreisnetz_api::InboxEvent;
+use kreisnetz_api::WarningKind;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Label, Message, msg};
-use kreisnetz_api::{ApiResponse, Entry, InboxKind, ReportInfo, ShowData, Warning};
-use kreisnetz_api::{WarningKind, terminal};
+use kreisnetz_api::{ApiResponse, Entry, ReportInfo, ShowData, Warning};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task::{self, TASKS_MAX};
 use kreisnetz_entries::text::shorten;
-use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_entries::vocabulary::AssetType;
 use kreisnetz_wording::entry::age_warnings;
 use kreisnetz_wording::recalls;
 use kreisnetz_wording::sourcing::ANSWER_CHARS_MAX;
@@ -140,15 +139,15 @@ struct Finding {
 impl Page<'_> {
     /// Returns `None` for a kind that a later version has added.
     fn known_kind(&self) -> Option<Kind> {
-        self.data.entry.kind.parse().ok()
+        self.data.entry.kind.known()
     }
 
     /// Returns the entry's type in the vocabulary of schema.org.
     fn schema_type(&self) -> &'static str {
-        let subtype = self.data.body.get("type").and_then(|term| term.as_str());
+        let subtype = self.data.entry.asset_type();
         match (self.known_kind(), subtype) {
-            (Some(Kind::Asset), Some("software")) => "SoftwareApplication",
-            (Some(Kind::Asset), Some("dataset")) => "Dataset",
+            (Some(Kind::Asset), Some(AssetType::Software)) => "SoftwareApplication",
+            (Some(Kind::Asset), Some(AssetType::Dataset)) => "Dataset",
             (Some(Kind::Service), _) => "GovernmentService",
             (Some(Kind::Report), _) => "Report",
             _ => "CreativeWork",
@@ -198,7 +197,10 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
     let download = files_summary.as_ref().and(files.download());
     let links = links(ui, data);
     let steps = steps(ui, data, download, links.first());
-    let (grave_actions, writing_actions) = actions::own(ui, data).into_iter().partition(is_grave);
+    let actions::OwnActions {
+        editing: writing_actions,
+        destructive: grave_actions,
+    } = actions::own(ui, data);
 
     Response::html(&Page {
         ui,
@@ -244,11 +246,7 @@ fn meta(ui: &Ui<'_>, data: &ShowData, warnings: &[Warning]) -> Vec<String> {
     if let Some(version) = &entry.version {
         meta.push(ui.say(msg!("web-version", value = version)));
     }
-    if entry.stage == Some(Stage::Operation) && is_about_document(ui, data) {
-        meta.push(ui.say(msg!("web-reused")));
-    } else {
-        meta.extend(wording::entry::state(language, entry));
-    }
+    meta.extend(wording::entry::state(language, entry));
     // Otherwise the figure of the users has this.
     if entry.adopters.in_use == 0 {
         meta.push(wording::adopters::other_counts(language, entry.adopters));
@@ -263,22 +261,6 @@ fn meta(ui: &Ui<'_>, data: &ShowData, warnings: &[Warning]) -> Vec<String> {
     }
     meta.retain(|fact| !fact.is_empty());
     meta
-}
-
-fn is_about_document(ui: &Ui<'_>, adoption: &ShowData) -> bool {
-    let about = adoption.body.get("about");
-    let subject = about.and_then(|about| ui.show_if_stored(about["ref"].as_str()?));
-    subject.is_some_and(|subject| subject.entry.is_document())
-}
-
-/// Whether `action` recalls or withdraws the entry.
-fn is_grave(action: &Link) -> bool {
-    let path = action.href.split('?').next().unwrap_or_default();
-    let Some((_, slug_and_form)) = path.split_once("/edit/entries/") else {
-        return false;
-    };
-    // Without a form, this is the slug alone, which can be `recall` too.
-    slug_and_form.ends_with("/recall") || slug_and_form.ends_with("/withdraw")
 }
 
 fn notices(ui: &Ui<'_>, response: &ApiResponse<ShowData>) -> Vec<Notice> {
@@ -328,10 +310,13 @@ fn warning_notice(ui: &Ui<'_>, warning: &Warning) -> Option<Notice> {
 
 /// Points to the news if they announce a new version of `entry`.
 fn new_version_notice(ui: &Ui<'_>, entry: &Entry) -> Option<Notice> {
-    let mut news = ui.overview.news.iter();
-    let item =
-        news.find(|item| item.what == InboxKind::NewVersion && item.reference == entry.reference)?;
-    let text = match (&item.version_before, &item.version_after) {
+    let versions = ui.overview.news.iter().find_map(|item| match &item.event {
+        InboxEvent::NewVersion { version_after, .. } if item.reference == entry.reference => {
+            Some((&item.version_before, version_after))
+        }
+        _ => None,
+    })?;
+    let text = match versions {
         (Some(before), Some(after)) if before != after => {
             ui.say(msg!("web-newer-version", before, after))
         }
@@ -347,38 +332,46 @@ fn runs_on_notice(ui: &Ui<'_>, data: &ShowData) -> Option<Notice> {
     if data.entry.is_joinable() {
         return None;
     }
-    let uses = data.body.get("uses")?;
-    let asset = ui.entry_link(uses[0]["ref"].as_str()?)?;
+    let asset = ui.entry_link(&data.runs_on()?)?;
     Some(Notice::new("plain", ui.say(msg!("web-runs-on"))).link(Some(asset)))
 }
 
 /// Lists the tasks with their other solutions. Of a solution, only the title is a link.
 fn task_details(ui: &Ui<'_>, data: &ShowData) -> Vec<Detail> {
-    let solutions = data.tasks_list.iter().flat_map(|task| &task.solutions);
-    let titles: BTreeMap<&str, String> = solutions
-        .map(|solution| (solution.reference.as_str(), line(&solution.title)))
-        .collect();
-
-    let spans = |fact: &wording::Fact| {
-        let Some(reference) = &fact.see else {
-            return vec![Span::plain(&fact.text)];
-        };
-        let href = ui.entry_href(reference);
-        if let Some(title) = titles.get(reference.as_str())
-            && !terminal::is_blank(title)
-            && let Some(rest) = fact.text.strip_prefix(title.as_str())
-        {
-            return vec![Span::link(title, href), Span::plain(rest)];
+    let mut details: Vec<Detail> = Vec::new();
+    let mut add = |heading: kreisnetz_api::i18n::Message, spans: Vec<Span>| {
+        let name = ui.say(heading);
+        match details.last_mut() {
+            Some(last) if last.name == name => last.lines.push(spans),
+            _ => details.push(Detail {
+                name,
+                lines: vec![spans],
+            }),
         }
-        vec![Span::link(&fact.text, href)]
     };
-    wording::solution::tasks(ui.language, data, LISTED_MAX)
-        .chunk_by(|a, b| a.name == b.name)
-        .map(|group| Detail {
-            name: group[0].name.clone(),
-            lines: group.iter().map(spans).collect(),
-        })
-        .collect()
+
+    for task in &data.tasks_list {
+        let label = labels::task(ui.language, &task.id);
+        let span = match kreisnetz_entries::task::by_id(&task.id) {
+            Some(_) => Span::link(&label, ui.entry_href(&task.id)),
+            None => Span::plain(&label),
+        };
+        add(msg!("heading-task"), vec![span]);
+
+        for solution in task.solutions.iter().take(LISTED_MAX) {
+            let title = Span::link(&line(&solution.title), ui.entry_href(&solution.reference));
+            let rest = wording::solution::after_title(ui.language, solution);
+            add(
+                msg!("heading-task-solutions"),
+                vec![title, Span::plain(&rest)],
+            );
+        }
+        if !task.planned_by.is_empty() {
+            let names = wording::solution::planners(ui.language, &task.planned_by);
+            add(msg!("heading-task-planned"), vec![Span::plain(&names)]);
+        }
+    }
+    details
 }
 
 fn related<'a>(ui: &'a Ui<'a>, data: &ShowData) -> Vec<(String, Vec<Related<'a>>)> {
@@ -386,7 +379,7 @@ fn related<'a>(ui: &'a Ui<'a>, data: &ShowData) -> Vec<(String, Vec<Related<'a>>
     for item in data.related_list.iter().take(LISTED_MAX) {
         let href = ui.entry_href(&item.reference);
         let mut files = None;
-        if data.entry.kind == Kind::Request.name()
+        if data.entry.kind == Kind::Request
             && item.files > 0
             && let Ok(answer) = ui.show(&item.reference)
         {

@@ -325,7 +325,12 @@ impl View {
                 ui,
                 &adopter.publisher,
                 role,
-                adopters::stage(ui.language, adopter.stage, adopter.since),
+                adopters::stage(
+                    ui.language,
+                    adopter.stage,
+                    adopter.is_document,
+                    adopter.since,
+                ),
             ));
         }
 

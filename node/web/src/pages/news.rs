@@ -1,8 +1,9 @@
 //! News for the local county, as a page and as an Atom feed.
 
 use askama::Template;
+use kreisnetz_api::InboxEvent;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Message, SuggestedCommand, msg, utc_day};
+use kreisnetz_api::i18n::{Message, msg, utc_day};
 use kreisnetz_api::{InboxItem, InboxKind, Moment, ShowRequest};
 use kreisnetz_wording::text::line;
 use kreisnetz_wording::{difference, notices};
@@ -66,19 +67,21 @@ impl NewsItem {
         Self {
             id: item.id.clone(),
             at: item.at,
-            day: match item.what {
+            day: match item.what() {
                 // A block has no date.
                 InboxKind::Blocked => String::new(),
                 _ => utc_day(ui.language, item.at),
             },
-            label: ui.say(item.what.heading()),
+            label: ui.say(item.what().heading()),
             is_recall: item.unresolved.is_some()
                 || matches!(
-                    item.what,
+                    item.what(),
                     InboxKind::Recall | InboxKind::Blocked | InboxKind::FilesChanged
                 ),
-            title: title.as_ref().map_or_else(|| item.reference.clone(), line),
-            href: match item.what {
+            title: title
+                .as_ref()
+                .map_or_else(|| item.reference.to_string(), line),
+            href: match item.what() {
                 InboxKind::Questions => questions_href(ui),
                 _ => ui.entry_href(&item.reference),
             },
@@ -107,7 +110,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let mut other = Vec::new();
     for item in &items {
         let mut message = NewsItem::new(ui, item);
-        if item.what.needs_decision() {
+        if item.what().needs_decision() {
             if urgent.len() < DETAILED_MAX {
                 message.details = details(ui, item).unwrap_or_default();
             }
@@ -162,14 +165,16 @@ fn action(ui: &Ui<'_>, item: &InboxItem) -> Option<Link> {
         return None;
     }
 
-    if item.what == InboxKind::Request {
+    if item.what() == InboxKind::Request {
         return Some(Link::new(
             ui.say(msg!("web-action-answer")),
             ui.href("/edit/answer", [("ref", item.reference.as_str())]),
         ));
     }
-    if let Some(successor) = &item.successor
-        && item.next == SuggestedCommand::new(["adopt", &successor.reference])
+    if let InboxEvent::HandedOver {
+        successor,
+        is_new: true,
+    } = &item.event
     {
         return Some(Link::new(
             ui.say(msg!("web-action-follow")),
@@ -177,7 +182,7 @@ fn action(ui: &Ui<'_>, item: &InboxItem) -> Option<Link> {
         ));
     }
 
-    let is_about_use = match item.what {
+    let is_about_use = match item.what() {
         InboxKind::Refused => false,
         // A warning may concern a mere download.
         _ if item.about.is_none() => false,
@@ -195,7 +200,7 @@ fn details(ui: &Ui<'_>, item: &InboxItem) -> Option<Vec<Detail>> {
         Detail::new(ui.say(msg!("web-news-command")), line)
     };
 
-    match item.what {
+    match item.what() {
         InboxKind::Recall | InboxKind::FilesChanged => {
             let contact = ui.show(&item.reference).ok()?.data.contact?;
             Some(vec![Detail::contact(ui.say(msg!("web-ask")), &contact)])

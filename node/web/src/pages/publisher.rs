@@ -6,8 +6,10 @@ use kreisnetz_api::i18n::{msg, utc_day};
 use kreisnetz_api::{
     Admission, CountyData, CountyRequest, Entry, Publisher, PublisherData, ShowData, UsedSolution,
 };
+use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::task;
 use kreisnetz_entries::vocabulary::{Stage, TOPIC};
+use kreisnetz_wording::adopters;
 use kreisnetz_wording::text::{capitalize, format_list, join_nonempty, line};
 use kreisnetz_wording::{heads, labels, related};
 
@@ -158,17 +160,11 @@ fn form_links<'a>(ui: &Ui<'_>, entries: impl Iterator<Item = &'a Entry>) -> Vec<
         return Vec::new();
     }
     let link = |entry: &Entry| {
-        let (_, slug) = entry.reference.split_once('/')?;
+        let slug = entry.reference.slug().as_str();
         let path = format!("/edit/entries/{}", encode_segments(slug));
-        Some(
-            Link::new(line(&entry.title), ui.to(&path))
-                .note(labels::kind(ui.language, &entry.kind)),
-        )
+        Link::new(line(&entry.title), ui.to(&path)).note(labels::kind(ui.language, &entry.kind))
     };
-    entries
-        .filter(|entry| entry.is_own())
-        .filter_map(link)
-        .collect()
+    entries.filter(|entry| entry.is_own()).map(link).collect()
 }
 
 fn figures(ui: &Ui<'_>, county: &CountyData) -> Vec<Figure> {
@@ -225,7 +221,7 @@ fn by_field(ui: &Ui<'_>, publisher: &Publisher, uses: &[UsedSolution]) -> Vec<Fi
             Stage::Operation => used
                 .is_also_ours
                 .then(|| ui.say(msg!("web-county-also-ours"))),
-            stage => Some(labels::stage(ui.language, stage)),
+            stage => Some(adopters::stage(ui.language, stage, false, None)),
         };
         let href = if used.has_entry {
             ui.use_href(&used.reference, publisher)
@@ -336,7 +332,7 @@ fn similar(ui: &Ui<'_>, profile: &ShowData) -> Table {
 }
 
 /// Joins the titles of the first few `references`, with an ellipsis if there are more.
-fn first_titles(ui: &Ui<'_>, references: &[String]) -> String {
+fn first_titles(ui: &Ui<'_>, references: &[EntryName]) -> String {
     let max = TITLES_MAX;
     let links = references
         .iter()

@@ -90,7 +90,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         .overview
         .news
         .iter()
-        .filter(|item| item.what != InboxKind::Questions)
+        .filter(|item| item.what() != InboxKind::Questions)
         .take(LISTED_MAX);
     // A picture doubles the height of a card, so such cards share a row.
     let mut cards: Vec<Card> = data

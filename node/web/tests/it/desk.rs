@@ -112,8 +112,8 @@ impl Desk for FakeDesk {
     fn preview(&self, _: &str) -> Result<Preview, Failure> {
         let change = EntryChange {
             op: Operation::Change,
-            reference: "luechow-dannenberg/entry".to_owned(),
-            kind: self.kind.to_owned(),
+            reference: "luechow-dannenberg/entry".parse().unwrap(),
+            kind: self.kind.into(),
             words: MARKUP.to_owned(),
             values_before: Values::new(),
             values_after: self.values.clone(),

@@ -1,5 +1,6 @@
 //! An asset with costs and experience from several counties.
 
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{ApiResponse, ShowData, ShowRequest};
 use kreisnetz_catalog::Change;
 use serde_json::{Value, json};
@@ -62,7 +63,7 @@ pub fn shown(world: &World, reference: &str, diff: bool) -> ApiResponse<ShowData
         .show(&ShowRequest {
             reference: reference.to_owned(),
             diff,
-            lang: Some("de".to_owned()),
+            lang: Some(Language::German),
         })
         .unwrap()
 }

@@ -78,7 +78,7 @@ impl Fetches {
         }
 
         let request = FetchRequest {
-            reference: list.reference,
+            reference: list.reference.to_string(),
             path: path.map(str::to_owned),
             ..FetchRequest::default()
         };

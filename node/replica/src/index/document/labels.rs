@@ -50,10 +50,11 @@ fn vocabulary_terms(entry: &Entry) -> Vec<&'static Term> {
         .topics()
         .filter_map(|topic| TOPIC.term(topic))
         .collect();
-    if let Some(body) = entry.body() {
-        let audiences = body.texts("audience");
-        terms.extend(audiences.filter_map(|audience| AUDIENCE.term(audience)));
-    }
+    terms.extend(
+        entry
+            .audiences()
+            .filter_map(|audience| AUDIENCE.term(audience)),
+    );
     if let Some(report_type) = entry.report().and_then(|report| report.report_type()) {
         terms.extend(REPORT_TYPE.term(report_type.value()));
     }

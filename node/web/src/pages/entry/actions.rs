@@ -3,9 +3,9 @@
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{Admission, ShowData};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::schema::{self, Listing};
+use kreisnetz_entries::schema::Listing;
 
-use crate::links::{Link, encode_segments};
+use crate::links::Link;
 use crate::pages::search::SOLUTIONS;
 use crate::ui::Ui;
 
@@ -53,47 +53,55 @@ pub(super) fn is_used_by_us(data: &ShowData) -> bool {
     adopters.any(|adopter| adopter.publisher.admission == Admission::Own)
 }
 
-/// Returns the buttons that change one of our entries.
-pub(super) fn own(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
+/// The buttons that change one of our entries.
+#[derive(Default)]
+pub(super) struct OwnActions {
+    pub(super) editing: Vec<Link>,
+    /// Those that recall or withdraw it.
+    pub(super) destructive: Vec<Link>,
+}
+
+pub(super) fn own(ui: &Ui<'_>, data: &ShowData) -> OwnActions {
     let entry = &data.entry;
-    let Some(schema) = schema::by_name(&entry.kind) else {
-        return Vec::new();
-    };
-    let Some((_, slug)) = entry.reference.split_once('/') else {
-        return Vec::new();
+    let Some(schema) = entry.kind.schema() else {
+        return OwnActions::default();
     };
     if !ui.can_edit() || !entry.is_own() || schema.listing == Listing::Hidden {
-        return Vec::new();
+        return OwnActions::default();
     }
 
-    let is_use = entry.kind == Kind::Adoption.name();
+    let is_use = entry.kind == Kind::Adoption;
     let mut recalls = data.recalls.iter().chain(&data.other_recalls);
     let has_open_recall = recalls.any(|recall| recall.all_clear.is_none());
     let is_original = entry.mirror.is_none();
     // A recall of earlier versions must not prevent one of the current version.
     let can_recall = schema.adoptable && is_original && !entry.recalled;
 
-    let base = format!("/edit/entries/{}", encode_segments(slug));
-    let mut links = Vec::new();
-    let mut add = |label: Message, path: &str| {
-        links.push(Link::new(ui.say(label), ui.to(&format!("{base}{path}"))));
-    };
-    if is_use {
-        add(msg!("web-action-update"), "");
+    let base = format!("/edit/entries/{}", entry.reference.slug());
+    let link =
+        |label: Message, path: &str| Link::new(ui.say(label), ui.to(&format!("{base}{path}")));
+    let change = if is_use {
+        msg!("web-action-update")
     } else {
-        add(msg!("web-action-change"), "");
-    }
-    if entry.kind == Kind::Asset.name() && is_original {
-        add(msg!("web-action-release"), "/release");
-    }
-    if can_recall {
-        add(msg!("web-action-recall"), "/recall");
+        msg!("web-action-change")
+    };
+    let mut editing = vec![link(change, "")];
+    if entry.kind == Kind::Asset && is_original {
+        editing.push(link(msg!("web-action-release"), "/release"));
     }
     if schema.adoptable && has_open_recall {
-        add(msg!("web-action-all-clear"), "/all-clear");
+        editing.push(link(msg!("web-action-all-clear"), "/all-clear"));
+    }
+
+    let mut destructive = Vec::new();
+    if can_recall {
+        destructive.push(link(msg!("web-action-recall"), "/recall"));
     }
     if !schema.singleton {
-        add(msg!("web-action-withdraw"), "/withdraw");
+        destructive.push(link(msg!("web-action-withdraw"), "/withdraw"));
     }
-    links
+    OwnActions {
+        editing,
+        destructive,
+    }
 }

@@ -3,6 +3,7 @@
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Entry, ShowData};
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema::FieldName;
 use kreisnetz_wording::{Fact, costs, fields, labels, solution};
 use serde_json::Value;
 
@@ -33,7 +34,7 @@ impl Fields {
         let mut body = fields::body(data);
         let mut features = Value::Null;
         let mut requirements = Value::Null;
-        if entry.kind == Kind::Asset.name() {
+        if entry.kind == Kind::Asset {
             features = body.remove("features").unwrap_or_default();
             requirements = body.remove("requirements").unwrap_or_default();
         }
@@ -93,7 +94,12 @@ impl Fields {
 /// Adds what the licence permits to `details`, or that an asset states no licence.
 fn explain_licence(ui: &Ui<'_>, entry: &Entry, details: &mut Vec<Detail>) {
     if let Some(meaning) = ui.licence_meaning(entry)
-        && let Some(field) = fields::field_fact(ui.language, &entry.kind, "licence", &Value::Null)
+        && let Some(field) = fields::field_fact(
+            ui.language,
+            &entry.kind,
+            FieldName::Licence.as_str(),
+            &Value::Null,
+        )
         && let Some(detail) = details.iter_mut().find(|detail| detail.name == field.name)
     {
         detail.lines.push(vec![Span::plain(&meaning)]);

@@ -1,7 +1,7 @@
 //! What each kind of entry shows first: its tags, its figures and its one main button.
 
+use kreisnetz_api::ShowData;
 use kreisnetz_api::i18n::{day, msg};
-use kreisnetz_api::{Day, ShowData};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::{AssetType, Stage, State};
 use kreisnetz_wording::text::{capitalize, join_nonempty, line};
@@ -29,10 +29,7 @@ impl FirstScreen {
     ) -> Self {
         let entry = &data.entry;
         let mut tags = vec![Tag::of_entry(ui, entry)];
-        let recommendation = data
-            .body
-            .get("recommendation")
-            .and_then(|value| value.as_str());
+        let recommendation = data.recommendation();
         tags.extend(recommendation.and_then(|value| Tag::of_recommendation(ui, value)));
 
         let download = match download {
@@ -40,15 +37,15 @@ impl FirstScreen {
             _ => None,
         };
         let steps = has_steps.then(|| Link::new(steps_title(ui, data), "#next".to_owned()));
-        let is_software = entry.subtype.as_deref() == Some(AssetType::Software.value());
+        let is_software = entry.asset_type() == Some(AssetType::Software);
 
-        let (figures, button) = match entry.kind.parse() {
-            Ok(Kind::Request) => (question_figures(ui, data), question_button(ui, data)),
-            Ok(Kind::Programme) => (programme_figures(ui, data), None),
-            Ok(Kind::Report) => (Vec::new(), download),
-            Ok(Kind::Offer) => (Vec::new(), download.or_else(|| write_button(ui, data))),
-            Ok(Kind::Adoption) => (Vec::new(), row_button(ui, data)),
-            Ok(Kind::Asset) if !is_software => (solution_figures(ui, data), download.or(steps)),
+        let (figures, button) = match entry.kind.known() {
+            Some(Kind::Request) => (question_figures(ui, data), question_button(ui, data)),
+            Some(Kind::Programme) => (programme_figures(ui, data), None),
+            Some(Kind::Report) => (Vec::new(), download),
+            Some(Kind::Offer) => (Vec::new(), download.or_else(|| write_button(ui, data))),
+            Some(Kind::Adoption) => (Vec::new(), row_button(ui, data)),
+            Some(Kind::Asset) if !is_software => (solution_figures(ui, data), download.or(steps)),
             _ => (solution_figures(ui, data), steps),
         };
         Self {
@@ -144,10 +141,6 @@ fn joining_figure(ui: &Ui<'_>, data: &ShowData) -> Figure {
     )
 }
 
-fn deadline(data: &ShowData) -> Option<Day> {
-    data.body.get("deadline")?.as_str()?.parse().ok()
-}
-
 fn question_figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
     let mut figures = Vec::new();
     if !data.related_list.is_empty() {
@@ -158,7 +151,7 @@ fn question_figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
             "#related",
         ));
     }
-    if let Some(last) = deadline(data)
+    if let Some(last) = data.deadline()
         && data.entry.state != Some(State::Closed)
     {
         figures.push(Figure::new(
@@ -182,14 +175,14 @@ fn question_button(ui: &Ui<'_>, data: &ShowData) -> Option<Link> {
         let href = ui.href("/edit/answer", [("ref", entry.reference.as_str())]);
         return Some(Link::new(ui.say(msg!("web-action-answer")), href));
     }
-    let (_, slug) = entry.reference.split_once('/')?;
+    let slug = entry.reference.slug().as_str();
     let href = ui.to(&format!("/edit/entries/{}/close", encode_segments(slug)));
     Some(Link::new(ui.say(msg!("web-action-close")), href))
 }
 
 fn programme_figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
     let mut figures = Vec::new();
-    if let Some(last) = deadline(data) {
+    if let Some(last) = data.deadline() {
         let label = if last < ui.now.day() {
             msg!("web-figure-deadline-past")
         } else {
@@ -197,7 +190,7 @@ fn programme_figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
         };
         figures.push(Figure::new(day(ui.language, last), ui.say(label), ""));
     }
-    if let Some(cents) = data.body.get("amount").and_then(|amount| amount.as_u64()) {
+    if let Some(cents) = data.amount() {
         figures.push(Figure::new(
             labels::euros(ui.language, cents),
             ui.say(msg!("web-figure-amount")),
@@ -224,7 +217,7 @@ fn write_button(ui: &Ui<'_>, data: &ShowData) -> Option<Link> {
 fn row_button(ui: &Ui<'_>, data: &ShowData) -> Option<Link> {
     let solution = match &data.entry.product {
         Some(product) => product.reference.as_ref()?,
-        None => data.body.get("about")?["ref"].as_str()?,
+        None => &data.about()?,
     };
     ui.entry_link(solution)?;
     let href = ui.use_href(solution, &data.entry.publisher);

@@ -42,11 +42,7 @@ impl Usage {
     pub(super) fn new(ui: &Ui<'_>, data: &ShowData) -> Self {
         let mut rows = Vec::new();
         for priced in costs::rows_of_entry(ui.language, data) {
-            let mut row = Row::new(ui, priced.user, UserRow::new(ui, &priced));
-            if data.entry.is_document() && priced.user.stage == Stage::Operation {
-                row.stage = ui.say(msg!("web-reused"));
-            }
-            rows.push(row);
+            rows.push(Row::new(ui, priced.user, UserRow::new(ui, &priced)));
         }
         for user in data.all_adopters().filter(|user| !user.stage.is_acquired()) {
             rows.push(Row::new(ui, user, UserRow::without_price(ui, user)));
@@ -65,11 +61,12 @@ impl Usage {
             rows,
             germany: geometry::germany(),
             operating: places(&[Stage::Operation]),
-            operating_label: ui.say(if data.entry.is_document() {
-                msg!("web-reused")
-            } else {
-                msg!("web-pin-operating")
-            }),
+            operating_label: adopters::stage(
+                ui.language,
+                Stage::Operation,
+                data.entry.is_document(),
+                None,
+            ),
             preparing: places(&[Stage::Interest, Stage::Introduction]),
             own: ui.overview.own.as_ref().and_then(geometry::place),
         }
@@ -107,7 +104,7 @@ impl Row {
         Self {
             slug: adopter.publisher.slug.clone(),
             user,
-            stage: adopters::stage(language, adopter.stage, adopter.since),
+            stage: adopters::stage(language, adopter.stage, adopter.is_document, adopter.since),
             details: details.map(|text| capitalize(&text)).collect(),
             experience: adopter
                 .experience

@@ -1,0 +1,50 @@
+//! Names of the fields that are shown in a place of their own.
+
+macro_rules! field_names {
+    ($($variant:ident => $name:literal,)*) => {
+        /// A field of the body. It finds that field where an entry has been converted, such as to JSON.
+        #[derive(Clone, Copy, Debug, Eq, PartialEq)]
+        pub enum FieldName {
+            $($variant,)*
+        }
+
+        impl FieldName {
+            pub const fn as_str(self) -> &'static str {
+                match self {
+                    $(Self::$variant => $name,)*
+                }
+            }
+        }
+
+        #[test]
+        fn every_name_is_in_a_schema() {
+            for name in [$($name),*] {
+                let mut fields = super::all().flat_map(|schema| schema.body);
+                assert!(fields.any(|field| field.name == name), "{name}");
+            }
+        }
+    };
+}
+
+field_names! {
+    About => "about",
+    Amount => "amount",
+    Conditions => "conditions",
+    Deadline => "deadline",
+    Left => "left",
+    Licence => "licence",
+    MaintainedUntil => "maintained_until",
+    Maintenance => "maintenance",
+    Privacy => "privacy",
+    Product => "product",
+    Recommendation => "recommendation",
+    Repository => "repository",
+    Requirements => "requirements",
+    Since => "since",
+    Stage => "stage",
+    Successor => "successor",
+    Url => "url",
+    Uses => "uses",
+    ValidUntil => "valid_until",
+    Words => "words",
+}
