@@ -5,8 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use kreisnetz_api::ContactInfo;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Moment, Operation, Problem, Warning};
-use kreisnetz_entries::kind::EntryKind;
-use kreisnetz_entries::reference::EntryName;
 use serde::{Deserialize, Serialize};
 
 /// Number of days after its last saving at which a proposal is deleted.
@@ -219,14 +217,10 @@ pub struct Preview {
 
 #[derive(Clone, Debug)]
 pub struct EntryChange {
-    pub op: Operation,
-    /// The entry's reference, as `county/slug`.
-    pub reference: EntryName,
-    pub kind: EntryKind,
+    /// The change as every preview gets it. The other fields arrange it like the form.
+    pub planned: kreisnetz_api::Change,
     pub values_before: Values,
     pub values_after: Values,
-    /// The words that become searchable, between spaces. Empty if they stay as they are.
-    pub words: String,
     /// Added, changed and removed files.
     pub files: Vec<FileChange>,
 }

@@ -155,7 +155,7 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
         let entries: Vec<_> = preview
             .changes
             .into_iter()
-            .map(|change| change.reference.to_string())
+            .map(|change| change.planned.reference.to_string())
             .collect();
         let mut approval = self.event(Event::Approved, &record);
         approval.entries.clone_from(&entries);

@@ -3,12 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::i18n::{Message, Value, msg, size};
-use kreisnetz_api::{
-    ApiResponse, Change, Difference, Operation, PlannedFile, Problem, PublishData, terminal,
-};
-use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::path::WHOLE_FOLDER;
-use kreisnetz_wording::{difference, labels};
+use kreisnetz_api::{ApiResponse, Change, Operation, PlannedFile, Problem, PublishData, terminal};
+use kreisnetz_wording::labels;
+use kreisnetz_wording::plan::{self, is_new_mirror, is_own_asset, new_words};
 use unicode_width::UnicodeWidthStr;
 
 use super::layout::{hanging, marked_line, message_line, padded};
@@ -48,7 +45,9 @@ pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> S
 
     if has_values {
         text += &searchable(&data.changes, screen);
-        text += &render_addresses(&data.changes, screen);
+        if let Some(sentence) = plan::addresses(screen.language, data.changes.iter()) {
+            text += &hanging(screen, "", 0, &sentence, None);
+        }
         if let Some(contact) = &data.profile_contact {
             text += &message_line(
                 screen,
@@ -58,9 +57,7 @@ pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> S
                 ),
             );
         }
-        if let Some(sentence) =
-            labels::public_contact_details(screen.language, &data.contact_details)
-        {
+        if let Some(sentence) = plan::contact_details(screen.language, &data.contact_details) {
             text += &hanging(screen, "", 0, &sentence, None);
         }
         text += &problems(&data.problems, screen);
@@ -141,28 +138,8 @@ fn render_changes(
     text
 }
 
-fn render_addresses(changes: &[Change], screen: &Screen) -> String {
-    let own = changes
-        .iter()
-        .filter(|change| !is_new_mirror(change))
-        .map(|change| (change.op, &*change.kind, &*change.reference));
-    match labels::public_addresses(screen.language, own) {
-        Some(sentence) => hanging(screen, "", 0, &sentence, None),
-        None => String::new(),
-    }
-}
-
-fn is_new_mirror(change: &Change) -> bool {
-    let mut fields = change.fields.iter();
-    change.op == Operation::Add && fields.any(|field| field.field == "mirror.source")
-}
-
 fn slug(change: &Change) -> &str {
     change.reference.slug().as_str()
-}
-
-fn is_own_asset(change: &Change) -> bool {
-    change.kind == Kind::Asset && change.op != Operation::Withdraw && !is_new_mirror(change)
 }
 
 /// Renders each problem once, with all the files that have it.
@@ -213,11 +190,6 @@ fn merged(mut common: Problem, members: &[&Problem], screen: &Screen) -> Problem
     common.with_names(&names.join(", "))
 }
 
-fn new_words(change: &Change) -> Option<&str> {
-    let field = change.fields.iter().find(|field| field.field == "words")?;
-    field.after.as_ref()?.as_str()
-}
-
 fn searchable(changes: &[Change], screen: &Screen) -> String {
     let lists = changes.iter().filter_map(new_words);
     let words: BTreeSet<&str> = lists.flat_map(|list| list.split(' ')).collect();
@@ -253,50 +225,11 @@ fn shared_values(changes: &BTreeMap<&str, &Change>, screen: &Screen) -> Vec<Stri
     shared.cloned().collect()
 }
 
-/// Returns the changed fields in a form for people, and always an asset's version and licence.
-fn shown_fields(change: &Change, screen: &Screen) -> Vec<Difference> {
-    let mut fields = Vec::new();
-    for mut field in change.fields.iter().cloned() {
-        // The list of files below says more than their digest or their paths.
-        let is_path = field.field.starts_with("files[") && field.field.ends_with(".path");
-        if field.field == "release_digest" || (is_path && change.op == Operation::Add) {
-            continue;
-        }
-        for value in field.before.iter_mut().chain(&mut field.after) {
-            if is_path && *value == WHOLE_FOLDER {
-                *value = screen.say(msg!("publish-whole-folder")).into();
-            }
-        }
-        fields.push(field);
-    }
-
-    for (name, value) in [("version", &change.version), ("licence", &change.licence)] {
-        if is_own_asset(change) && fields.iter().all(|field| field.field != name) {
-            let value = value
-                .clone()
-                .unwrap_or_else(|| screen.say(msg!("not-stated")));
-            fields.push(Difference {
-                field: name.to_owned(),
-                before: None,
-                after: Some(value.into()),
-            });
-        }
-    }
-    fields
-}
-
 /// Renders one line for each value.
 fn values(change: &Change, screen: &Screen) -> Vec<String> {
-    let fields = shown_fields(change, screen);
-    let lines = fields.iter().filter_map(|field| {
-        match difference::labelled(&change.kind, field, screen.language) {
-            Some((label, [None, Some(value)])) => Some(format!("{label}: {value}")),
-            None if field.before.is_none() => None,
-            _ => difference::change_text(&change.kind, field, screen.language),
-        }
-    });
-    lines
-        .map(|line| hanging(screen, "      ", 8, &line, None))
+    let values = plan::values(screen.language, change).into_iter();
+    values
+        .map(|value| hanging(screen, "      ", 8, &value.text, None))
         .collect()
 }
 

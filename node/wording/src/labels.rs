@@ -1,9 +1,7 @@
 //! Localised labels for vocabulary terms and publishers.
 
 use kreisnetz_api::i18n::{Family, Language, integer, msg, utc_day, with_fraction};
-use kreisnetz_api::{
-    Admission, ContactInfo, Day, Entry, Freshness, Link, Operation, Publisher, terminal,
-};
+use kreisnetz_api::{Admission, ContactInfo, Day, Entry, Freshness, Link, Publisher, terminal};
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::licence::PROPRIETARY;
@@ -238,49 +236,6 @@ pub fn sort(language: Language, entry: &Entry) -> String {
         Some(value) => term(&REPORT_TYPE, language, value),
         None => kind(language, &entry.kind),
     }
-}
-
-/// Lists the email addresses and phone numbers that become public, if there are any.
-pub fn public_contact_details(language: Language, details: &[String]) -> Option<String> {
-    if details.is_empty() {
-        return None;
-    }
-    Some(language.say(msg!(
-        "publish-contact-details",
-        details = details.join(", ")
-    )))
-}
-
-/// Names the addresses of new entries, which stay public even if the entries are erased. Each change
-/// is given by its operation, the kind of its entry and its reference.
-pub fn public_addresses<'a>(
-    language: Language,
-    changes: impl Iterator<Item = (Operation, &'a str, &'a str)>,
-) -> Option<String> {
-    /// Nobody reads a longer list.
-    const ADDRESSES_MAX: usize = 50;
-
-    let addresses: Vec<_> = changes
-        .filter(|(op, kind, _)| *op == Operation::Add && has_chosen_slug(kind))
-        .map(|(_, _, reference)| reference)
-        .collect();
-    if addresses.is_empty() {
-        return None;
-    }
-
-    let (named, others) = addresses.split_at(addresses.len().min(ADDRESSES_MAX));
-    let mut refs = named.join(", ");
-    if !others.is_empty() {
-        refs.push(' ');
-        refs += &language.say(msg!("publish-files-more", count = others.len()));
-    }
-    Some(language.say(msg!("publish-addresses", count = addresses.len(), refs)))
-}
-
-/// Only a slug that somebody has typed can reveal a name.
-fn has_chosen_slug(kind: &str) -> bool {
-    let kind: Result<Kind, _> = kind.parse();
-    kind.is_ok_and(|kind| kind.fixed_slug().is_none() && kind != Kind::Vouch)
 }
 
 #[cfg(test)]

@@ -15,6 +15,7 @@ pub mod findings;
 pub mod heads;
 pub mod labels;
 pub mod notices;
+pub mod plan;
 pub mod recalls;
 pub mod related;
 pub mod solution;

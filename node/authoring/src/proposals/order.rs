@@ -11,7 +11,6 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::lenient;
 use kreisnetz_entries::manifest::ManifestFile;
-use kreisnetz_entries::reference::EntryName;
 use kreisnetz_identity::Digest;
 
 use super::store::Record;
@@ -108,7 +107,6 @@ fn with_input(failure: Failure) -> Failure {
 
 /// Describes the changes of `plan` in terms of form values.
 fn entry_changes(sources: &PlanSources, plan: &Plan) -> Result<Vec<EntryChange>, Failure> {
-    let county = plan.snapshot.own_publisher()?.slug;
     let set = &plan.set;
     let values = |entry: &Option<Entry>| {
         entry.as_ref().map_or_else(Values::new, |entry| {
@@ -120,24 +118,23 @@ fn entry_changes(sources: &PlanSources, plan: &Plan) -> Result<Vec<EntryChange>,
             values
         })
     };
-    let changes = set.changes.iter().map(|change| {
-        let files = set
-            .files
-            .get(change.slug())
-            .map(|(manifest, _)| manifest.files().to_vec());
-        let files = files.unwrap_or_else(|| sources.published_files(change.after.as_ref()));
-        let [earlier_words, words] =
-            [&change.before, &change.after].map(|entry| entry.as_ref().map_or("", Entry::words));
-        EntryChange {
-            op: change.op(),
-            reference: EntryName::new(&county, change.slug()),
-            kind: change.kind.clone(),
-            values_before: values(&change.before),
-            values_after: values(&change.after),
-            words: if words == earlier_words { "" } else { words }.to_owned(),
-            files: file_changes(&sources.published_files(change.before.as_ref()), &files),
-        }
-    });
+    let changes = set
+        .changes
+        .iter()
+        .zip(plan.describe(sources)?)
+        .map(|(change, planned)| {
+            let files = set
+                .files
+                .get(change.slug())
+                .map(|(manifest, _)| manifest.files().to_vec());
+            let files = files.unwrap_or_else(|| sources.published_files(change.after.as_ref()));
+            EntryChange {
+                planned,
+                values_before: values(&change.before),
+                values_after: values(&change.after),
+                files: file_changes(&sources.published_files(change.before.as_ref()), &files),
+            }
+        });
     Ok(changes.collect())
 }
 

@@ -256,7 +256,7 @@ fn entry_lifecycle_can_be_managed_through_proposals() {
     inputs.sort();
     assert_eq!(inputs, ["files[0].path", "title"]);
     let created = office.publish_guide();
-    assert_eq!(created.changes[0].reference, "uelzen/termine");
+    assert_eq!(created.changes[0].planned.reference, "uelzen/termine");
     assert_eq!(office.files("termine"), ["leitfaden.pdf 6"]);
 
     let release = [
@@ -309,7 +309,7 @@ fn entry_lifecycle_can_be_managed_through_proposals() {
         assert_eq!(desk.preview(&pending).unwrap().digest, None);
     });
     assert_eq!(
-        office.publish_guide().changes[0].reference,
+        office.publish_guide().changes[0].planned.reference,
         "uelzen/termine"
     );
 }
@@ -734,7 +734,7 @@ fn proposals_cannot_access_protected_data() {
         &[("kind", "node"), ("slug", "county"), ("summary.de", "Neu")],
         &[],
     );
-    assert_eq!(renamed.changes[0].reference, "uelzen/termine");
+    assert_eq!(renamed.changes[0].planned.reference, "uelzen/termine");
 }
 
 #[test]

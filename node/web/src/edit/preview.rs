@@ -8,6 +8,7 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::schema::Field;
 use kreisnetz_wording::labels;
+use kreisnetz_wording::plan;
 use kreisnetz_wording::text::{capitalize, join_nonempty};
 
 use super::description::{Description, Difference};
@@ -75,6 +76,8 @@ struct Change {
     /// The licence and version of an asset.
     release: Vec<Detail>,
     differences: Vec<Difference>,
+    /// The public values for which the form has no input.
+    other_values: Vec<String>,
     files: Vec<Link>,
     pictures: Vec<Link>,
     /// The words that become searchable.
@@ -241,8 +244,11 @@ pub(super) fn page(
         warnings: warnings(ui, &proposal, &preview),
         subject: editor.subject_link(&summary.action),
         facts: facts(ui, &proposal, &preview),
-        addresses: addresses(ui, &preview.changes),
-        contact_details: labels::public_contact_details(ui.language, &preview.contact_details),
+        addresses: plan::addresses(
+            ui.language,
+            preview.changes.iter().map(|change| &change.planned),
+        ),
+        contact_details: plan::contact_details(ui.language, &preview.contact_details),
         changes: changes.collect(),
         target: editor.preview_href(id, is_short),
         digest,
@@ -372,16 +378,16 @@ fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
 
 /// Names an asset's licence and version, also if they are missing or have not changed.
 fn release_facts(ui: &Ui<'_>, change: &EntryChange) -> Vec<Detail> {
-    if change.kind != Kind::Asset || change.op == Operation::Withdraw {
+    if !plan::is_own_asset(&change.planned) {
         return Vec::new();
     }
-    let licence = match change.values_after.get("licence") {
+    let licence = match &change.planned.licence {
         Some(licence) => labels::licence(ui.language, licence),
         None => ui.say(msg!("edit-without-licence")),
     };
     vec![
         Detail::new(ui.say(msg!("label-licence")), [licence]),
-        version_fact(ui, change.values_after.get("version").cloned()),
+        version_fact(ui, change.planned.version.clone()),
     ]
 }
 
@@ -392,26 +398,31 @@ fn version_fact(ui: &Ui<'_>, version: Option<String>) -> Detail {
 
 fn describe_change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Change {
     let action = &proposal.summary.action;
-    let is_use = matches!(action, Action::Use { .. }) && change.kind == Kind::Adoption;
+    let is_use = matches!(action, Action::Use { .. }) && change.planned.kind == Kind::Adoption;
     let form = if is_use && form::is_reuse(ui, action) {
         REUSE
     } else {
-        &change.kind
+        &change.planned.kind
     };
     let wording = Wording { ui, form };
     let [before, after] =
         [&change.values_before, &change.values_after].map(|values| Description { wording, values });
-    let fields = change.kind.parse().map(public_fields).unwrap_or_default();
+    let fields = change
+        .planned
+        .kind
+        .known()
+        .map(public_fields)
+        .unwrap_or_default();
 
-    let titled_values = match change.op {
+    let titled_values = match change.planned.op {
         Operation::Add | Operation::Change => after.values,
         Operation::Withdraw => before.values,
     };
-    let kind = capitalize(&labels::kind(ui.language, &change.kind));
+    let kind = capitalize(&labels::kind(ui.language, &change.planned.kind));
     let title = entry_title(ui, titled_values)
         .unwrap_or_else(|| wording::proposal_title(ui, &proposal.summary));
 
-    let differences = if change.op == Operation::Change {
+    let differences = if change.planned.op == Operation::Change {
         fields
             .iter()
             .filter_map(|field| before.difference(&after, field))
@@ -420,7 +431,7 @@ fn describe_change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Ch
         Vec::new()
     };
 
-    let heading = match change.op {
+    let heading = match change.planned.op {
         // The page's own heading already names what is used.
         _ if is_use => msg!("edit-change-use"),
         Operation::Add => msg!("edit-change-add", kind, title),
@@ -428,28 +439,32 @@ fn describe_change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Ch
         Operation::Withdraw => msg!("edit-change-withdraw", kind, title),
     };
 
-    let has_card = change.op != Operation::Withdraw;
+    let has_card = change.planned.op != Operation::Withdraw;
     Change {
         heading: ui.say(heading),
         release: release_facts(ui, change),
         differences,
         files: files(ui, proposal, change),
         pictures: pictures(ui, proposal, change),
-        words: change
-            .words
+        other_values: other_values(ui, change, &fields),
+        words: plan::new_words(&change.planned)
+            .unwrap_or_default()
             .split_whitespace()
             .map(terminal::line)
             .collect(),
         card: has_card.then(|| card(after, kind, &fields)),
-        is_new: change.op == Operation::Add,
+        is_new: change.planned.op == Operation::Add,
     }
 }
 
-fn addresses(ui: &Ui<'_>, changes: &[EntryChange]) -> Option<String> {
-    let changes = changes
-        .iter()
-        .map(|change| (change.op, &*change.kind, &*change.reference));
-    labels::public_addresses(ui.language, changes)
+/// Returns the lines of the plan that are about none of the form's `fields`.
+fn other_values(ui: &Ui<'_>, change: &EntryChange, fields: &[Field]) -> Vec<String> {
+    let mut values = plan::values(ui.language, &change.planned);
+    values.retain(|value| {
+        let name = kreisnetz_authoring::desk::field_of(&value.path);
+        fields.iter().all(|field| field.name != name)
+    });
+    values.into_iter().map(|value| value.text).collect()
 }
 
 fn entry_title(ui: &Ui<'_>, values: &Values) -> Option<String> {

@@ -110,11 +110,13 @@ impl Desk for FakeDesk {
     }
 
     fn preview(&self, _: &str) -> Result<Preview, Failure> {
+        let planned = serde_json::json!({
+            "op": "change", "ref": "luechow-dannenberg/entry", "kind": self.kind, "bytes": 1,
+            "licence": self.values.get("licence"), "version": self.values.get("version"),
+            "fields": [{"field": "words", "after": MARKUP}, {"field": "commit", "after": MARKUP}],
+        });
         let change = EntryChange {
-            op: Operation::Change,
-            reference: "luechow-dannenberg/entry".parse().unwrap(),
-            kind: self.kind.into(),
-            words: MARKUP.to_owned(),
+            planned: serde_json::from_value(planned).unwrap(),
             values_before: Values::new(),
             values_after: self.values.clone(),
             files: vec![FileChange {

@@ -1,0 +1,127 @@
+//! What a planned change makes public. The previews of the terminal and of the forms lay this out.
+
+use kreisnetz_api::i18n::{Language, msg};
+use kreisnetz_api::{Change, Difference, Operation};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::path::WHOLE_FOLDER;
+use kreisnetz_entries::schema::FieldName;
+
+use crate::difference;
+
+/// A value that is added, changed or removed.
+#[derive(Clone, Debug)]
+pub struct PublicValue {
+    /// The path of its field, such as `costs.once`.
+    pub path: String,
+    /// One line with the label and the value.
+    pub text: String,
+}
+
+/// Describes every value of `change`.
+pub fn values(language: Language, change: &Change) -> Vec<PublicValue> {
+    let values = shown_fields(change, language)
+        .into_iter()
+        .filter_map(|field| {
+            let text = match difference::labelled(&change.kind, &field, language) {
+                Some((label, [None, Some(value)])) => format!("{label}: {value}"),
+                None if field.before.is_none() => return None,
+                _ => difference::change_text(&change.kind, &field, language)?,
+            };
+            Some(PublicValue {
+                path: field.field,
+                text,
+            })
+        });
+    values.collect()
+}
+
+pub fn is_new_mirror(change: &Change) -> bool {
+    let mut fields = change.fields.iter();
+    change.op == Operation::Add && fields.any(|field| field.field == "mirror.source")
+}
+
+pub fn is_own_asset(change: &Change) -> bool {
+    change.kind == Kind::Asset && change.op != Operation::Withdraw && !is_new_mirror(change)
+}
+
+pub fn new_words(change: &Change) -> Option<&str> {
+    let field = change
+        .fields
+        .iter()
+        .find(|field| field.field == FieldName::Words.as_str())?;
+    field.after.as_ref()?.as_str()
+}
+
+/// Returns the changed fields in a form for people, and always an asset's version and licence.
+fn shown_fields(change: &Change, language: Language) -> Vec<Difference> {
+    let mut fields = Vec::new();
+    for mut field in change.fields.iter().cloned() {
+        // The list of files below says more than their digest or their paths.
+        let is_path = field.field.starts_with("files[") && field.field.ends_with(".path");
+        if field.field == "release_digest" || (is_path && change.op == Operation::Add) {
+            continue;
+        }
+        for value in field.before.iter_mut().chain(&mut field.after) {
+            if is_path && *value == WHOLE_FOLDER {
+                *value = language.say(msg!("publish-whole-folder")).into();
+            }
+        }
+        fields.push(field);
+    }
+
+    for (name, value) in [("version", &change.version), ("licence", &change.licence)] {
+        if is_own_asset(change) && fields.iter().all(|field| field.field != name) {
+            let value = value
+                .clone()
+                .unwrap_or_else(|| language.say(msg!("not-stated")));
+            fields.push(Difference {
+                field: name.to_owned(),
+                before: None,
+                after: Some(value.into()),
+            });
+        }
+    }
+    fields
+}
+
+/// Lists the email addresses and phone numbers that become public, if there are any.
+pub fn contact_details(language: Language, details: &[String]) -> Option<String> {
+    if details.is_empty() {
+        return None;
+    }
+    Some(language.say(msg!(
+        "publish-contact-details",
+        details = details.join(", ")
+    )))
+}
+
+/// Names the addresses of new entries, which stay public even if the entries are erased.
+pub fn addresses<'a>(
+    language: Language,
+    changes: impl Iterator<Item = &'a Change>,
+) -> Option<String> {
+    /// Nobody reads a longer list.
+    const ADDRESSES_MAX: usize = 50;
+
+    let addresses: Vec<_> = changes
+        .filter(|change| change.op == Operation::Add && !is_new_mirror(change))
+        .filter(|change| change.kind.known().is_some_and(has_chosen_slug))
+        .map(|change| change.reference.as_str())
+        .collect();
+    if addresses.is_empty() {
+        return None;
+    }
+
+    let (named, others) = addresses.split_at(addresses.len().min(ADDRESSES_MAX));
+    let mut refs = named.join(", ");
+    if !others.is_empty() {
+        refs.push(' ');
+        refs += &language.say(msg!("publish-files-more", count = others.len()));
+    }
+    Some(language.say(msg!("publish-addresses", count = addresses.len(), refs)))
+}
+
+/// Only a slug that somebody has typed can reveal a name.
+fn has_chosen_slug(kind: Kind) -> bool {
+    kind.fixed_slug().is_none() && kind != Kind::Vouch
+}
