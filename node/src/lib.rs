@@ -33,6 +33,7 @@ pub mod render;
 mod row_numbers;
 mod secret_screen;
 mod session;
+mod signing;
 mod style;
 #[cfg(test)]
 mod tests;

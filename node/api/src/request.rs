@@ -701,6 +701,8 @@ pub struct VouchRequest {
     pub county: String,
     /// The publisher's signed identity document, in hex. It is stored even in a dry run.
     pub identity: Option<String>,
+    /// See [`PublishRequest::shown`].
+    pub shown: Option<String>,
     pub dry_run: bool,
 }
 

@@ -40,7 +40,9 @@ impl<N: Announce> Authoring<N> {
     /// `ambiguous`, `blocked`, `vouch_limit`, and the errors of [`publish`](Self::publish).
     pub async fn vouch(&self, request: VouchRequest) -> Result<ApiResponse<VouchData>, Failure> {
         let make_plan = move |sources: &PlanSources, next| plan(sources, &request.county, next);
-        let (plan, mut issued, signed) = self.apply(request.dry_run, None, make_plan).await?;
+        let (plan, mut issued, signed) = self
+            .apply(request.dry_run, request.shown, make_plan)
+            .await?;
         if let Some(signed) = signed {
             issued.seq_after = signed.head.seq;
         }
@@ -107,6 +109,8 @@ fn plan(
     };
 
     let issued = IssuedVouch {
+        unique_name: unique_name(&snapshot, known),
+        shown: plan.digest.clone(),
         publisher: snapshot.membership.publisher(known),
         check_digits: id.check_digits().to_string(),
         op,

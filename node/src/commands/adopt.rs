@@ -2,6 +2,8 @@
 
 use std::path::{Path, PathBuf};
 
+use kreisnetz_api::ApiResult;
+use kreisnetz_api::Update;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Value, msg, shell_quote, size};
 use kreisnetz_api::{
@@ -16,7 +18,7 @@ use kreisnetz_wording::recalls::version_name;
 use crate::args::{Choice, parse_bool, parse_number};
 use crate::asset_files::{export, fetch, warnings};
 use crate::client::Client;
-use crate::handover;
+use crate::connect::Node;
 use crate::prompts::is_yes;
 use crate::render::layout::{
     Fact, command, facts, hanging, marked_line, message_line, next_hint, undo,
@@ -24,6 +26,7 @@ use crate::render::layout::{
 use crate::render::preview;
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
+use crate::signing::{Dialogue, Outcome, sign};
 use crate::update;
 
 #[derive(clap::Parser, Debug)]
@@ -79,66 +82,109 @@ struct Fetched {
 
 pub(super) async fn run(session: &mut Session<'_>, mut args: AdoptArgs) -> Result<u8, Failure> {
     let to = args.to.take();
-    let mut request = build_request(session, args)?;
+    let request = build_request(session, args)?;
+    sign(session, async |session, node| {
+        // Afterwards, the earlier version is no longer known.
+        let update = if request.update {
+            update::load(session, node, &request.reference).await
+        } else {
+            None
+        };
+        Ok((request, Adoption { to, update }))
+    })
+    .await?;
+    Ok(0)
+}
 
-    let client = handover::connect(session).await?;
-    // Afterwards, the earlier version is no longer known.
-    let update = if request.update {
-        update::load(session, &client, &request.reference).await
-    } else {
-        None
-    };
-    if session.needs_confirmation() {
-        if let Some(update) = &update
+struct Adoption {
+    /// The folder in which the files are saved.
+    to: Option<PathBuf>,
+    update: Option<Update>,
+}
+
+impl Dialogue<AdoptRequest> for Adoption {
+    async fn plan(
+        &mut self,
+        _: &mut Session<'_>,
+        node: &Node,
+        request: &mut AdoptRequest,
+    ) -> ApiResult<AdoptData> {
+        let without_files = AdoptRequest {
+            no_files: true,
+            ..request.clone()
+        };
+        node.call(&without_files).await
+    }
+
+    fn confirm(
+        &self,
+        session: &mut Session<'_>,
+        planned: &ApiResponse<AdoptData>,
+    ) -> Result<(), Failure> {
+        let screen = session.screen;
+        if let Some(update) = &self.update
             && session.is_interactive()
         {
-            session.show(&update::render(update, session.screen));
+            session.show(&update::render(update, screen));
         }
-        request.shown = Some(confirm(session, &client, &request).await?);
-    }
 
-    // Listing the files may need the network, which a dry run without a server does not wait for.
-    let fetched = if request.dry_run && client.is_embedded() {
-        None
-    } else {
-        fetch_files(session, &client, &request, to.as_deref()).await?
-    };
-
-    if let Some(fetched) = &fetched
-        && request.shown.is_none()
-    {
-        request.shown = Some(fetched.shown.clone());
-    }
-    let mut response = client.call(&request).await?;
-    response.data.update = update;
-    if let Some(Fetched { files, .. }) = fetched {
-        response.data.to = match to {
-            Some(to) if files.manifest.is_some() => Some(to.display().to_string()),
-            _ => None,
+        let mut summary = render_plan(&planned.data, screen);
+        for warning in &planned.warnings {
+            let text = terminal::line(&screen.say(&warning.message));
+            summary += &hanging(screen, "", 0, &text, None);
+        }
+        let question = if planned.data.publication.changes.is_empty() {
+            msg!("adopt-record-go-on")
+        } else {
+            msg!("adopt-go-on")
         };
-        for warning in warnings(&files) {
-            if !response.warnings.contains(&warning) {
-                response.warnings.push(warning);
-            }
-        }
-        response.data.merge_fetch(files);
-    }
-    // Only a person knows what is installed, so `--yes` is no answer.
-    if session.needs_confirmation() && session.is_interactive() {
-        let earlier = std::mem::take(&mut response.data.earlier);
-        response.data.earlier = ask_whether_gone(session, &client, earlier).await?;
+        session.confirm_plan(&summary, question)
     }
 
-    let is_temporary = handover::is_temporary(session, &client);
-    let has_values = !session.needs_confirmation();
-    let render_result = |response: &ApiResponse<AdoptData>, screen: &Screen| {
-        render(&response.data, has_values, is_temporary, screen)
-    };
-    if is_temporary {
-        return handover::print(session, client, response, render_result).await;
+    async fn send(
+        &mut self,
+        session: &mut Session<'_>,
+        client: &Node,
+        mut request: AdoptRequest,
+    ) -> ApiResult<AdoptData> {
+        // Listing the files may need the network, which a dry run without a server does not wait for.
+        let fetched = if request.dry_run && client.is_embedded() {
+            None
+        } else {
+            fetch_files(session, client, &request, self.to.as_deref()).await?
+        };
+
+        if let Some(fetched) = &fetched
+            && request.shown.is_none()
+        {
+            request.shown = Some(fetched.shown.clone());
+        }
+        let mut response = client.call(&request).await?;
+        response.data.update = self.update.take();
+        if let Some(Fetched { files, .. }) = fetched {
+            response.data.to = match &self.to {
+                Some(to) if files.manifest.is_some() => Some(to.display().to_string()),
+                _ => None,
+            };
+            for warning in warnings(&files) {
+                if !response.warnings.contains(&warning) {
+                    response.warnings.push(warning);
+                }
+            }
+            response.data.merge_fetch(files);
+        }
+        // Only a person knows what is installed, so `--yes` is no answer.
+        if session.needs_confirmation() && session.is_interactive() {
+            let earlier = std::mem::take(&mut response.data.earlier);
+            response.data.earlier = ask_whether_gone(session, client, earlier).await?;
+        }
+        Ok(response)
     }
-    session.print(&response, render_result)?;
-    Ok(0)
+
+    fn render(&self, data: &AdoptData, outcome: &Outcome, screen: &Screen) -> String {
+        render(data, !outcome.was_previewed, outcome.is_temporary, screen)
+            + &outcome.render_handover(screen)
+    }
 }
 
 /// Resolves the `releases` that the user says are gone, and returns the others.
@@ -189,36 +235,6 @@ fn build_request(session: &mut Session<'_>, args: AdoptArgs) -> Result<AdoptRequ
         lang: session.lang(),
         dry_run: session.global.dry_run,
     })
-}
-
-/// Shows what the adoption would make public and asks for confirmation. Returns the plan's digest.
-async fn confirm(
-    session: &mut Session<'_>,
-    client: &Client,
-    request: &AdoptRequest,
-) -> Result<String, Failure> {
-    let preview = AdoptRequest {
-        dry_run: true,
-        no_files: true,
-        ..request.clone()
-    };
-    let response = client.call(&preview).await?;
-
-    let planned = response.data;
-    let screen = session.screen;
-    let mut summary = render_plan(&planned, screen);
-    for warning in &response.warnings {
-        let text = terminal::line(&screen.say(&warning.message));
-        summary += &hanging(screen, "", 0, &text, None);
-    }
-
-    let question = if planned.publication.changes.is_empty() {
-        msg!("adopt-record-go-on")
-    } else {
-        msg!("adopt-go-on")
-    };
-    session.confirm_plan(&summary, question)?;
-    Ok(planned.publication.shown)
 }
 
 /// Fetches the files of the entry to adopt. If `to` is given, also writes them there.

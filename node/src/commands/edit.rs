@@ -20,12 +20,13 @@ use kreisnetz_entries::template::Template;
 use kreisnetz_home::{SECRET_MODE, write_new};
 use kreisnetz_wording::task::answer_title;
 
+use super::publish::Publication;
 use super::publish::input::{self, Input};
-use super::publish::{finish, sign};
 use crate::connect::node_or_embedded;
 use crate::render::problem;
 use crate::session::Session;
-use crate::{handover, interrupt, page_url};
+use crate::signing::sign;
+use crate::{interrupt, page_url};
 
 /// Shell expression that selects the user's editor.
 const EDITOR: &str = "${VISUAL:-${EDITOR:-$(command -v editor || command -v nano || echo vi)}}";
@@ -116,11 +117,22 @@ async fn publish_unedited(
     draft.path = origin.display().to_string();
     draft.is_generated = true;
 
-    let node = handover::connect(session).await?;
-    let mut input = Input::new(session);
-    input.add_draft(draft, input::parent(origin))?;
-    let response = sign(session, &node, &mut input, None).await?;
-    finish(session, node, response, "").await.map(|_| 0)
+    publish(session, draft, input::parent(origin)).await
+}
+
+/// Publishes `draft`, whose files are in `folder`.
+async fn publish(
+    session: &mut Session<'_>,
+    draft: DraftText,
+    folder: &Path,
+) -> Result<u8, Failure> {
+    sign(session, async |session, _| {
+        let mut input = Input::new(session);
+        input.add_draft(draft, folder)?;
+        Publication::prepare(session, input, None)
+    })
+    .await?;
+    Ok(0)
 }
 
 /// Returns the template for `kind`, filled in with what the flags provide.
@@ -270,21 +282,16 @@ async fn attempt(
             confirm_files(session, &draft, folder)?;
         }
 
-        let node = handover::connect(session).await?;
-        let mut input = Input::new(session);
-        input.add_draft(draft, folder)?;
-        match sign(session, &node, &mut input, None).await {
-            Ok(response) => return finish(session, node, response, "").await.map(|_| 0),
+        match publish(session, draft, folder).await {
             Err(failure)
                 if failure.code() == ErrorCode::DraftInvalid
                     && session.is_interactive()
                     && !session.global.yes =>
             {
                 session.output.explain_failure(&failure);
-                drop(node);
                 session.confirm_default_yes(msg!("edit-again"))?;
             }
-            Err(failure) => return Err(failure),
+            result => return result,
         }
     }
 }

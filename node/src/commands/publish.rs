@@ -5,12 +5,10 @@
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
-use kreisnetz_api::endpoint::Endpoint;
+use kreisnetz_api::ApiResult;
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
-use kreisnetz_api::i18n::{Message, msg};
-use kreisnetz_api::{
-    ApiResponse, ProblemLevel, PublishData, PublishRequest, WarningKind, terminal,
-};
+use kreisnetz_api::i18n::msg;
+use kreisnetz_api::{ApiResponse, ProblemLevel, PublishData, PublishRequest, terminal};
 use kreisnetz_authoring::share::Share;
 use kreisnetz_entries::path::{SafePath, SafePathError};
 use kreisnetz_home::Home;
@@ -18,7 +16,6 @@ use kreisnetz_home::Home;
 use self::input::Input;
 use self::questions::Answers;
 use crate::args::parse_number;
-use crate::client::Client;
 use crate::connect::Node;
 use crate::handover::{self, Handover};
 use crate::progress::waiting;
@@ -26,6 +23,7 @@ use crate::render::layout::{hanging, marked_line, message_line, next_hint, undo}
 use crate::render::preview;
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
+use crate::signing::{Dialogue, Outcome, confirm_changes, sign};
 
 mod consent;
 pub(super) mod input;
@@ -51,14 +49,32 @@ pub(super) struct PublishArgs {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<u8, Failure> {
-    let node = handover::connect(session).await?;
+    let outcome = sign(session, async |session, node| {
+        let input = read_input(session, node, &args).await?;
+        Publication::prepare(session, input, Some(&args))
+    })
+    .await?;
+
+    // Scripts rely on the exit code to decide whether it is safe to shut down the machine.
+    if outcome.is_incomplete && args.wait.is_some_and(|wait| wait > 0) {
+        Ok(ErrorCode::Partial.exit())
+    } else {
+        Ok(0)
+    }
+}
+
+async fn read_input(
+    session: &mut Session<'_>,
+    node: &Node,
+    args: &PublishArgs,
+) -> Result<Input, Failure> {
     let mut input = Input::new(session);
-    let shares = add_paths(session, &mut input, &args)?;
+    let shares = add_paths(session, &mut input, args)?;
 
     args.answers.check_count(shares.len())?;
     for share in &shares {
         let draft =
-            questions::describe(session, &node, share, &args.answers, &mut input.problems).await?;
+            questions::describe(session, node, share, &args.answers, &mut input.problems).await?;
         input.add_share(share, draft)?;
     }
 
@@ -70,27 +86,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
     }
     input.request.from.clone_from(&args.from);
     input.request.starter = args.starter;
-
-    let response = sign(session, &node, &mut input, args.wait).await?;
-    if !response.data.dry_run {
-        input.mark_published(session, &node).await;
-    }
-
-    let mut note = closing_note(&args, &response.data, session.screen);
-    note += &start_hint(session, &node, &response.data);
-    let is_refused = response
-        .warnings
-        .iter()
-        .any(|warning| warning.kind == Some(WarningKind::NoRoom));
-    let handover = finish(session, node, response, &note).await?;
-
-    // Scripts rely on the exit code to decide whether it is safe to shut down the machine.
-    let is_incomplete = is_refused || handover.is_some_and(|handover| !handover.is_complete());
-    if is_incomplete && args.wait.is_some_and(|wait| wait > 0) {
-        Ok(ErrorCode::Partial.exit())
-    } else {
-        Ok(0)
-    }
+    Ok(input)
 }
 
 fn parse_path(text: &str) -> Result<SafePath, SafePathError> {
@@ -138,57 +134,108 @@ fn start_hint(session: &Session<'_>, node: &Node, data: &PublishData) -> String 
     }
 }
 
-/// Shows the changes that `input` makes, asks for confirmation and signs them.
-pub(super) async fn sign(
-    session: &mut Session<'_>,
-    node: &Node,
-    input: &mut Input,
-    wait: Option<u64>,
-) -> Result<ApiResponse<PublishData>, Failure> {
-    if input
-        .problems
-        .iter()
-        .any(|problem| problem.level == ProblemLevel::Error)
-    {
-        return Err(Failure::from(ErrorCode::DraftInvalid).with_problems(input.problems.clone()));
+/// The dialogue that publishes drafts.
+pub(super) struct Publication<'a> {
+    input: Input,
+    /// `None` for a text that `new` or `edit` has written.
+    args: Option<&'a PublishArgs>,
+    /// What is printed below the result.
+    note: String,
+}
+
+impl<'a> Publication<'a> {
+    pub(super) fn prepare(
+        session: &mut Session<'_>,
+        input: Input,
+        args: Option<&'a PublishArgs>,
+    ) -> Result<(PublishRequest, Self), Failure> {
+        if input
+            .problems
+            .iter()
+            .any(|problem| problem.level == ProblemLevel::Error)
+        {
+            return Err(
+                Failure::from(ErrorCode::DraftInvalid).with_problems(input.problems.clone())
+            );
+        }
+        consent::ask_incomplete(session, &input)?;
+
+        let request = input.request.clone();
+        let note = String::new();
+        Ok((request, Self { input, args, note }))
     }
 
-    consent::ask_incomplete(session, input)?;
-
-    let shown = if session.needs_confirmation() {
-        let planned = match plan(session, node, input).await {
-            Err(failure) => {
-                consent::ask(session, input, failure)?;
-                plan(session, node, input).await?
-            }
-            Ok(planned) => planned,
+    async fn call(
+        &self,
+        session: &mut Session<'_>,
+        node: &Node,
+        request: &PublishRequest,
+    ) -> ApiResult<PublishData> {
+        let phase = if request.dry_run {
+            msg!("progress-check")
+        } else {
+            msg!("progress-publish")
         };
-        Some(confirm(session, planned, msg!("publish-go-on"))?)
-    } else {
-        None
-    };
-    let request = PublishRequest {
-        wait: replicas_to_await(session, node, wait),
-        shown,
-        dry_run: session.global.dry_run,
-        ..input.request.clone()
-    };
-
-    let phase = if request.dry_run {
-        msg!("progress-check")
-    } else {
-        msg!("progress-publish")
-    };
-    let result = waiting(&mut session.output, phase, input.call(node, &request)).await;
-    if result
-        .as_ref()
-        .is_err_and(|failure| failure.cause() == Some(&Cause::TooFewHolders))
-    {
-        // Too few nodes have the head for `--wait`, but those that do still need the files.
-        input.mark_published(session, node).await;
-        handover::run(session, node).await;
+        waiting(&mut session.output, phase, self.input.call(node, request)).await
     }
-    result.map_err(consent::with_flags)
+}
+
+impl Dialogue<PublishRequest> for Publication<'_> {
+    async fn plan(
+        &mut self,
+        session: &mut Session<'_>,
+        node: &Node,
+        request: &mut PublishRequest,
+    ) -> ApiResult<PublishData> {
+        match self.call(session, node, request).await {
+            Err(failure) => {
+                consent::ask(session, &mut self.input, failure)?;
+                request.drafts.clone_from(&self.input.request.drafts);
+                self.call(session, node, request).await
+            }
+            planned => planned,
+        }
+    }
+
+    fn confirm(
+        &self,
+        session: &mut Session<'_>,
+        planned: &ApiResponse<PublishData>,
+    ) -> Result<(), Failure> {
+        confirm_changes(session, planned, &msg!("publish-go-on"))
+    }
+
+    async fn send(
+        &mut self,
+        session: &mut Session<'_>,
+        node: &Node,
+        mut request: PublishRequest,
+    ) -> ApiResult<PublishData> {
+        request.wait = replicas_to_await(session, node, self.args.and_then(|args| args.wait));
+        let result = self.call(session, node, &request).await;
+        if result
+            .as_ref()
+            .is_err_and(|failure| failure.cause() == Some(&Cause::TooFewHolders))
+        {
+            // Too few nodes have the head for `--wait`, but those that do still need the files.
+            self.input.mark_published(session, node).await;
+            handover::run(session, node).await;
+        }
+        let response = result.map_err(consent::with_flags)?;
+
+        if let Some(args) = self.args {
+            if !request.dry_run {
+                self.input.mark_published(session, node).await;
+            }
+            self.note = closing_note(args, &response.data, session.screen);
+            self.note += &start_hint(session, node, &response.data);
+        }
+        Ok(response)
+    }
+
+    fn render(&self, data: &PublishData, outcome: &Outcome, screen: &Screen) -> String {
+        outcome.render_publication(data, screen) + &self.note
+    }
 }
 
 /// Converts `--wait` to its value in a request, where `None` means not to wait at all.
@@ -200,153 +247,4 @@ fn replicas_to_await(session: &Session<'_>, node: &Node, flag: Option<u64>) -> O
         Some(0) => None,
         Some(count) => Some(count),
     }
-}
-
-/// Asks the node what `input` would change.
-async fn plan(
-    session: &mut Session<'_>,
-    client: &Client,
-    input: &Input,
-) -> Result<ApiResponse<PublishData>, Failure> {
-    let request = PublishRequest {
-        dry_run: true,
-        ..input.request.clone()
-    };
-    waiting(
-        &mut session.output,
-        msg!("progress-check"),
-        input.call(client, &request),
-    )
-    .await
-}
-
-/// Shows a plan that changes something, and asks for confirmation. Returns the plan's digest.
-pub(super) fn confirm(
-    session: &mut Session<'_>,
-    planned: ApiResponse<PublishData>,
-    prompt: Message,
-) -> Result<String, Failure> {
-    if !planned.data.changes.is_empty() {
-        session.confirm_plan(&preview::with_warnings(&planned, session.screen), prompt)?;
-    }
-    Ok(planned.data.shown)
-}
-
-/// Previews, confirms and sends the request that `request` builds from `shown` and `dry_run`.
-pub(super) async fn write<R>(
-    session: &mut Session<'_>,
-    prompt: Message,
-    request: impl Fn(Option<String>, bool) -> R,
-) -> Result<u8, Failure>
-where
-    R: Endpoint<Response = ApiResponse<PublishData>>,
-{
-    let node = handover::connect(session).await?;
-    let shown = if session.needs_confirmation() {
-        let planned = node.call(&request(None, true)).await?;
-        Some(confirm(session, planned, prompt)?)
-    } else {
-        None
-    };
-    let response = node.call(&request(shown, session.global.dry_run)).await?;
-    finish(session, node, response, "").await.map(|_| 0)
-}
-
-/// Copies the signed change to peers if no node keeps running, and prints it above `note`.
-pub(super) async fn finish(
-    session: &mut Session<'_>,
-    node: Node,
-    mut response: ApiResponse<PublishData>,
-    note: &str,
-) -> Result<Option<Handover>, Failure> {
-    let handover = hand_over(session, node, &mut response).await;
-    let has_values = !session.needs_confirmation() || response.data.changes.is_empty();
-    session.print(&response, |response, screen| {
-        render(&response.data, has_values, handover.as_ref(), screen) + note
-    })?;
-    Ok(handover)
-}
-
-/// Copies the published change to peers, and records the outcome in `response`. Returns `None` if
-/// no copying is needed.
-pub(super) async fn hand_over(
-    session: &mut Session<'_>,
-    node: Node,
-    response: &mut ApiResponse<PublishData>,
-) -> Option<Handover> {
-    let handover = handover::run(session, &node).await;
-    handover::stop(session, node);
-    let handover = handover?;
-    handover.update(&mut response.data);
-    handover.warn(session, response);
-    Some(handover)
-}
-
-/// Renders the changes, who has received them, and how to undo them.
-pub(super) fn render(
-    data: &PublishData,
-    has_values: bool,
-    handover: Option<&Handover>,
-    screen: &Screen,
-) -> String {
-    let mut out = preview::render(data, has_values, screen);
-    if let Some(handover) = handover {
-        return out + &handover.render(screen) + &undo(screen, data.undo.as_ref());
-    }
-    if data.changes.is_empty() {
-        return out;
-    }
-    if data.dry_run {
-        // The words come first, so that they do not push the warnings off the screen.
-        return preview::words(data, screen)
-            + &out
-            + &message_line(screen, msg!("nothing-written"));
-    }
-    if data.is_alone {
-        return out
-            + &undo(screen, data.undo.as_ref())
-            + &next_hint(screen, msg!("publish-next-alone"));
-    }
-
-    out += &render_replicas(data, screen);
-    out + &undo(screen, data.undo.as_ref())
-}
-
-/// Renders which peers hold the new head, and how many hold the files of each change.
-fn render_replicas(data: &PublishData, screen: &Screen) -> String {
-    let mut out = String::new();
-    if data.held_by.is_empty() {
-        out.push_str(&marked_line(
-            screen,
-            Mark::Warning,
-            msg!("publish-not-held"),
-        ));
-    } else {
-        let names: Vec<String> = data
-            .held_by
-            .iter()
-            .map(|publisher| terminal::line(&publisher.slug))
-            .collect();
-        let done = msg!(
-            "publish-held",
-            count = names.len(),
-            names = names.join(", ")
-        );
-        out.push_str(&marked_line(screen, Mark::Success, done));
-    }
-
-    let mut by_holders: BTreeMap<u64, Vec<&str>> = BTreeMap::new();
-    for change in &data.changes {
-        if let Some(count) = change.files_held_by {
-            by_holders
-                .entry(count)
-                .or_default()
-                .push(change.reference.slug().as_str());
-        }
-    }
-    for (count, slugs) in by_holders {
-        let held = screen.say(msg!("publish-files-held", count, slug = slugs.join(", ")));
-        out.push_str(&hanging(screen, "", 0, &held, None));
-    }
-    out
 }

@@ -1,13 +1,15 @@
 //! `recall`: warns the users of an own entry, or gives the all-clear.
 
+use kreisnetz_api::ApiResult;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, PublishData, RecallRequest};
 
-use super::publish;
-use crate::client::Client;
+use crate::connect::Node;
+use crate::page_url;
+use crate::render::screen::Screen;
 use crate::session::Session;
-use crate::{handover, page_url};
+use crate::signing::{Dialogue, Outcome, confirm_changes, sign};
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "recall", alias = "rueckruf")]
@@ -25,7 +27,7 @@ pub(super) struct RecallArgs {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: RecallArgs) -> Result<u8, Failure> {
-    let mut request = RecallRequest {
+    let request = RecallRequest {
         slug: page_url::reference(&args.slug)?.unwrap_or(args.slug),
         reason: args.reason,
         versions: args.versions,
@@ -34,32 +36,42 @@ pub(super) async fn run(session: &mut Session<'_>, args: RecallArgs) -> Result<u
         allow_unknown: args.allow_unknown || session.needs_confirmation(),
         ..RecallRequest::default()
     };
-    let node = handover::connect(session).await?;
-    if session.needs_confirmation() {
-        let planned = plan(session, &node, &mut request).await?;
-        request.shown = Some(publish::confirm(session, planned, msg!("recall-go-on"))?);
-    }
-
-    request.dry_run = session.global.dry_run;
-    let response = node.call(&request).await?;
-    publish::finish(session, node, response, "").await?;
+    sign(session, async |_, _| Ok((request, Recall))).await?;
     Ok(0)
 }
 
-/// Asks the node what `request` would change, and the user for the versions if the node needs them.
-async fn plan(
-    session: &mut Session<'_>,
-    client: &Client,
-    request: &mut RecallRequest,
-) -> Result<ApiResponse<PublishData>, Failure> {
-    request.dry_run = true;
-    match client.call(&*request).await {
-        Err(failure) if failure.code() == ErrorCode::MissingInput && session.is_interactive() => {
-            let typed =
-                session.flag_or_prompt(None, "--versions", msg!("recall-which"), |_| Ok(()))?;
-            request.versions = vec![typed];
-            client.call(&*request).await
+struct Recall;
+
+impl Dialogue<RecallRequest> for Recall {
+    /// Asks the user for the versions if the node needs them.
+    async fn plan(
+        &mut self,
+        session: &mut Session<'_>,
+        node: &Node,
+        request: &mut RecallRequest,
+    ) -> ApiResult<PublishData> {
+        match node.call(&*request).await {
+            Err(failure)
+                if failure.code() == ErrorCode::MissingInput && session.is_interactive() =>
+            {
+                let typed =
+                    session.flag_or_prompt(None, "--versions", msg!("recall-which"), |_| Ok(()))?;
+                request.versions = vec![typed];
+                node.call(&*request).await
+            }
+            planned => planned,
         }
-        planned => planned,
+    }
+
+    fn confirm(
+        &self,
+        session: &mut Session<'_>,
+        planned: &ApiResponse<PublishData>,
+    ) -> Result<(), Failure> {
+        confirm_changes(session, planned, &msg!("recall-go-on"))
+    }
+
+    fn render(&self, data: &PublishData, outcome: &Outcome, screen: &Screen) -> String {
+        outcome.render_publication(data, screen)
     }
 }

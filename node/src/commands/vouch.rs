@@ -3,20 +3,19 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{
-    ApiResponse, ApiResult, IssuedVouch, PublishData, TrustRequest, VouchData, VouchItem,
-    VouchRequest, VouchValidity, VouchesRequest, WithdrawRequest,
+    ApiResponse, IssuedVouch, PublishData, TrustRequest, VouchData, VouchItem, VouchRequest,
+    VouchValidity, VouchesRequest, WithdrawRequest,
 };
 use kreisnetz_wording::labels;
 
-use super::publish;
 use crate::client::Client;
 use crate::connect::open;
-use crate::handover;
 use crate::render::layout::{Fact, facts, marked_line, message_line, next_hint, undo};
 use crate::render::members::{digit_rows, lapsing};
 use crate::render::screen::{Mark, Screen};
 use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
+use crate::signing::{Dialogue, Outcome, sign};
 
 /// The withdrawal reason that `vouch --withdraw` uses.
 const WITHDRAW_REASON: &str = "mistake";
@@ -37,7 +36,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: VouchArgs) -> Result<u8
         None => {
             let request = VouchesRequest::default();
             let response = open(session).await?.call(&request).await?;
-            session.print(&response, |response, screen| render(response, None, screen))?;
+            session.print(&response, |response, screen| render(&response.data, screen))?;
             Ok(0)
         }
     }
@@ -52,63 +51,43 @@ async fn run_vouch(session: &mut Session<'_>, county: String) -> Result<u8, Fail
     let request = VouchRequest {
         county,
         identity: identity.map(|identity| hex::encode(identity.bytes())),
-        dry_run: true,
+        ..VouchRequest::default()
     };
-
-    let node = handover::connect(session).await?;
-    let response = vouch(session, &node, request).await?;
-    let slug = unambiguous_slug(&node, &response.data).await;
-    handover::print(session, node, response, |response, screen| {
-        render(response, slug.as_deref(), screen)
-    })
-    .await
-}
-
-async fn run_withdraw(session: &mut Session<'_>, county: String) -> Result<u8, Failure> {
-    let node = handover::connect(session).await?;
-    let mut response = withdraw(session, &node, county).await?;
-    let handover = publish::hand_over(session, node, &mut response).await;
-    session.print(&response, |response, screen| {
-        publish::render(&response.data, false, handover.as_ref(), screen)
-    })?;
+    sign(session, async |_, _| Ok((request, Vouching))).await?;
     Ok(0)
 }
 
-/// Vouches for a publisher after the user has compared its check digits.
-async fn vouch(
-    session: &mut Session<'_>,
-    client: &Client,
-    request: VouchRequest,
-) -> ApiResult<VouchData> {
-    let planned = client.call(&request).await?;
-    if session.global.dry_run {
-        return Ok(planned);
-    }
-    let Some(plan) = &planned.data.given else {
-        return Ok(planned);
-    };
+struct Vouching;
 
-    // Use the ID, since the name could resolve to another publisher after the prompt.
-    let request = VouchRequest {
-        county: plan.publisher.id.clone(),
-        dry_run: false,
-        ..request
-    };
-    if !session.global.yes {
+impl Dialogue<VouchRequest> for Vouching {
+    fn confirm(
+        &self,
+        session: &mut Session<'_>,
+        planned: &ApiResponse<VouchData>,
+    ) -> Result<(), Failure> {
         session.confirm_statement(
             &render_plan(&planned.data, session.screen),
             msg!("vouch-go-on"),
-        )?;
+        )
     }
-    client.call(&request).await
+
+    fn render(&self, data: &VouchData, outcome: &Outcome, screen: &Screen) -> String {
+        render(data, screen) + &outcome.render_handover(screen)
+    }
 }
 
-/// Withdraws our vouch for a publisher after asking for confirmation.
-async fn withdraw(
-    session: &mut Session<'_>,
+async fn run_withdraw(session: &mut Session<'_>, county: String) -> Result<u8, Failure> {
+    sign(session, async |_, node| {
+        prepare_withdrawal(node, county).await
+    })
+    .await?;
+    Ok(0)
+}
+
+async fn prepare_withdrawal(
     client: &Client,
     county: String,
-) -> ApiResult<PublishData> {
+) -> Result<(WithdrawRequest, Withdrawal), Failure> {
     let target = client.call(&TrustRequest { county }).await?.data.publisher;
     let own = client.call(&VouchesRequest::default()).await?.data.items;
     let slug = own
@@ -126,40 +105,34 @@ async fn withdraw(
     let request = WithdrawRequest {
         slugs: vec![slug],
         reason: WITHDRAW_REASON.to_owned(),
-        dry_run: true,
         ..WithdrawRequest::default()
     };
-    let planned = client.call(&request).await?;
-    if session.global.dry_run {
-        return Ok(planned);
-    }
-
-    if !session.global.yes {
-        let text = session
-            .screen
-            .say(msg!("vouch-withdraw", name = target.slug));
-        let lapsing = lapsing(&planned.data.lapsing, session.screen);
-        session.confirm_statement(&format!("{text}\n{lapsing}"), msg!("vouch-withdraw-go-on"))?;
-    }
-    client
-        .call(&WithdrawRequest {
-            dry_run: false,
-            ..request
-        })
-        .await
+    Ok((request, Withdrawal { name: target.slug }))
 }
 
-/// Returns the slug of the publisher that we vouch for, unless it is ambiguous.
-async fn unambiguous_slug(client: &Client, data: &VouchData) -> Option<String> {
-    let publisher = &data.given.as_ref()?.publisher;
-    let county = publisher.slug.clone();
-    let found = client.call(&TrustRequest { county }).await.ok()?;
-    (found.data.publisher.id == publisher.id).then(|| publisher.slug.clone())
+/// The dialogue that withdraws our vouch for the publisher `name`.
+struct Withdrawal {
+    name: String,
+}
+
+impl Dialogue<WithdrawRequest> for Withdrawal {
+    fn confirm(
+        &self,
+        session: &mut Session<'_>,
+        planned: &ApiResponse<PublishData>,
+    ) -> Result<(), Failure> {
+        let text = session.screen.say(msg!("vouch-withdraw", name = self.name));
+        let lapsing = lapsing(&planned.data.lapsing, session.screen);
+        session.confirm_statement(&format!("{text}\n{lapsing}"), msg!("vouch-withdraw-go-on"))
+    }
+
+    fn render(&self, data: &PublishData, outcome: &Outcome, screen: &Screen) -> String {
+        outcome.render_publication(data, screen)
+    }
 }
 
 /// Renders a new or planned vouch, or the list of this county's vouches.
-fn render(response: &ApiResponse<VouchData>, slug: Option<&str>, screen: &Screen) -> String {
-    let data = &response.data;
+fn render(data: &VouchData, screen: &Screen) -> String {
     let Some(given) = &data.given else {
         return render_list(data, screen);
     };
@@ -179,8 +152,7 @@ fn render(response: &ApiResponse<VouchData>, slug: Option<&str>, screen: &Screen
 
     out.push_str(&render_consequences(given, screen));
     out.push_str(&undo(screen, given.undo.as_ref()));
-    let name = slug.unwrap_or(&given.publisher.id);
-    out + &next_hint(screen, msg!("vouch-next", name))
+    out + &next_hint(screen, msg!("vouch-next", name = given.unique_name))
 }
 
 /// Renders a planned vouch with the check digits to compare.

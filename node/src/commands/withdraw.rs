@@ -5,9 +5,9 @@ use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{WithdrawRequest, choice};
 use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
 
-use super::publish;
 use crate::page_url;
 use crate::session::Session;
+use crate::signing::{Ask, sign};
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "withdraw", alias = "zurueckziehen")]
@@ -41,12 +41,9 @@ pub(super) async fn run(session: &mut Session<'_>, args: WithdrawArgs) -> Result
         reason,
         ..WithdrawRequest::default()
     };
-    publish::write(session, msg!("withdraw-go-on"), |shown, dry_run| {
-        WithdrawRequest {
-            shown,
-            dry_run,
-            ..request.clone()
-        }
+    sign(session, async |_, _| {
+        Ok((request, Ask(msg!("withdraw-go-on"))))
     })
-    .await
+    .await?;
+    Ok(0)
 }

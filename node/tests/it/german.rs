@@ -1,5 +1,6 @@
 //! German output shows labels, never the codes of the format.
 
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{AdoptionsRequest, CompareRequest, InboxRequest, ShowRequest};
 use kreisnetz_cli::commands::{adoptions, compare, inbox, search};
 use kreisnetz_cli::render::screen::Screen;

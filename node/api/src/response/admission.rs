@@ -27,6 +27,10 @@ pub struct VouchData {
 pub struct IssuedVouch {
     /// The publisher being vouched for.
     pub publisher: Publisher,
+    /// The publisher's slug, or its id if several identities have that slug.
+    pub unique_name: String,
+    /// Digest of the change. To approve a dry run, pass it as `shown` in the real request.
+    pub shown: String,
     /// The publisher's check digits, which the operator must verify.
     pub check_digits: String,
     /// `add` for a new vouch, or `change` if the vouch replaces an earlier one.

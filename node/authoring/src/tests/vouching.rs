@@ -385,3 +385,16 @@ async fn cannot_endorse_a_blocked_publisher() {
         Some("kreisnetz trust luechow-dannenberg --forget")
     );
 }
+
+#[tokio::test]
+async fn vouch_is_signed_only_as_previewed() {
+    let [uelzen, ..] = with_fourth_member().await;
+    let planned = vouch_with(&uelzen, "coesfeld", |request| request.dry_run = true).await;
+    let shown = Some(planned.unwrap().given.unwrap().shown);
+
+    let other = vouch_with(&uelzen, "03354", |request| request.shown.clone_from(&shown)).await;
+    assert_eq!(other.unwrap_err().code(), ErrorCode::ExpectationFailed);
+    vouch_with(&uelzen, "coesfeld", |request| request.shown = shown)
+        .await
+        .unwrap();
+}

@@ -8,6 +8,7 @@ use kreisnetz_entries::vocabulary::Stage;
 use super::{county, screen, wrap_response};
 use crate::commands::{adopt, publish};
 use crate::render::screen::Screen;
+use crate::signing;
 
 fn plan() -> ApiResponse<PublishData> {
     let version = |name: Option<&str>| {
@@ -119,13 +120,13 @@ fn adoption() -> ApiResponse<AdoptData> {
 
 #[test]
 fn renders_dry_run_of_the_publish_command() {
-    assert_snapshot!(publish::render(
+    assert_snapshot!(signing::render(
         &plan().data,
         plan().data.dry_run,
         None,
         &screen(Language::English)
     ));
-    assert_snapshot!(publish::render(
+    assert_snapshot!(signing::render(
         &plan().data,
         plan().data.dry_run,
         None,
@@ -144,14 +145,14 @@ fn renders_the_result_of_publishing() {
         county("loerrach", "Lörrach", "08336"),
     ];
     done.data.undo = Some(SuggestedCommand::new(["undo"]));
-    assert_snapshot!(publish::render(
+    assert_snapshot!(signing::render(
         &done.data,
         done.data.dry_run,
         None,
         &screen(Language::English)
     ));
     done.data.held_by.clear();
-    let text = publish::render(
+    let text = signing::render(
         &done.data,
         done.data.dry_run,
         None,
@@ -160,7 +161,7 @@ fn renders_the_result_of_publishing() {
     assert!(text.contains("No other node is known to hold"), "{text}");
     done.data.changes.clear();
     assert_eq!(
-        publish::render(
+        signing::render(
             &done.data,
             done.data.dry_run,
             None,
@@ -178,14 +179,14 @@ fn warns_if_files_have_no_replicas() {
     done.data.problems.clear();
     done.data.held_by = vec![county("coesfeld", "Coesfeld", "05558")];
     done.data.changes[0].files_held_by = Some(0);
-    assert_snapshot!(publish::render(
+    assert_snapshot!(signing::render(
         &done.data,
         done.data.dry_run,
         None,
         &screen(Language::English)
     ));
     done.data.changes[0].files_held_by = Some(5);
-    let text = publish::render(
+    let text = signing::render(
         &done.data,
         done.data.dry_run,
         None,
@@ -258,7 +259,7 @@ fn adopted_document_is_reused_rather_than_in_operation() {
 fn preview_lists_contact_details() {
     let mut data = plan().data;
     data.contact_details = vec!["0581/820000".into(), "meier@uelzen.example".into()];
-    let text = publish::render(&data, true, None, &screen(Language::English));
+    let text = signing::render(&data, true, None, &screen(Language::English));
     for part in ["person:", "0581/820000", "meier@uelzen.example"] {
         assert!(text.contains(part), "{text}");
     }
