@@ -176,7 +176,7 @@ impl AdoptionTarget {
             name: name.clone(),
         };
         let holding = Holding::of_version(in_use, &sources.store_view.reader)?;
-        let refusal = sources.query().refusal(&subject_of(&about), &holding)?;
+        let refusal = sources.snapshot().refusal(&subject_of(&about), &holding)?;
 
         Ok(Self {
             about,
@@ -388,10 +388,10 @@ fn add(
         ));
 
         if request.update {
-            let query = sources.query();
-            let mut others = query.holdings_named(name);
+            let snapshot = sources.snapshot();
+            let mut others = snapshot.holdings_named(name);
             others.retain(|(_, held)| held.release().name() != target.holding.release().name());
-            earlier = query.describe_holdings(&others);
+            earlier = snapshot.describe_holdings(&others);
         }
         // An adoption that knows nothing of its version adds nothing to the record.
         if target.holding != Holding::default() {

@@ -1,6 +1,7 @@
 //! What a node knows at one moment.
 
 mod entry;
+mod releases;
 mod resolve;
 
 pub use entry::{EntryState, LiveEntry};

@@ -2,13 +2,10 @@
 
 use std::ops::Deref;
 
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
-use kreisnetz_entries::EntryKey;
+use kreisnetz_api::failure::Failure;
 use kreisnetz_identity::Digest;
 use kreisnetz_replica::EntryState;
 use kreisnetz_replica::Resolved;
-use kreisnetz_replica::derived::{Holding, Objection};
 use kreisnetz_replica::files::NamedAsset;
 
 use crate::QueryView;
@@ -49,7 +46,7 @@ impl QueryView {
     ///
     /// # Errors
     ///
-    /// Those of [`Self::asset`], and the [refusal](Self::refusal) of the release.
+    /// Those of [`Self::asset`], and the [refusal](kreisnetz_replica::Snapshot::refusal) of the release.
     pub fn open_asset(
         &self,
         resolved: &Resolved,
@@ -96,43 +93,5 @@ impl QueryView {
             (Some(refusal), _) => return Err(refusal),
         };
         Ok(PermittedAsset { asset, is_forced })
-    }
-
-    /// Returns why the release of `wanted` must not be taken: an objection to it, or an open
-    /// warning about it. The code is `recalled`, `withdrawn` or `blocked`.
-    pub fn refusal(
-        &self,
-        subject: &EntryKey,
-        wanted: &Holding,
-    ) -> Result<Option<Failure>, Failure> {
-        let objections = self.objections(subject, &wanted.release())?;
-        let held = self.derived.holdings.of_entry(subject, &self.derived);
-        let is_warned = held.iter().any(|held| held.warns_of(wanted));
-
-        let name = || self.name(subject);
-        let refusal = match objections.first() {
-            Some(Objection::Recall(_)) => Failure::new(
-                ErrorCode::Recalled,
-                msg!("error-recalled-ref", ref = name()),
-            )
-            .hint(msg!("hint-recalled-release", ref = name())),
-            Some(Objection::Erasure) => Failure::new(
-                ErrorCode::Withdrawn,
-                msg!("error-withdrawn-copy", ref = name()),
-            )
-            .hint(msg!("hint-withdrawn-copy")),
-            Some(Objection::EntryBlock | Objection::PublisherBlock | Objection::Hidden) => {
-                Failure::new(ErrorCode::Blocked, msg!("error-blocked-copy", ref = name()))
-                    .hint(msg!("hint-blocked-copy"))
-                    .with_cause(Cause::BlockedEntry)
-            }
-            None if is_warned => Failure::new(
-                ErrorCode::Recalled,
-                msg!("error-recalled-unresolved", ref = name()),
-            )
-            .hint(msg!("hint-recalled-unresolved", ref = name())),
-            None => return Ok(None),
-        };
-        Ok(Some(refusal))
     }
 }

@@ -5,15 +5,11 @@ use std::collections::BTreeSet;
 use kreisnetz_api::InboxEvent;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
-use kreisnetz_api::{
-    HeldRelease, InboxItem, InboxKind, Moment, UNKNOWN_VERSION, UntrustedText, moment_of,
-};
+use kreisnetz_api::{InboxItem, InboxKind, Moment, UNKNOWN_VERSION, UntrustedText, moment_of};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::reference::Parts;
 use kreisnetz_entries::reference::Reference;
-use kreisnetz_identity::PublisherId;
-use kreisnetz_replica::Scope;
 use kreisnetz_replica::derived::{Holding, Objection};
 
 use crate::QueryView;
@@ -165,52 +161,6 @@ impl QueryView {
             )));
         }
         Ok(found)
-    }
-
-    /// Returns all holdings of the entry or the publisher `name`. Both may be blocked or gone.
-    pub fn holdings_named(&self, name: &str) -> Vec<(EntryKey, Holding)> {
-        let entry = Reference::qualified(name);
-        let county = entry
-            .as_ref()
-            .and_then(Reference::publisher)
-            .unwrap_or(name);
-        let slug = entry.as_ref().map(Reference::slug);
-
-        // A warning must be resolvable under the name that it shows, whatever became of its publisher.
-        let named = self.resolve_publisher(county, Scope::Exact).ok();
-        let is_named = |id: &PublisherId| {
-            named.is_some_and(|known| known.identity.publisher() == *id)
-                || self.derived.slug_of(id) == county
-        };
-        self.derived
-            .holdings
-            .iter()
-            .filter(|(held, _)| slug.is_none_or(|slug| *slug == held.slug))
-            .filter(|(held, _)| {
-                is_named(&held.publisher) || is_named(&self.derived.resolve_subject(held).publisher)
-            })
-            .map(|(subject, holding)| (subject.clone(), holding.clone()))
-            .collect()
-    }
-
-    /// Describes `holdings`, each release once.
-    pub fn describe_holdings(&self, holdings: &[(EntryKey, Holding)]) -> Vec<HeldRelease> {
-        let mut releases = Vec::new();
-        for (subject, holding) in holdings {
-            let release = HeldRelease {
-                reference: self.current_name(subject),
-                version: holding.release().name().map(Into::into),
-                has_warning: holding.warning.is_some(),
-            };
-            if !releases.contains(&release) {
-                releases.push(release);
-            }
-        }
-        releases
-    }
-
-    fn current_name(&self, subject: &EntryKey) -> EntryName {
-        self.name(&self.derived.resolve_subject(subject))
     }
 }
 
