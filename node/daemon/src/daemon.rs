@@ -27,9 +27,9 @@ pub mod storing;
 mod sweeping;
 mod watchdog;
 
-pub use crate::timing::Timing;
 pub use embedded::Embedded;
 pub use kreisnetz_address::Contact;
+pub use kreisnetz_home::timing::Timing;
 pub use listeners::metrics_token;
 pub use log::{Verbosity, as_journal_error};
 pub(crate) use log::{last_lines, without_addresses};
@@ -45,7 +45,7 @@ use rustix::process::{Resource, getrlimit, setrlimit};
 use tracing_subscriber::util::SubscriberInitExt;
 
 use crate::service::Node;
-use crate::{assets, mail, network_memory, supervisor};
+use crate::{mail, network_memory, supervisor};
 use advertise::OwnAddresses;
 use log::rate_limit::LogLimiter;
 use notify::{Notifier, StartupGuard};
@@ -163,7 +163,10 @@ fn spawn_common_tasks(node: &Node, parts: Tasks) {
     tasks.spawn_until_stop("lost_entries", forks::save_lost_entries(node.clone()));
     tasks.spawn_until_stop("sweeping", sweeping::run(node.clone()));
     tasks.spawn_until_stop("erasure", erasure::run(node.clone()));
-    tasks.spawn_until_stop("pictures", assets::pictures::run(node.assets.clone()));
+    tasks.spawn_until_stop(
+        "pictures",
+        kreisnetz_files::pictures::run(node.assets.clone()),
+    );
     if let Some(isolation) = parts.isolation {
         tasks.spawn_until_stop("isolation", isolation.run());
     }
@@ -183,7 +186,7 @@ fn spawn_service_tasks(
 ) {
     let tasks = &node.supervisor;
 
-    tasks.spawn_restartable(Component::Files, &node.assets, assets::run);
+    tasks.spawn_restartable(Component::Files, &node.assets, kreisnetz_files::run);
     tasks.spawn_restartable(Component::PeerMemory, node, |node, stop| {
         network_memory::save_periodically(
             node.net.clone(),

@@ -5,20 +5,17 @@
 //!
 //! [`daemon`] starts, connects and stops the parts of the running node, and is the best place to
 //! start reading. `service` handles requests. [`http`] serves the control API, the pages and the
-//! metrics, `assets` transfers files, `mail` sends mail, and [`doctor`] tests connectivity.
+//! metrics, `mail` sends mail, and [`doctor`] tests connectivity.
 
 // Tests may read back the files they wrote.
 #![cfg_attr(test, allow(clippy::disallowed_methods))]
 
-mod assets;
 pub mod daemon;
 pub mod doctor;
 pub mod http;
 mod mail;
 mod network_memory;
-mod pictures;
 mod service;
 mod supervisor;
-mod timing;
 
 pub use kreisnetz_net::https::download;

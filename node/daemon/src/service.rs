@@ -38,9 +38,11 @@ use kreisnetz_authoring::Authoring;
 use kreisnetz_authoring::proposals::Proposals;
 use kreisnetz_catalog::{Head, Rank};
 use kreisnetz_entries::LocalNode;
+use kreisnetz_files::Assets;
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::clock::Clock;
 use kreisnetz_home::config::LoadedConfig;
+use kreisnetz_home::timing::Timing;
 use kreisnetz_home::{DiskSpace, Home};
 use kreisnetz_identity::{PublisherId, Timestamp, Verified};
 use kreisnetz_net::handle::{NetworkHandle, NetworkStopped};
@@ -50,9 +52,7 @@ use kreisnetz_replica::files::OwnFiles;
 use kreisnetz_replica::storage::{StorageHandle, StoreView};
 use tokio::sync::{Semaphore, watch};
 
-use crate::assets::Assets;
 use crate::supervisor::Supervisor;
-use crate::timing::Timing;
 
 /// Default limit on the JSON body of a request.
 pub(crate) const BODY_BYTES_MAX: usize = 1024 * 1024;

@@ -12,6 +12,7 @@ use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_identity::Digest;
 use kreisnetz_identity::PublisherId;
+use kreisnetz_query::Offer;
 use kreisnetz_query::{PermittedAsset, describe_file};
 use tokio::sync::watch;
 
@@ -21,7 +22,7 @@ use kreisnetz_replica::files::{AssetFiles, NamedAsset, checksum_mismatch, write_
 
 impl Assets {
     /// Downloads the selected files of an asset, or only plans the download in a dry run.
-    pub(crate) async fn handle_fetch(
+    pub async fn handle_fetch(
         &self,
         asset: &PermittedAsset,
         selection: FileSelection,
@@ -130,7 +131,7 @@ impl Assets {
     }
 
     /// Lists an asset's files with their download progress. Empty if the manifest is not stored.
-    pub(crate) async fn known_files(
+    pub async fn known_files(
         &self,
         asset: NamedAsset,
     ) -> Result<Vec<kreisnetz_api::File>, Failure> {
@@ -142,16 +143,13 @@ impl Assets {
     }
 
     /// Returns the canonical encoding of a stored manifest.
-    pub(crate) async fn encoded_manifest(
-        &self,
-        asset: &PermittedAsset,
-    ) -> Result<Vec<u8>, Failure> {
+    pub async fn encoded_manifest(&self, asset: &PermittedAsset) -> Result<Vec<u8>, Failure> {
         let (_, manifest) = self.stored_manifest(asset).await?;
         Ok(manifest.encode())
     }
 
     /// Opens one file of an asset. Fails unless the file is fully downloaded.
-    pub(crate) async fn open_file(
+    pub async fn open_file(
         &self,
         asset: &PermittedAsset,
         path: &str,
@@ -244,13 +242,20 @@ impl Assets {
         spawn_blocking(list).await.map_err(Failure::internal)?
     }
 
-    pub(crate) fn describe_holders(&self, holders: &BTreeSet<PublisherId>) -> Vec<Publisher> {
+    pub fn describe_holders(&self, holders: &BTreeSet<PublisherId>) -> Vec<Publisher> {
         let derived = self.store_view.derived();
         let membership = self.store_view.membership();
         holders
             .iter()
             .filter_map(|id| Some(membership.publisher(derived.publisher(id)?)))
             .collect()
+    }
+}
+
+impl Offer for Assets {
+    /// Other files are not offered, because that would reveal which ones the staff have downloaded.
+    fn includes(&self, asset: &AssetFiles, is_own: bool) -> bool {
+        (is_own || self.offers_files && asset.is_free) && self.is_stored(&asset.id())
     }
 }
 

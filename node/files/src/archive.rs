@@ -20,18 +20,18 @@ use zip::{CompressionMethod, DateTime, ZipWriter};
 use super::Assets;
 
 /// A fully stored asset that can be written as a zip archive.
-pub(crate) struct Archive {
+pub struct Archive {
     assets: Assets,
     set: Digest,
     manifest: Arc<Manifest>,
     /// Name of the archive and of its only top-level folder.
-    pub(crate) name: String,
+    pub name: String,
 }
 
 impl Assets {
     /// Prepares a zip archive of an asset's files. Fails with `files_incomplete` unless all files
     /// are stored.
-    pub(crate) async fn archive(&self, asset: &PermittedAsset) -> Result<Archive, Failure> {
+    pub async fn archive(&self, asset: &PermittedAsset) -> Result<Archive, Failure> {
         let (set, manifest) = self.stored_manifest(asset).await?;
         let archive = Archive {
             assets: self.clone(),
@@ -58,7 +58,7 @@ impl Assets {
 
 impl Archive {
     /// Verifies the files and writes them to `output` as a zip archive. Blocking.
-    pub(crate) fn write(&self, output: impl Write) -> Result<(), Failure> {
+    pub fn write(&self, output: impl Write) -> Result<(), Failure> {
         let files = self.tree()?;
         let has_failed = Cell::new(false);
         let mut zip = ZipWriter::new_stream(Fused {
@@ -100,7 +100,7 @@ impl Archive {
     }
 
     /// Checks the hashes of all files. Blocking.
-    pub(crate) fn verify(&self) -> Result<(), Failure> {
+    pub fn verify(&self) -> Result<(), Failure> {
         for file in self.tree()? {
             self.assets.read_verified(&self.set, file)?;
         }
@@ -108,7 +108,7 @@ impl Archive {
     }
 
     /// Writes the bytes of all files with nothing between them. Blocking.
-    pub(crate) fn write_content(&self, mut output: impl Write) -> Result<(), Failure> {
+    pub fn write_content(&self, mut output: impl Write) -> Result<(), Failure> {
         let failed = |error| into_failure(error, "sending files");
         for file in self.tree()? {
             let mut content = self.assets.read_verified(&self.set, file)?;

@@ -4,14 +4,14 @@ use std::io::Read;
 
 use kreisnetz_authoring::files::pictures::{Encoded, INPUT_BYTES_MAX, reencode};
 use kreisnetz_home::blocking::spawn_blocking;
-pub(crate) use kreisnetz_query::PictureRole as Role;
+pub use kreisnetz_query::PictureRole as Role;
 use tokio::sync::Semaphore;
 
 /// Allows one conversion at a time in the whole process.
 static DECODER: Semaphore = Semaphore::const_new(1);
 
 /// Returns the media type of a re-encoded file.
-pub(crate) fn media_type(name: &str) -> &'static str {
+pub fn media_type(name: &str) -> &'static str {
     if name.ends_with("png") {
         "image/png"
     } else {
@@ -21,7 +21,7 @@ pub(crate) fn media_type(name: &str) -> &'static str {
 
 /// Decodes, shrinks and re-encodes a PNG or JPEG picture. Returns `None` if it is invalid or too
 /// large. A decoder panic also yields `None`.
-pub(crate) async fn convert(source: impl Read + Send + 'static, role: Role) -> Option<Encoded> {
+pub async fn convert(source: impl Read + Send + 'static, role: Role) -> Option<Encoded> {
     let permit = DECODER.acquire().await.ok()?;
     // The thread continues if this future is dropped, so it owns the permit.
     let converted = spawn_blocking(move || {

@@ -37,14 +37,14 @@ const BLOCKED_INTERVAL: Duration = Duration::from_secs(1);
 
 /// The files of an asset to fetch: all of them, or one.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub(crate) enum FileSelection {
+pub enum FileSelection {
     All,
     One(String),
 }
 
 impl FileSelection {
     /// Selects the file at `path`, or all files if `None`.
-    pub(crate) fn from_path(path: Option<String>) -> Self {
+    pub fn from_path(path: Option<String>) -> Self {
         path.map_or(Self::All, Self::One)
     }
 
@@ -75,24 +75,24 @@ impl FetchCause {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct FetchOutcome {
-    pub(crate) manifest: Manifest,
+pub struct FetchOutcome {
+    pub manifest: Manifest,
     /// Bytes downloaded by this fetch.
-    pub(crate) fetched: u64,
+    pub fetched: u64,
     /// Bytes that were already stored.
     pub(crate) resumed: u64,
     /// Members whose nodes supplied data.
-    pub(crate) holders: BTreeSet<PublisherId>,
+    pub holders: BTreeSet<PublisherId>,
 }
 
 /// Result of a dry run.
 #[derive(Clone, Debug)]
-pub(crate) struct FetchPlan {
-    pub(crate) manifest: Manifest,
+pub struct FetchPlan {
+    pub manifest: Manifest,
     /// Bytes already stored.
     pub(crate) stored_bytes: u64,
     /// Members that the files could be requested from.
-    pub(crate) holders: BTreeSet<PublisherId>,
+    pub holders: BTreeSet<PublisherId>,
 }
 
 /// What the holders have sent during one download.
@@ -130,7 +130,7 @@ fn incomplete(progress: &FetchProgress) -> Failure {
 }
 
 /// Returns the failure of a download whose entry no longer names the files.
-pub(crate) fn entry_changed(reference: &str) -> Failure {
+pub fn entry_changed(reference: &str) -> Failure {
     Failure::new(
         ErrorCode::ExpectationFailed,
         msg!("error-expectation_failed-download", ref = reference),
@@ -140,7 +140,7 @@ pub(crate) fn entry_changed(reference: &str) -> Failure {
 
 impl Assets {
     /// Determines what a download would transfer, and from whom. Downloads only the manifest.
-    pub(crate) async fn plan(
+    pub async fn plan(
         &self,
         asset: &AssetFiles,
         selection: &FileSelection,
@@ -164,9 +164,9 @@ impl Assets {
         })
     }
 
-    /// Like [`Self::fetch`], but keeps asking while the files may be on their way to a keeper. If
+    /// Like `fetch`, but keeps asking while the files may be on their way to a keeper. If
     /// their publisher accepts no connections, they cannot be had before they arrive there.
-    pub(crate) async fn fetch_patiently(
+    pub async fn fetch_patiently(
         &self,
         asset: &AssetFiles,
         selection: &FileSelection,

@@ -39,7 +39,7 @@ const PAUSE_MAX: Duration = Duration::from_mins(2);
 
 /// Our own assets for which no keeper has recently given a proof.
 #[derive(Debug)]
-pub(crate) struct Uploads {
+pub struct Uploads {
     assets: Vec<Upload>,
     /// The ids of all our file sets.
     published: BTreeSet<Digest>,
@@ -169,7 +169,7 @@ impl Assets {
         Ok(())
     }
 
-    pub(crate) async fn uploads(&self) -> Result<Uploads, Failure> {
+    pub async fn uploads(&self) -> Result<Uploads, Failure> {
         self.run_blocking(Self::read_uploads).await
     }
 
@@ -210,10 +210,7 @@ impl Assets {
 
     /// Connects to the keepers, and asks the connected ones how far they are. Returns the progress
     /// of each asset.
-    pub(crate) async fn hand_over(
-        &self,
-        uploads: &mut Uploads,
-    ) -> Result<Vec<HandoverAsset>, Failure> {
+    pub async fn hand_over(&self, uploads: &mut Uploads) -> Result<Vec<HandoverAsset>, Failure> {
         let candidates = self.candidates();
         let nodes = self.reachable_nodes().await;
         let connected = self.connected_members().await;

@@ -235,7 +235,7 @@ impl Assets {
         nodes.filter(|node| node.is_connected).collect()
     }
 
-    pub(crate) async fn connected_members(&self) -> BTreeSet<PublisherId> {
+    pub async fn connected_members(&self) -> BTreeSet<PublisherId> {
         let nodes = self.connected_nodes().await;
         nodes.iter().map(|node| node.publisher).collect()
     }

@@ -3,8 +3,12 @@
 //! The catalogs determine the holders of an asset: its publisher, its keepers and its adopters.
 //! `fetch.rs` asks them in turn. `kreisnetz-blobs` verifies each chunk group before writing it.
 
+// Tests may read back the files they wrote.
+#![cfg_attr(test, allow(clippy::disallowed_methods))]
+
 mod api;
 mod archive;
+pub mod conversion;
 mod download;
 mod fetch;
 mod handover;
@@ -12,17 +16,17 @@ mod holders;
 mod housekeeping;
 mod keepers;
 mod manifest;
-pub(crate) mod pictures;
+pub mod pictures;
 mod recent_manifests;
 mod retention;
 mod scrub;
 mod serving;
 mod session;
 
-pub(crate) use archive::Archive;
-pub(crate) use fetch::{FileSelection, entry_changed};
-pub(crate) use handover::Uploads;
-pub(crate) use serving::FileServer;
+pub use archive::Archive;
+pub use fetch::{FileSelection, entry_changed};
+pub use handover::Uploads;
+pub use serving::FileServer;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::AtomicU64;
@@ -30,6 +34,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Instant;
 
 use kreisnetz_blobs::{BlobStore, FileSet};
+use kreisnetz_home::timing::Timing;
 use kreisnetz_identity::Digest;
 use kreisnetz_net::handle::NetworkHandle;
 use tokio::sync::Notify;
@@ -39,19 +44,17 @@ use kreisnetz_home::clock::Clock;
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
-use crate::timing::Timing;
-
 /// Fetches asset files and tracks which are stored locally.
 #[derive(Clone, Debug)]
-pub(crate) struct Assets {
+pub struct Assets {
     store: Arc<BlobStore>,
     manifests: Arc<recent_manifests::RecentManifests>,
-    pub(crate) net: NetworkHandle,
-    pub(crate) store_view: StoreView,
-    pub(crate) book: AddressBook,
-    pub(crate) storage: StorageHandle,
-    pub(crate) clock: Clock,
-    pub(crate) timing: Timing,
+    pub net: NetworkHandle,
+    pub store_view: StoreView,
+    pub book: AddressBook,
+    pub storage: StorageHandle,
+    pub clock: Clock,
+    pub timing: Timing,
     ranks: Arc<Mutex<keepers::OwnRanks>>,
     /// Notified when a file is damaged, or a fetch may have displaced or repaired something.
     needs_round: Arc<Notify>,
@@ -70,17 +73,17 @@ pub(crate) struct Assets {
     /// Whether the node serves web pages.
     serves_pages: tokio::sync::watch::Sender<bool>,
     /// The picture task's current error, if any. Reported by `status`.
-    pub(crate) picture_error: tokio::sync::watch::Sender<Option<String>>,
+    pub picture_error: tokio::sync::watch::Sender<Option<String>>,
     /// Whether this node keeps all freely licensed files, to offer them in public.
-    pub(crate) offers_files: bool,
+    pub offers_files: bool,
     /// Whether this node is willing to be a keeper.
-    pub(crate) keeps_copies: bool,
+    pub keeps_copies: bool,
     /// Start time of the node.
     started: Instant,
 }
 
 impl Assets {
-    pub(crate) fn new(
+    pub fn new(
         server: FileServer,
         net: NetworkHandle,
         book: AddressBook,
@@ -114,7 +117,7 @@ impl Assets {
         }
     }
 
-    pub(crate) fn store(&self) -> &Arc<BlobStore> {
+    pub fn store(&self) -> &Arc<BlobStore> {
         &self.store
     }
 
@@ -126,7 +129,7 @@ impl Assets {
 
 /// Fetches the files that this node should keep, and visits the keepers of its own files. Runs
 /// until `stop` is cancelled.
-pub(crate) async fn run(assets: Assets, stop: CancellationToken) {
+pub async fn run(assets: Assets, stop: CancellationToken) {
     tokio::select! {
         () = handover::run(assets.clone()) => {}
         () = scrub::run(assets.clone()) => {}
@@ -136,7 +139,7 @@ pub(crate) async fn run(assets: Assets, stop: CancellationToken) {
 }
 
 /// Serves the stored files without downloading or checking any replicas.
-pub(crate) async fn serve_only(assets: Assets) {
+pub async fn serve_only(assets: Assets) {
     // Files are withheld until the first round.
     assets.tidy().await;
     retention::hide_removed(assets).await;

@@ -32,7 +32,7 @@ use tokio::time::{Instant, sleep, timeout, timeout_at};
 
 use super::holders::{Dials, Holder};
 use super::{Assets, session};
-use crate::pictures::{Role, convert};
+use crate::conversion::{Role, convert};
 
 /// Maximum number of screenshots per entry.
 const SCREENSHOTS_MAX: usize = 6;
@@ -67,7 +67,7 @@ const SCAN_RETRY: Duration = Duration::from_secs(60);
 
 /// Keeps the stored pictures in sync with the catalogs. Nothing is downloaded until
 /// [`Assets::fetch_pictures`] is called.
-pub(crate) async fn run(assets: Assets) {
+pub async fn run(assets: Assets) {
     let keeper = Keeper {
         assets,
         state: Arc::default(),
@@ -469,7 +469,7 @@ fn remove(folder: &Path) -> Result<(), Failure> {
 
 impl Assets {
     /// Enables the download of pictures. Call this if the node serves web pages.
-    pub(crate) fn fetch_pictures(&self) {
+    pub fn fetch_pictures(&self) {
         self.serves_pages.send_replace(true);
     }
 

@@ -155,14 +155,14 @@ pub(super) async fn hide_removed(assets: Assets) {
 
 impl Assets {
     /// Deletes the files that are no longer needed.
-    pub(crate) async fn tidy(&self) {
+    pub async fn tidy(&self) {
         if let Err(error) = self.plan_round(true).await {
             tracing::error!(%error, "housekeeping failed");
         }
     }
 
     /// Whether any kept files belong to an erased or blocked entry.
-    pub(crate) fn has_erased_files(&self) -> bool {
+    pub fn has_erased_files(&self) -> bool {
         let kept = self.store.kept();
         kept.values().any(|kept| self.is_erased(&kept.set))
     }
@@ -181,7 +181,7 @@ impl Assets {
     }
 
     /// Returns the data for the checks on files.
-    pub(crate) fn status(&self) -> FilesStatus {
+    pub fn status(&self) -> FilesStatus {
         let lacking = self.lacking.borrow().clone();
         let refused = lacking.values().filter(|lacking| lacking.has_no_room);
         let unsupplied = lacking
@@ -562,7 +562,7 @@ impl Assets {
         AssetFiles::from_entry(publisher, &entry)
     }
 
-    pub(crate) fn is_stored(&self, id: &Digest) -> bool {
+    pub fn is_stored(&self, id: &Digest) -> bool {
         let manifest = self.store.manifest(id).ok().flatten();
         manifest.is_some_and(|manifest| {
             manifest

@@ -36,7 +36,7 @@ const WRITE_CHUNK_BYTES: usize = 128 * 1024;
 
 /// Serves files from the blob store.
 #[derive(Clone, Debug)]
-pub(crate) struct FileServer {
+pub struct FileServer {
     pub(super) store: Arc<BlobStore>,
     /// Requests wait until this is set.
     pub(super) is_serving: watch::Sender<bool>,
@@ -50,7 +50,7 @@ pub(crate) struct FileServer {
 }
 
 impl FileServer {
-    pub(crate) fn new(store: Arc<BlobStore>, loaded: &LoadedConfig) -> Self {
+    pub fn new(store: Arc<BlobStore>, loaded: &LoadedConfig) -> Self {
         Self {
             store,
             is_serving: watch::Sender::default(),

@@ -32,6 +32,7 @@ mod scratch;
 mod signer;
 pub mod store;
 pub mod threads;
+pub mod timing;
 mod write;
 
 pub use atomic_file::AtomicFile;

@@ -22,7 +22,6 @@ use super::{
     Host, Timing, Verbosity, block_on, erasure, log, run_service, shut_down, spawn_common_tasks,
     watchdog,
 };
-use crate::assets;
 
 /// A temporary node that runs on a thread of the current process. Dropping this value stops the
 /// node.
@@ -175,7 +174,7 @@ fn run(
         let tasks = &node.supervisor;
         tasks.spawn_until_stop("watchdog", watchdog::run(node.clone(), None));
         if !home.is_reader() {
-            tasks.spawn_until_stop("files", assets::serve_only(node.assets.clone()));
+            tasks.spawn_until_stop("files", kreisnetz_files::serve_only(node.assets.clone()));
         } else if has_web {
             tasks.spawn_until_stop("sync", node.clone().keep_synced());
         }

@@ -8,6 +8,7 @@ use ipnet::IpNet;
 use kreisnetz_address::Contact;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
+use kreisnetz_files::FileServer;
 use kreisnetz_home::clock::Clock;
 use kreisnetz_home::config::Config;
 use kreisnetz_home::entropy::Entropy;
@@ -31,7 +32,6 @@ use rand_core::Rng;
 use tokio::sync::mpsc;
 
 use super::storing;
-use crate::assets::FileServer;
 use crate::network_memory;
 
 /// Returns the settings of the network driver. `delegation` is `None` on a reader.

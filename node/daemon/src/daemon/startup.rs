@@ -7,8 +7,10 @@ use futures::future::BoxFuture;
 use kreisnetz_address::Contact;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
+use kreisnetz_files::{Assets, FileServer};
 use kreisnetz_home::clock::Clock;
 use kreisnetz_home::config::LoadedConfig;
+use kreisnetz_home::timing::Timing;
 use kreisnetz_home::{Home, charter_file, policy};
 use kreisnetz_lifecycle::outbound;
 use kreisnetz_net::addresses::AddressSource;
@@ -26,10 +28,8 @@ use super::advertise::OwnAddresses;
 use super::isolation::IsolationMonitor;
 use super::listeners::Listeners;
 use super::{STORE_JOBS_MAX, network};
-use crate::assets::{Assets, FileServer};
 use crate::service::{Announcer, Node};
 use crate::supervisor::Supervisor;
-use crate::timing::Timing;
 
 /// What a node starts from.
 pub(super) struct Startup {

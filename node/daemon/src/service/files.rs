@@ -12,13 +12,13 @@ use kreisnetz_api::{
 };
 use kreisnetz_entries::readme;
 use kreisnetz_entries::reference::Reference;
+use kreisnetz_files::{Archive, FileSelection, entry_changed};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_query::{PermittedAsset, Requester};
 use kreisnetz_replica::Scope;
 use tokio::sync::watch;
 
 use super::{Handler, Node};
-use crate::assets::{Archive, FileSelection, entry_changed};
 
 impl Handler for ResolveRequest {
     async fn handle(self, node: &Node) -> ApiResult<ResolveData> {

@@ -9,13 +9,13 @@ use std::time::Duration;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{ApiResult, HandoverData, HandoverRequest};
 use kreisnetz_catalog::{Rank, Ranked};
+use kreisnetz_files::Uploads;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_net::handle::{NetworkEvent, NetworkStopped};
 use tokio::sync::broadcast::error::RecvError;
 use tokio::time::{Instant, timeout_at};
 
 use super::{Handler, Node, RENEW_AFTER, stopping};
-use crate::assets::Uploads;
 
 /// Timeout for asking peers whether they have our latest catalog.
 const COMPARE_TIMEOUT: Duration = Duration::from_secs(5);

@@ -9,23 +9,14 @@ use kreisnetz_api::Moment;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::config::Web;
-use kreisnetz_query::{Offer, PublicView, PublicViews, QueryView};
-use kreisnetz_replica::files::AssetFiles;
+use kreisnetz_query::{PublicView, PublicViews, QueryView};
 
 use super::Node;
-use crate::assets::Assets;
 
 const NOTICES: &[&str] = &[
     kreisnetz_search::THESAURUS_NOTICE,
     kreisnetz_authoring::starter::NOTICE,
 ];
-
-impl Offer for Assets {
-    /// Other files are not offered, because that would reveal which ones the staff have downloaded.
-    fn includes(&self, asset: &AssetFiles, is_own: bool) -> bool {
-        (is_own || self.offers_files && asset.is_free) && self.is_stored(&asset.id())
-    }
-}
 
 impl Node {
     pub(crate) async fn page(
@@ -101,7 +92,7 @@ impl Node {
         &self,
         views: &Arc<PublicViews>,
         reference: String,
-    ) -> Result<crate::assets::Archive, Failure> {
+    ) -> Result<kreisnetz_files::Archive, Failure> {
         let asset = self.read_in_public(views, move |view| view.asset(&reference));
         self.assets.archive(&asset.await?).await
     }

@@ -5,12 +5,12 @@ use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResult, PublishData, PublishRequest};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::Entry;
+use kreisnetz_files::FileSelection;
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_replica::files::{AssetFiles, OwnFiles};
 use tokio::sync::watch;
 
 use super::Node;
-use crate::assets::FileSelection;
 
 /// Files that cannot be fetched are reported as warnings.
 pub(super) async fn run(

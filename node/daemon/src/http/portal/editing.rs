@@ -18,6 +18,7 @@ use axum::routing::{any, get};
 use bytes::Bytes;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_authoring::desk::{Rejection, Submission, User};
+use kreisnetz_files::conversion::{Role, convert, media_type};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_web::Outcome;
 use tokio::sync::{Semaphore, SemaphorePermit};
@@ -25,7 +26,6 @@ use tokio::sync::{Semaphore, SemaphorePermit};
 use super::{Fetches, encoding, files, pages, routes, shared};
 use crate::http::download;
 use crate::http::reply::Reply;
-use crate::pictures::{Role, convert, media_type};
 use crate::service::Node;
 
 /// Maximum number of concurrent connections per listener. Further ones wait.

@@ -8,11 +8,11 @@ use axum::http::{HeaderMap, Uri, header};
 use axum::response::IntoResponse;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{FetchData, FileRequest, encode_path, terminal};
+use kreisnetz_files::Archive;
 use kreisnetz_query::Requester;
 use kreisnetz_web::Request;
 
 use super::{Shared, SharedState, pages, pictures};
-use crate::assets::Archive;
 use crate::http::download;
 use crate::http::reply::Reply;
 

@@ -7,11 +7,11 @@ use axum::http::{StatusCode, header};
 use axum::response::IntoResponse;
 use futures::stream;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_files::conversion::media_type;
 use kreisnetz_home::blocking::spawn_blocking;
 use tokio::io::AsyncReadExt;
 
 use crate::http::reply::Reply;
-use crate::pictures::media_type;
 
 pub(super) const ROUTE: &str = "/pictures/{publisher}/{slug}/{name}";
 
