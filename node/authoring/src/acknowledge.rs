@@ -22,8 +22,8 @@ impl<N: Announce> Authoring<N> {
         &self,
         request: AcknowledgeRequest,
     ) -> Result<ApiResponse<AcknowledgeData>, Failure> {
-        let reader = self.sources.store_view.reader.clone();
-        let data = blocking(move || plan(&reader, request)).await?;
+        let db = self.sources.store_view.db.clone();
+        let data = blocking(move || plan(&db, request)).await?;
         if let Some(count) = count_to_acknowledge(&data)
             && !self.storage.acknowledge(count).await?
         {
@@ -57,8 +57,8 @@ pub fn acknowledge_stopped(
     Ok(ApiResponse::new(data, moment_of(now), AnswerSource::Store))
 }
 
-fn plan(reader: &StoreReader, request: AcknowledgeRequest) -> Result<AcknowledgeData, Failure> {
-    let foreign_heads = foreign_heads(reader)?;
+fn plan(db: &StoreReader, request: AcknowledgeRequest) -> Result<AcknowledgeData, Failure> {
+    let foreign_heads = foreign_heads(db)?;
     if request
         .count
         .is_some_and(|seen| seen != foreign_heads.count)

@@ -28,11 +28,11 @@ use kreisnetz_replica::LiveEntry;
 use kreisnetz_replica::Resolved;
 use kreisnetz_replica::Scope;
 use kreisnetz_replica::Snapshot;
-use kreisnetz_replica::derived::{self, Holding, KnownPublisher, successor_chain};
+use kreisnetz_replica::derived::{self, KnownPublisher, LocalRelease, successor_chain};
 use kreisnetz_store::StoreReader;
 use toml::Table;
 
-use crate::desk::Values;
+use crate::editing::Values;
 use crate::plan::{Plan, VersionInUse};
 use crate::planner::Planner;
 use crate::{Announce, Authoring, PlanSources, draft_text, form_values};
@@ -73,7 +73,7 @@ pub(crate) struct AdoptionTarget {
     /// Requirements that an adopter must meet.
     needs: Option<String>,
     /// The private record of the version.
-    holding: Holding,
+    local_release: LocalRelease,
     /// Why the version must not be taken.
     refusal: Option<Failure>,
     discontinued: bool,
@@ -175,8 +175,10 @@ impl AdoptionTarget {
             pin: about.pin(),
             name: name.clone(),
         };
-        let holding = Holding::of_version(in_use, &sources.store_view.reader)?;
-        let refusal = sources.snapshot().refusal(&subject_of(&about), &holding)?;
+        let local_release = LocalRelease::of_version(in_use, &sources.store_view.db)?;
+        let refusal = sources
+            .snapshot()
+            .refusal(&entry_key_of(&about), &local_release)?;
 
         Ok(Self {
             about,
@@ -188,7 +190,7 @@ impl AdoptionTarget {
             offered_files: None,
             licence: None,
             needs: None,
-            holding,
+            local_release,
             refusal,
             discontinued: false,
             is_document: false,
@@ -223,12 +225,12 @@ impl AdoptionTarget {
     }
 
     /// Sets the fields `about` and `version` of an adoption.
-    fn set_fields(&self, reader: &StoreReader, fields: &mut Table) {
+    fn set_fields(&self, db: &StoreReader, fields: &mut Table) {
         let mut about = self.about.clone();
         if !self.is_pinned_publicly() {
             about = about.with_pin(None);
         }
-        fields.insert("about".into(), draft_text::about(reader, &about).into());
+        fields.insert("about".into(), draft_text::about(db, &about).into());
 
         fields.remove("version");
         if self.is_public
@@ -354,7 +356,7 @@ fn add(
         fields.insert("product".into(), product.into());
     }
     if let Some((_, target)) = &entry {
-        target.set_fields(&sources.store_view.reader, &mut fields);
+        target.set_fields(&sources.store_view.db, &mut fields);
     }
 
     let slug = match &before {
@@ -389,15 +391,16 @@ fn add(
 
         if request.update {
             let snapshot = sources.snapshot();
-            let mut others = snapshot.holdings_named(name);
-            others.retain(|(_, held)| held.release().name() != target.holding.release().name());
-            earlier = snapshot.describe_holdings(&others);
+            let mut others = snapshot.local_releases_named(name);
+            others
+                .retain(|(_, held)| held.release().name() != target.local_release.release().name());
+            earlier = snapshot.describe_local_releases(&others);
         }
         // An adoption that knows nothing of its version adds nothing to the record.
-        if target.holding != Holding::default() {
+        if target.local_release != LocalRelease::default() {
             planner.set.versions.push(VersionInUse {
-                subject: subject_of(&target.about),
-                holding: target.holding.clone(),
+                entry_key: entry_key_of(&target.about),
+                local_release: target.local_release.clone(),
                 is_assumed: false,
             });
         }
@@ -459,7 +462,7 @@ pub(crate) fn select(
     let input = request.reference.as_str();
     let mut resolved = snapshot.resolve_text(input, Scope::Exact)?;
     // An adoption follows the county to its current identity, even if it names a version.
-    resolved.key = snapshot.derived.resolve_subject(&resolved.named);
+    resolved.key = snapshot.derived.current_key(&resolved.named);
     if resolved.reference.publisher().is_none() && sources.published(&resolved.key.slug)?.is_none()
     {
         return Err(snapshot.malformed(input));
@@ -469,10 +472,10 @@ pub(crate) fn select(
     }
 
     let known = provider(snapshot, &resolved.key, request)?;
-    let subject = resolved.key.clone();
-    let name = snapshot.name(&subject);
+    let entry_key = resolved.key.clone();
+    let name = snapshot.name(&entry_key);
 
-    let before = existing_adoption(planner, &subject, values)?;
+    let before = existing_adoption(planner, &entry_key, values)?;
     let target = select_version(
         sources,
         snapshot,
@@ -489,7 +492,7 @@ pub(crate) fn select(
         let asset_type = snapshot
             .derived
             .model
-            .row(&subject)
+            .row(&entry_key)
             .and_then(|row| row.asset_type);
         let stage = if asset_type.is_some_and(AssetType::is_document) {
             Stage::Operation
@@ -506,20 +509,20 @@ pub(crate) fn select(
     })
 }
 
-/// Returns our adoption of `subject`, or else the one that moves to it.
+/// Returns our adoption of `entry_key`, or else the one that moves to it.
 fn existing_adoption(
     planner: &Planner<'_>,
-    subject: &EntryKey,
+    entry_key: &EntryKey,
     values: &Values,
 ) -> Result<Option<Entry>, Failure> {
     let snapshot = &planner.snapshot;
     let mut adoptions = snapshot.derived.adoptions_by(snapshot.own_id());
-    if let Some((_, adoption)) = adoptions.find(|(about, _)| *about == subject)
+    if let Some((_, adoption)) = adoptions.find(|(about, _)| *about == entry_key)
         && let Some(entry) = planner.sources.published(&adoption.slug)?
     {
         return Ok(Some(entry));
     }
-    adoption_of_predecessor(planner, subject, values)
+    adoption_of_predecessor(planner, entry_key, values)
 }
 
 /// Returns our adoption of an entry that names `successor` as its successor. Adopting the successor
@@ -534,13 +537,13 @@ fn adoption_of_predecessor(
 ) -> Result<Option<Entry>, Failure> {
     let derived = &planner.snapshot.derived;
     let wanted = values.get("stage").and_then(|label| parse_stage(label));
-    for (subject, adoption) in derived.adoptions_by(planner.snapshot.own_id()) {
+    for (entry_key, adoption) in derived.adoptions_by(planner.snapshot.own_id()) {
         let has_other_stage = wanted.is_some_and(|stage| stage != adoption.stage);
         if adoption.names_product() || adoption.stage == Stage::Ended || has_other_stage {
             continue;
         }
-        let reader = &planner.sources.store_view.reader;
-        if successor_chain(derived, reader, subject)?.contains(successor) {
+        let db = &planner.sources.store_view.db;
+        if successor_chain(derived, db, entry_key)?.contains(successor) {
             return planner.sources.published(&adoption.slug);
         }
     }
@@ -598,7 +601,7 @@ fn existing_version(
     let Some(((_, adoption), about)) = adoption.zip(about) else {
         return Ok(None);
     };
-    let in_use = snapshot.derived.holdings.version_in_use(adoption);
+    let in_use = snapshot.derived.local_releases.version_in_use(adoption);
     // Only a published pin implies the version. A private one may just date the adoption.
     let pinned = load_entry(sources, &about)?;
     let pinned = pinned.as_ref().and_then(Entry::content_version);
@@ -699,7 +702,7 @@ fn reject_older(
     entry: &Entry,
 ) -> Result<(), Failure> {
     // A successor numbers its releases anew.
-    if snapshot.derived.resolve(&existing.about) == subject_of(current)
+    if snapshot.derived.resolve(&existing.about) == entry_key_of(current)
         && let Some(in_use) = &existing.name
         && let Some(offered) = entry.content_version()
         && entry.is_older(offered, in_use)
@@ -713,7 +716,7 @@ fn reject_older(
     Ok(())
 }
 
-fn subject_of(about: &EntryRef) -> EntryKey {
+fn entry_key_of(about: &EntryRef) -> EntryKey {
     EntryKey::new(about.publisher(), about.slug().clone())
 }
 
@@ -729,9 +732,9 @@ fn keep_version(
     let AdoptedVersion { about, name } = existing;
     let offered = entry.content_version();
 
-    // The adoption follows a handover. Unless the successor has the version that the county runs,
+    // The adoption follows a succession. Unless the successor has the version that the county runs,
     // the version is unknown, so that every recall applies.
-    if snapshot.derived.resolve(&about) != subject_of(&current) {
+    if snapshot.derived.resolve(&about) != entry_key_of(&current) {
         let name = name.filter(|name| Some(name.as_str()) == offered);
         return Ok(AdoptedVersion {
             about: current,

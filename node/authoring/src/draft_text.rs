@@ -69,7 +69,7 @@ fn load(
     resolved: &Resolved,
 ) -> Result<DraftText, Failure> {
     let slug = &resolved.key.slug;
-    let reader = &sources.store_view.reader;
+    let db = &sources.store_view.db;
     let mut draft = DraftText {
         slug: Some(slug.to_string()),
         ..DraftText::default()
@@ -81,7 +81,7 @@ fn load(
                 msg!("error-usage-not_editable"),
             ));
         }
-        draft.text = of(reader, &entry);
+        draft.text = of(db, &entry);
         draft.based_on = vec![entry.digest().to_string()];
     } else if let Ok(kind) = slug.as_str().parse::<Kind>()
         && let Some(fields) = initial(sources, kind)
@@ -187,22 +187,22 @@ pub(crate) fn initial(sources: &PlanSources, kind: Kind) -> Option<Table> {
 }
 
 /// Returns the fields of `entry` as a draft has them.
-pub(crate) fn fields(reader: &StoreReader, entry: &Entry) -> Table {
-    of(reader, entry).parse().unwrap_or_default()
+pub(crate) fn fields(db: &StoreReader, entry: &Entry) -> Table {
+    of(db, entry).parse().unwrap_or_default()
 }
 
 /// Formats the reference `to` for the field `about`.
-pub(crate) fn about(reader: &StoreReader, to: &EntryRef) -> String {
-    Converter { reader }.reference("about", to)
+pub(crate) fn about(db: &StoreReader, to: &EntryRef) -> String {
+    Converter { db }.reference("about", to)
 }
 
 /// Converts an entry back into a TOML draft. Unknown fields are kept.
-pub(crate) fn of(reader: &StoreReader, entry: &Entry) -> String {
+pub(crate) fn of(db: &StoreReader, entry: &Entry) -> String {
     let schema = entry.kind().map(schema::of);
     let envelope = schema.map(schema::envelope).unwrap_or_default();
     let mut root = entry.root().clone();
     root.remove("body");
-    let converter = Converter { reader };
+    let converter = Converter { db };
     let mut values = converter.table(&root, &envelope);
     if let Some(body) = entry.body() {
         values.extend(converter.table(body, schema.map_or(&[][..], |schema| schema.body)));
@@ -220,7 +220,7 @@ pub(crate) fn of(reader: &StoreReader, entry: &Entry) -> String {
 }
 
 struct Converter<'a> {
-    reader: &'a StoreReader,
+    db: &'a StoreReader,
 }
 
 impl Converter<'_> {
@@ -291,12 +291,12 @@ impl Converter<'_> {
     /// field keeps it.
     fn reference(&self, key: &str, to: &EntryRef) -> String {
         let publisher = to.publisher();
-        let name = match self.reader.identity(&publisher) {
+        let name = match self.db.identity(&publisher) {
             Ok(Some(identity)) => KnownPublisher::new(Arc::new(identity)).slug(),
             _ => publisher.to_string(),
         };
 
-        let leaf = self.reader.leaf(&publisher, to.slug()).ok().flatten();
+        let leaf = self.db.leaf(&publisher, to.slug()).ok().flatten();
         let current = leaf.and_then(|leaf| Some((leaf.rev(), leaf.entry()?.0)));
         let seq = match (to.pin(), current) {
             (Some((_, pinned)), Some((rev, digest))) if pinned == digest => Some(rev),

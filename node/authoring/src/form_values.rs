@@ -10,7 +10,7 @@ use kreisnetz_entries::schema::{self, Field, Presence, SetBy, Shape};
 use kreisnetz_entries::{county, lenient};
 use toml::{Table, Value};
 
-use crate::desk::Values;
+use crate::editing::Values;
 
 /// Creates a form field that is not part of an entry's schema. Its label comes from the message
 /// `edit-label-…`.

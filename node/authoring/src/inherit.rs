@@ -75,7 +75,7 @@ fn plan(
     let old = resolve_source(&snapshot, own, from)?;
     let mut copier = Copier {
         snapshot: &snapshot,
-        reader: &sources.store_view.reader,
+        db: &sources.store_view.db,
         own,
         old,
         today: sources.clock.today().to_string(),
@@ -176,7 +176,7 @@ fn no_old_catalog(name: &str) -> Failure {
 
 struct Copier<'a> {
     snapshot: &'a Snapshot,
-    reader: &'a StoreReader,
+    db: &'a StoreReader,
     own: &'a KnownPublisher,
     old: &'a KnownPublisher,
     today: String,
@@ -197,7 +197,7 @@ impl Copier<'_> {
 
         let mut selected = BTreeMap::new();
         let mut unknown: Vec<&String> = named.iter().collect();
-        for leaf in self.reader.leaves(&old).map_err(read_failure)? {
+        for leaf in self.db.leaves(&old).map_err(read_failure)? {
             let Some((reference, entry)) = self.live_entry(self.old, leaf.slug())? else {
                 continue;
             };
@@ -210,7 +210,7 @@ impl Copier<'_> {
                 || is_named(slug)
                 || recalled.is_some_and(|about| is_named(about.slug()));
             // A withdrawn copy counts too, so that it is not made again.
-            let own_leaf = self.reader.leaf(&self.snapshot.own_id(), slug);
+            let own_leaf = self.db.leaf(&self.snapshot.own_id(), slug);
             if own_leaf.map_err(read_failure)?.is_some() {
                 if let Some((new, copy)) = self.live_entry(self.own, slug)? {
                     if is_selected {
@@ -240,7 +240,7 @@ impl Copier<'_> {
             Some(kind) if schema::of(kind).singleton => false,
             Some(Kind::Adoption) => Adoption::from_entry(self.old.identity.publisher(), 0, entry)
                 .is_some_and(|adoption| {
-                    let about = derived.resolve_subject(&adoption.target);
+                    let about = derived.current_key(&adoption.target);
                     let mut adoptions = derived.adoptions_of(&about).into_iter();
                     about.publisher != self.snapshot.own_id()
                         && adoptions.all(|adoption| adoption.adopter != self.snapshot.own_id())
@@ -255,13 +255,13 @@ impl Copier<'_> {
         slug: &Slug,
     ) -> Result<Option<(EntryRef, Entry)>, Failure> {
         let id = publisher.identity.publisher();
-        let Some(leaf) = self.reader.leaf(&id, slug).map_err(read_failure)? else {
+        let Some(leaf) = self.db.leaf(&id, slug).map_err(read_failure)? else {
             return Ok(None);
         };
         let Some((digest, _)) = leaf.entry() else {
             return Ok(None);
         };
-        let bytes = self.reader.entry(&digest).map_err(read_failure)?;
+        let bytes = self.db.entry(&digest).map_err(read_failure)?;
         let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
         let reference = EntryRef::new(id, slug.clone(), leaf.rev(), digest);
         Ok(entry.map(|entry| (reference.with_ags(publisher.identity.ags()), entry)))

@@ -10,8 +10,8 @@
 mod acknowledge;
 mod adopt;
 mod announce;
-pub mod desk;
 pub mod draft_text;
+pub mod editing;
 pub mod files;
 pub mod form_values;
 mod inherit;
@@ -162,11 +162,7 @@ impl PlanSources {
         let Some((digest, _)) = self.leaf(slug)?.as_ref().and_then(Leaf::entry) else {
             return Ok(None);
         };
-        let bytes = self
-            .store_view
-            .reader
-            .entry(&digest)
-            .map_err(read_failure)?;
+        let bytes = self.store_view.db.entry(&digest).map_err(read_failure)?;
         Ok(bytes.and_then(|bytes| Entry::parse(&bytes).ok()))
     }
 
@@ -174,7 +170,7 @@ impl PlanSources {
     fn all_published(&self, kind: Kind) -> Result<Vec<Entry>, Failure> {
         let leaves = self
             .store_view
-            .reader
+            .db
             .leaves(&self.own())
             .map_err(read_failure)?;
         let leaves = leaves.iter().filter(|leaf| leaf.kind() == kind.name());
@@ -189,7 +185,7 @@ impl PlanSources {
 
     fn leaf(&self, slug: &Slug) -> Result<Option<Leaf>, Failure> {
         self.store_view
-            .reader
+            .db
             .leaf(&self.own(), slug)
             .map_err(read_failure)
     }

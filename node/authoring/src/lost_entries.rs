@@ -29,14 +29,14 @@ const NAME_DIGITS: usize = 8;
 /// # Errors
 ///
 /// Fails on disk errors. The call is safe to retry.
-pub fn save_all(home: &Home, reader: &StoreReader) -> Result<Vec<Leaf>, Failure> {
-    let lost = reader.lost_entries().map_err(read_failure)?;
+pub fn save_all(home: &Home, db: &StoreReader) -> Result<Vec<Leaf>, Failure> {
+    let lost = db.lost_entries().map_err(read_failure)?;
     // The `node` entry is maintained automatically.
     for leaf in lost.iter().filter(|leaf| leaf.kind() != Kind::Node.name()) {
         let Some((digest, _)) = leaf.entry() else {
             continue;
         };
-        let bytes = reader.entry(&digest).map_err(read_failure)?;
+        let bytes = db.entry(&digest).map_err(read_failure)?;
         let entry = bytes
             .and_then(|bytes| Entry::parse(&bytes).ok())
             .ok_or_else(|| {
@@ -45,12 +45,12 @@ pub fn save_all(home: &Home, reader: &StoreReader) -> Result<Vec<Leaf>, Failure>
                     msg!("error-store_damaged-ref", ref = %leaf.slug()),
                 )
             })?;
-        save(home, reader, &entry)?;
+        save(home, db, &entry)?;
     }
     Ok(lost)
 }
 
-fn save(home: &Home, reader: &StoreReader, entry: &Entry) -> Result<(), Failure> {
+fn save(home: &Home, db: &StoreReader, entry: &Entry) -> Result<(), Failure> {
     let slug = entry.slug();
     let digest = entry.digest().to_string();
     let folder = home.conflicts();
@@ -63,7 +63,7 @@ fn save(home: &Home, reader: &StoreReader, entry: &Entry) -> Result<(), Failure>
     };
     let path = subfolder.join(file_name);
 
-    let own = reader.own_publisher().map_err(read_failure)?;
+    let own = db.own_publisher().map_err(read_failure)?;
     kreisnetz_home::create_folder(&subfolder, FOLDER_MODE)?;
     kreisnetz_home::sync_parent(&subfolder)?;
     if let Some(files) = own.and_then(|own| AssetFiles::from_entry(own, entry))
@@ -80,7 +80,7 @@ fn save(home: &Home, reader: &StoreReader, entry: &Entry) -> Result<(), Failure>
          # machine, so check it. To publish it again:\n\
          #   {}\n\n{}",
         SuggestedCommand::new(["publish", &path.display().to_string()]),
-        crate::draft_text::of(reader, entry)
+        crate::draft_text::of(db, entry)
     );
     kreisnetz_home::replace(&path, PLAIN_MODE, text.as_bytes())?;
     tracing::warn!(event = "lost_entry_saved", path = %home.display_path(&path), "an entry that lost a merge was saved to a file");

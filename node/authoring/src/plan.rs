@@ -18,7 +18,7 @@ use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_home::store::{read_failure, revision_failure};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_replica::Snapshot;
-use kreisnetz_replica::derived::Holding;
+use kreisnetz_replica::derived::LocalRelease;
 
 use crate::PlanSources;
 
@@ -48,8 +48,8 @@ impl EntryChange {
 /// A version that the county uses. It is recorded locally and not published.
 #[derive(Clone, Debug)]
 pub(crate) struct VersionInUse {
-    pub(crate) subject: EntryKey,
-    pub(crate) holding: Holding,
+    pub(crate) entry_key: EntryKey,
+    pub(crate) local_release: LocalRelease,
     /// Whether the county may also have another release, of which there is no record.
     pub(crate) is_assumed: bool,
 }
@@ -132,7 +132,7 @@ impl Plan {
     ) -> Result<Self, Failure> {
         let leaves = sources
             .store_view
-            .reader
+            .db
             .leaves(&snapshot.own_id())
             .map_err(read_failure)?;
         let head = snapshot.derived.head(&snapshot.own_id());
@@ -311,7 +311,7 @@ fn digest(own: PublisherId, set: &ChangeSet, lapsing: &[Publisher]) -> String {
     let versions: Vec<_> = set
         .versions
         .iter()
-        .map(|version| &version.holding)
+        .map(|version| &version.local_release)
         .collect();
     let lapsing: Vec<_> = lapsing.iter().map(|publisher| &publisher.id).collect();
 

@@ -426,7 +426,7 @@ impl<'a> Planner<'a> {
     /// Returns the fields of `entry` as a draft has them.
     pub(crate) fn fields(&self, entry: Option<&Entry>) -> Table {
         entry.map_or_else(Table::new, |entry| {
-            draft_text::fields(&self.sources.store_view.reader, entry)
+            draft_text::fields(&self.sources.store_view.db, entry)
         })
     }
 
@@ -556,9 +556,9 @@ impl Context for Planner<'_> {
     }
 
     fn is_recalled(&self, slug: &Slug, version: &str) -> bool {
-        let subject = EntryKey::new(self.snapshot.own_id(), slug.clone());
+        let entry_key = EntryKey::new(self.snapshot.own_id(), slug.clone());
         self.snapshot.derived.is_recalled(
-            &subject,
+            &entry_key,
             &Release::named(Some(version)),
             &self.snapshot.membership,
         )
@@ -590,7 +590,7 @@ fn without_bad_suggestions(
     let mut fields: Table = input.text.parse().ok()?;
     let mut reasons = Vec::new();
     for problem in problems.iter().filter(|problem| is_error(problem)) {
-        let field = crate::desk::field_of(problem.key.as_deref().unwrap_or_default());
+        let field = crate::editing::field_of(problem.key.as_deref().unwrap_or_default());
         if !ESSENTIAL_FIELDS.contains(&field)
             && !ANSWERED_FIELDS.contains(&field)
             && fields.remove(field).is_some()

@@ -1,10 +1,10 @@
 //! Proposals: changes to our catalog that staff prepare in the browser and an approver signs.
 //!
-//! A proposal is a posted form that waits with its uploads. `order` turns its raw values into the
+//! A proposal is a posted form that waits with its uploads. `planning` turns its raw values into the
 //! plan that the corresponding command would sign.
 
 mod log;
-mod order;
+mod planning;
 mod store;
 mod sweep;
 mod target;
@@ -15,8 +15,8 @@ pub use upload::{ReceivedFile, safe_file_name};
 
 use std::collections::BTreeSet;
 
-use crate::desk::{
-    Action, Desk, Edit, Preview, Proposal, ProposalFile, Summary, User, Values, field_of,
+use crate::editing::{
+    Action, Edit, Preview, Proposal, ProposalFile, ProposalService, Summary, User, Values, field_of,
 };
 use crate::form_values::to_values;
 use crate::planner::Planner;
@@ -31,13 +31,13 @@ use kreisnetz_query::Context;
 use tokio::runtime::Handle;
 
 use self::log::{Event, Line};
-use self::order::Prepared;
+use self::planning::Prepared;
 use self::store::{Record, Signing};
 use self::target::{Target, clean_all, not_editable};
 use crate::{Announce, Authoring, PlanSources};
 
 /// Handles the proposal operations of one web request. Its methods block.
-pub struct ProposalDesk<'a, N> {
+pub struct UserProposals<'a, N> {
     pub proposals: &'a Proposals,
     pub authoring: &'a Authoring<N>,
     pub context: &'a Context<'a>,
@@ -47,7 +47,7 @@ pub struct ProposalDesk<'a, N> {
     pub uploads: &'a [ReceivedFile],
 }
 
-impl<N: Announce> Desk for ProposalDesk<'_, N> {
+impl<N: Announce> ProposalService for UserProposals<'_, N> {
     fn user(&self) -> &User {
         &self.user
     }
@@ -112,7 +112,7 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
         record.summary.changed = self.authoring.sources.now();
         if let Some(target) = &target {
             record.summary.title = target.title(&record);
-            sweep::note_subjects(self.context.catalogs, &mut record, target)?;
+            sweep::note_entry_keys(self.context.catalogs, &mut record, target)?;
         }
 
         // The record comes first, so that no file is replaced under the old revision.
@@ -147,9 +147,9 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
         let (record, target) = self.read(id)?;
         let (preview, prepared) = self.plan(&record, target);
         if preview.digest.as_deref() != Some(digest) {
-            return Err(order::changed_since_preview());
+            return Err(planning::changed_since_preview());
         }
-        let prepared = prepared.ok_or_else(order::changed_since_preview)?;
+        let prepared = prepared.ok_or_else(planning::changed_since_preview)?;
         self.check_approver(&record.summary)?;
 
         let entries: Vec<_> = preview
@@ -185,7 +185,7 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
     }
 }
 
-impl<N: Announce> ProposalDesk<'_, N> {
+impl<N: Announce> UserProposals<'_, N> {
     /// Returns the entries that the closed proposal `id` has changed, if it was approved with `digest`.
     fn logged_approval(&self, id: &str, digest: &str) -> Result<Vec<String>, Failure> {
         let last = self.proposals.log.last(id)?;
@@ -225,7 +225,7 @@ impl<N: Announce> ProposalDesk<'_, N> {
             fields: BTreeSet::new(),
             values: Values::new(),
             slug: None,
-            subjects: BTreeSet::new(),
+            entry_keys: BTreeSet::new(),
             signing: None,
         };
         target.complete(&mut record);
@@ -310,12 +310,12 @@ impl<N: Announce> ProposalDesk<'_, N> {
                 .runtime
                 .block_on(self.authoring.storage.next_position())?;
             let folder = self.proposals.upload_folder(&record.summary.id)?;
-            order::preview(&self.authoring.sources, record, &target, folder, next)
+            planning::preview(&self.authoring.sources, record, &target, folder, next)
         });
 
         let (mut preview, prepared) = match planned {
             Ok((preview, prepared)) => (preview, Some(prepared)),
-            Err(failure) => (order::rejected(failure), None),
+            Err(failure) => (planning::rejected(failure), None),
         };
         let has_errors = preview
             .problems
@@ -393,7 +393,7 @@ impl Proposals {
         let mut is_signed = !leaves.is_empty();
         for (slug, content) in leaves {
             let leaf = sources.leaf(&slug.parse().map_err(Failure::internal)?)?;
-            is_signed &= leaf.as_ref().map(order::content) == Some(content);
+            is_signed &= leaf.as_ref().map(planning::content) == Some(content);
         }
         if is_signed {
             self.remove(&record.summary.id)?;

@@ -102,11 +102,11 @@ impl<N: Announce> Authoring<N> {
 
     /// Signs `plan` if it changes the catalog, and then updates the local records.
     async fn commit(&self, plan: Plan) -> Result<(Plan, Option<PublishedHead>), Failure> {
-        // Without a holding, the signed adoption would start with an unknown release.
+        // Without a local release, the signed adoption would start with an unknown release.
         for version in plan.set.versions.clone() {
             if !version.is_assumed {
                 self.storage
-                    .add_holding(version.subject, version.holding)
+                    .add_local_release(version.entry_key, version.local_release)
                     .await?;
             }
         }
@@ -119,7 +119,7 @@ impl<N: Announce> Authoring<N> {
         // After a crash at this point, the version is unknown or still the previous one.
         for version in plan.set.versions.clone() {
             self.storage
-                .adopt_holding(version.subject, version.holding)
+                .adopt_local_release(version.entry_key, version.local_release)
                 .await?;
         }
         Ok((plan, signed))
@@ -203,7 +203,7 @@ impl<N: Announce> Authoring<N> {
     async fn wait_for_keepers(&self, plan: &Plan, limit: Duration) -> BTreeMap<Slug, Visit> {
         let deadline = tokio::time::Instant::now() + limit;
         loop {
-            let mut all = visits::read(&self.sources.store_view.reader);
+            let mut all = visits::read(&self.sources.store_view.db);
             let mut visits = BTreeMap::new();
             for (slug, (manifest, _)) in &plan.set.files {
                 let set = FileSet {

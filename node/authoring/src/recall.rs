@@ -424,8 +424,11 @@ fn cleared(
     text: &str,
 ) -> Result<Vec<TreeMap>, Failure> {
     let mut roots = Vec::new();
-    let subject = EntryKey::new(snapshot.own_id(), slug);
-    for recall in snapshot.derived.recalls_of(&subject, &snapshot.membership) {
+    let entry_key = EntryKey::new(snapshot.own_id(), slug);
+    for recall in snapshot
+        .derived
+        .recalls_of(&entry_key, &snapshot.membership)
+    {
         let EntryKey {
             publisher: author,
             slug: recall_slug,

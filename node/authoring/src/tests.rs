@@ -198,7 +198,7 @@ impl TestNode {
 
     /// Returns the fields of a published entry, as a draft has them.
     fn fields(&self, slug: &str) -> toml::Table {
-        draft_text::fields(&self.store_view.reader, &own_entry(self, slug))
+        draft_text::fields(&self.store_view.db, &own_entry(self, slug))
     }
 
     async fn undo(&self) -> Result<PublishData, Failure> {
@@ -232,7 +232,7 @@ impl TestNode {
 
         let mut hits = Vec::new();
         for (id, known) in &self.store_view.derived().publishers {
-            for leaf in self.store_view.reader.leaves(id).unwrap() {
+            for leaf in self.store_view.db.leaves(id).unwrap() {
                 let found = matches.get(&DocumentId::new(id.as_bytes(), leaf.slug().as_str()));
                 if found.is_some_and(|found| found.tier >= Tier::Hit) {
                     hits.push(format!("{}/{}", known.slug(), leaf.slug()));
@@ -272,7 +272,7 @@ impl TestNode {
             .unwrap();
         let serving = self
             .store_view
-            .reader
+            .db
             .delta(&view.own_id(), Since::Start)
             .unwrap()
             .unwrap();
@@ -675,8 +675,8 @@ async fn tracks_reuse_of_an_entry_through_its_stages() {
         StoreOutcome::Stored(_)
     ));
     let view = uelzen.authoring.sources.snapshot();
-    let subject = EntryKey::new(view.own_id(), "buergerbus".parse().unwrap());
-    let counted = view.solutions().of_entry(&subject).users();
+    let entry_key = EntryKey::new(view.own_id(), "buergerbus".parse().unwrap());
+    let counted = view.solutions().of_entry(&entry_key).users();
     let counted: Vec<_> = counted
         .iter()
         .filter(|one| one.adoption().is_some())
@@ -815,8 +815,8 @@ async fn stores_catalogs_that_arrive_concurrently() {
     for outcome in [first, second, again] {
         assert!(matches!(outcome, StoreOutcome::Stored(_)), "{outcome:?}");
     }
-    assert_eq!(luechow.store_view.reader.stats().unwrap().catalogs, 2);
-    assert_eq!(luechow.store_view.reader.stats().unwrap().leaves, 4);
+    assert_eq!(luechow.store_view.db.stats().unwrap().catalogs, 2);
+    assert_eq!(luechow.store_view.db.stats().unwrap().leaves, 4);
 }
 
 #[tokio::test]
@@ -839,7 +839,7 @@ async fn rejects_catalog_with_missing_entries() {
         .unwrap();
     let serving = uelzen
         .store_view
-        .reader
+        .db
         .delta(&view.own_id(), Since::Start)
         .unwrap()
         .unwrap();
@@ -1163,7 +1163,7 @@ async fn reused_entry_is_retained_until_explicit_update() {
     uelzen.replicate_to(&luechow).await;
     let digest = first.digest.parse().unwrap();
     assert!(
-        luechow.store_view.reader.entry(&digest).unwrap().is_some(),
+        luechow.store_view.db.entry(&digest).unwrap().is_some(),
         "the adopted version stays pinned after an upstream change"
     );
     let again = adopt(&luechow, "uelzen/buergerbus", |request| {
@@ -1175,7 +1175,7 @@ async fn reused_entry_is_retained_until_explicit_update() {
     // The adopted version survives a restart, even if the node was killed after signing the
     // adoption but before pinning that version.
     let luechow = open(luechow.stop().await);
-    assert!(luechow.store_view.reader.entry(&digest).unwrap().is_some());
+    assert!(luechow.store_view.db.entry(&digest).unwrap().is_some());
     let updated = adopt(&luechow, "uelzen/buergerbus", |request| {
         request.update = true
     })
@@ -1183,7 +1183,7 @@ async fn reused_entry_is_retained_until_explicit_update() {
     .unwrap();
     assert_ne!(updated.digest, first.digest);
     assert!(
-        luechow.store_view.reader.entry(&digest).unwrap().is_none(),
+        luechow.store_view.db.entry(&digest).unwrap().is_none(),
         "the unreferenced old version is dropped"
     );
 }

@@ -133,10 +133,10 @@ fn revert(sources: &PlanSources, replaced: &Replaced, set: &mut ChangeSet) -> Re
     }
 
     let snapshot = sources.snapshot();
-    let subject = EntryKey::new(snapshot.own_id(), slug.clone());
+    let entry_key = EntryKey::new(snapshot.own_id(), slug.clone());
     if snapshot
         .derived
-        .is_recalled(&subject, &before.release(), &snapshot.membership)
+        .is_recalled(&entry_key, &before.release(), &snapshot.membership)
     {
         set.warnings
             .push(Warning::new(msg!("warning-undo_recalled", where = %slug)));

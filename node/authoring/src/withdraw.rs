@@ -79,8 +79,8 @@ fn select(
     snapshot: &Snapshot,
     request: &WithdrawRequest,
 ) -> Result<BTreeMap<Slug, Leaf>, Failure> {
-    let reader = &sources.store_view.reader;
-    let leaves = reader.leaves(&snapshot.own_id()).map_err(read_failure)?;
+    let db = &sources.store_view.db;
+    let leaves = db.leaves(&snapshot.own_id()).map_err(read_failure)?;
 
     let mut selected = Vec::new();
     for name in &request.slugs {
@@ -178,7 +178,7 @@ fn originals_warning(
 
     let mut names = Vec::new();
     for (id, known) in twins {
-        let leaf = sources.store_view.reader.leaf(id, slug);
+        let leaf = sources.store_view.db.leaf(id, slug);
         let is_live = leaf
             .map_err(read_failure)?
             .is_some_and(|leaf| leaf.entry().is_some());

@@ -17,7 +17,7 @@ mod listeners;
 mod log;
 mod network;
 mod notify;
-mod readers;
+mod other_commands;
 mod renewal;
 mod signals;
 mod silence;
@@ -49,7 +49,7 @@ use crate::{mail, network_memory, supervisor};
 use advertise::OwnAddresses;
 use log::rate_limit::LogLimiter;
 use notify::{Notifier, StartupGuard};
-use readers::{lock_after_commands, open_after_readers};
+use other_commands::{lock_after_commands, open_when_free};
 use startup::{Startup, StorageThread, Tasks};
 
 /// Number of async worker threads.
@@ -121,7 +121,7 @@ async fn serve(
         signals::spawn(&stop)?;
     }
 
-    let Some(opened) = open_after_readers(home, &stop, || startup.open_storage())? else {
+    let Some(opened) = open_when_free(home, &stop, || startup.open_storage())? else {
         return Ok(());
     };
     home.update_credential_marker();

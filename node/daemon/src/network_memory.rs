@@ -18,8 +18,8 @@ const STORE_KEY: &str = "network";
 const SAVE_INTERVAL: Duration = Duration::from_secs(3600);
 
 /// Loads the saved state. Falls back to an empty state, with no bans and no remembered addresses.
-pub(crate) fn read(reader: &StoreReader) -> NetworkMemory {
-    let stored = reader.peer_state(STORE_KEY).ok().flatten();
+pub(crate) fn read(db: &StoreReader) -> NetworkMemory {
+    let stored = db.peer_state(STORE_KEY).ok().flatten();
     stored
         .and_then(|bytes| serde_json::from_slice(&bytes).ok())
         .unwrap_or_default()

@@ -291,8 +291,8 @@ impl Node {
     /// Whether there is an unacknowledged alarm about misuse of our key. Also `true` on a read
     /// error.
     pub(crate) async fn has_alarm(&self) -> bool {
-        let reader = self.store_view.reader.clone();
-        let heads = spawn_blocking(move || reader.foreign_heads()).await;
+        let db = self.store_view.db.clone();
+        let heads = spawn_blocking(move || db.foreign_heads()).await;
         !matches!(heads, Ok(Ok(heads)) if heads.count == 0)
     }
 

@@ -30,7 +30,7 @@ impl Assets {
         progress: &watch::Sender<FetchProgress>,
     ) -> Result<FetchData, Failure> {
         let reference = asset.reference.clone();
-        let version = asset.holding.release().version.map(Into::into);
+        let version = asset.local_release.release().version.map(Into::into);
         let entry = asset.entry.map(|digest| digest.to_string());
 
         let Some(files) = &asset.files else {

@@ -173,7 +173,7 @@ impl Assets {
         progress: &watch::Sender<FetchProgress>,
     ) -> Result<FetchOutcome, Failure> {
         // Own files with a stamp count as unsigned, and would outlast an erasure.
-        let cause = if asset.subject.publisher == self.store_view.membership().own {
+        let cause = if asset.entry_key.publisher == self.store_view.membership().own {
             FetchCause::Keep(Purpose::Own)
         } else {
             FetchCause::Request
@@ -182,7 +182,7 @@ impl Assets {
         let mut search = Search::new(self, asset, Dials::All);
         search.progress = progress.clone();
 
-        let deadline = Instant::now() + self.spread_time_left(&asset.subject.publisher);
+        let deadline = Instant::now() + self.spread_time_left(&asset.entry_key.publisher);
         let mut pause = RETRY_INTERVAL;
         loop {
             let result = self.fetch(&search, selection, cause).await;
@@ -197,7 +197,7 @@ impl Assets {
                 return result;
             }
 
-            let slug = &asset.subject.slug;
+            let slug = &asset.entry_key.slug;
             tracing::info!(event = "files_awaited", %slug, "no keeper has the new files yet; will ask again");
             sleep(pause).await;
             pause = RETRY_INTERVAL_MAX.min(pause * 2);
@@ -253,7 +253,7 @@ impl Assets {
             asset, progress, ..
         } = search;
         let id = asset.id();
-        let publisher = asset.subject.publisher;
+        let publisher = asset.entry_key.publisher;
         let owned = AssetFiles::clone(asset);
         self.run_blocking(move |assets| assets.admit(&owned, cause, 0))
             .await?;

@@ -181,7 +181,7 @@ impl Assets {
         let published = all.iter().map(AssetFiles::id).collect();
 
         let now = self.clock.now().as_seconds();
-        let visits = visits::read(&self.store_view.reader);
+        let visits = visits::read(&self.store_view.db);
         let is_proven = |visit: &Visit| {
             !visit.holders.is_empty() && now.abs_diff(visit.at.as_seconds()) < PROOF_SECONDS
         };
@@ -249,7 +249,7 @@ impl Assets {
             let mut waiting = upload.unproven(&candidates, &connected);
             waiting.retain(|id| connected.contains(id) && !upload.without_room.contains(id));
             HandoverAsset {
-                slug: upload.asset.subject.slug.to_string(),
+                slug: upload.asset.entry_key.slug.to_string(),
                 total_bytes: upload.asset.summary.bytes,
                 sent_bytes: upload.sent_bytes,
                 held_by: self.describe_holders(&upload.holders),
@@ -288,7 +288,7 @@ impl Assets {
     }
 
     async fn save_visits(&self, uploads: &Uploads) -> Result<(), Failure> {
-        let before = visits::read(&self.store_view.reader);
+        let before = visits::read(&self.store_view.db);
         let mut visits = before.clone();
         visits.retain(|id, _| uploads.published.contains(id));
         for upload in uploads

@@ -96,7 +96,7 @@ impl<'a> Search<'a> {
         let keepers = keepers_of(self.asset, &self.assets.candidates());
         let keepers: Vec<PublisherId> = keepers.iter().map(|keeper| keeper.member).collect();
         let mut users = self.assets.adopters(self.asset);
-        users.push(self.asset.subject.publisher);
+        users.push(self.asset.entry_key.publisher);
 
         let mut holders = Vec::new();
         for (rank, member) in keepers.iter().chain(&users).enumerate() {
@@ -244,7 +244,7 @@ impl Assets {
         let derived = self.store_view.derived();
         let membership = self.store_view.membership();
         let live = derived
-            .adoptions_of(&asset.subject)
+            .adoptions_of(&asset.entry_key)
             .into_iter()
             .filter(|adoption| {
                 adoption.stage != Stage::Ended && membership.is_member_or_own(&adoption.adopter)

@@ -317,7 +317,7 @@ impl Assets {
         let mut groups: BTreeMap<PublisherId, Vec<_>> = BTreeMap::new();
         for item in missing {
             let (asset, _) = item;
-            let publisher = asset.subject.publisher;
+            let publisher = asset.entry_key.publisher;
             if derived.publisher(&publisher).is_some() {
                 groups.entry(publisher).or_default().push(item);
             }

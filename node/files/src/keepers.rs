@@ -44,7 +44,11 @@ impl OwnRanks {
 }
 
 pub(super) fn keepers_of(asset: &AssetFiles, candidates: &[Keeper]) -> Vec<Keeper> {
-    keepers(&asset.summary.digest, &asset.subject.publisher, candidates)
+    keepers(
+        &asset.summary.digest,
+        &asset.entry_key.publisher,
+        candidates,
+    )
 }
 
 impl Assets {

@@ -204,7 +204,7 @@ impl Keeper {
 
     /// Fetches, converts and stores the pictures of an entry, and schedules its publisher's next turn.
     async fn keep(&self, source: PictureSource, is_own: bool) {
-        let EntryKey { publisher, slug } = source.files.subject.clone();
+        let EntryKey { publisher, slug } = source.files.entry_key.clone();
         let mut received = source.files.summary.files * MANIFEST_RECORD_BYTES;
         let converting = Box::pin(self.assets.convert_pictures(&source, &mut received));
         let result = match timeout(ENTRY_TIMEOUT, converting).await {
@@ -228,7 +228,7 @@ impl Keeper {
 
     /// Writes the pictures of an entry, and records a write error in its publisher's queue.
     async fn store(&self, source: PictureSource, converted: Converted) -> Result<(), Failure> {
-        let publisher = source.files.subject.publisher;
+        let publisher = source.files.entry_key.publisher;
         let updated = self.update(move |state, assets| {
             let stored = state.store(assets, &source, &converted);
             if let Some(queue) = state.queues.get_mut(&publisher) {
@@ -407,7 +407,7 @@ impl State {
         source: &PictureSource,
         Converted { gallery, files }: &Converted,
     ) -> Result<(), Failure> {
-        let queue = self.queues.get(&source.files.subject.publisher);
+        let queue = self.queues.get(&source.files.entry_key.publisher);
         if !queue.is_some_and(|queue| queue.sources.iter().any(|other| other.key == source.key)) {
             return Ok(());
         }
@@ -613,7 +613,7 @@ mod tests {
                 key: Digest::of(&[member, number]),
                 files: AssetFiles {
                     is_free: false,
-                    subject: EntryKey::new(id(member), "kuubu".parse().unwrap()),
+                    entry_key: EntryKey::new(id(member), "kuubu".parse().unwrap()),
                     summary: ManifestSummary {
                         digest: Digest::of(&[]),
                         bytes: 1,
@@ -642,7 +642,8 @@ mod tests {
     fn only_one_download_runs_per_member() {
         let mut state = state(&[1, 2]);
         let mut next = || state.take_next(id(0), false).ok();
-        let members = [next(), next(), next()].map(|source| Some(source?.files.subject.publisher));
+        let members =
+            [next(), next(), next()].map(|source| Some(source?.files.entry_key.publisher));
         assert_eq!(members, [Some(id(1)), Some(id(2)), None]);
     }
 
@@ -652,7 +653,7 @@ mod tests {
         let full = [0, 1].map(|member| (Digest::of(&[member, 0]), PUBLISHER_BYTES_MAX));
         state.stored = Some(full.into());
         let next = state.take_next(id(0), false).unwrap();
-        assert_eq!(next.files.subject.publisher, id(2));
+        assert_eq!(next.files.entry_key.publisher, id(2));
         assert!(state.take_next(id(0), false).is_err());
         assert!(state.take_next(id(0), true).is_ok());
     }

@@ -331,7 +331,7 @@ impl Assets {
         let accepts_new_duties = !self.is_ranking_incomplete();
         let mut purpose = |asset: &AssetFiles| {
             let id = asset.id();
-            if asset.subject.publisher == own {
+            if asset.entry_key.publisher == own {
                 // What another machine has signed may come from a thief, so the quota applies.
                 let is_trusted = trusted.as_ref().is_none_or(|trusted| trusted.contains(&id));
                 return Some(if is_trusted {
@@ -349,7 +349,7 @@ impl Assets {
             // A node that runs a private version also keeps the current one. Otherwise peers could
             // tell from its answers that it has not updated.
             let hides_version = is_willing
-                && adoptions.private.contains(&asset.subject)
+                && adoptions.private.contains(&asset.entry_key)
                 && !adoptions.sets.contains_key(&id);
             let is_extra = hides_version || (self.offers_files && asset.is_free);
             is_extra.then_some(EXTRA_COPY)
@@ -366,8 +366,8 @@ impl Assets {
 
     /// During an alarm, returns the own sets that are still trusted. Otherwise returns `None`.
     fn trusted_sets(&self, own: PublisherId) -> Result<Option<BTreeSet<Digest>>, Failure> {
-        let reader = &self.store_view.reader;
-        let Some(leaves) = reader.trusted_leaves().map_err(read_failure)? else {
+        let db = &self.store_view.db;
+        let Some(leaves) = db.trusted_leaves().map_err(read_failure)? else {
             return Ok(None);
         };
         let assets = leaves
@@ -387,7 +387,7 @@ impl Assets {
             if adoption.stage == Stage::Ended {
                 continue;
             }
-            let Some(set) = derived.holdings.adopted_files(adoption) else {
+            let Some(set) = derived.local_releases.adopted_files(adoption) else {
                 found.unknown.insert(adoption.target.clone());
                 continue;
             };
@@ -474,9 +474,9 @@ impl Assets {
         }
 
         let OwnAdoptions { sets, unknown, .. } = &facts.adoptions;
-        let subject = set.key();
+        let entry_key = set.key();
         let is_adopted =
-            sets.contains_key(id) || (before == Purpose::Adopted && unknown.contains(&subject));
+            sets.contains_key(id) || (before == Purpose::Adopted && unknown.contains(&entry_key));
         is_adopted.then_some(Purpose::Adopted)
     }
 
@@ -524,10 +524,7 @@ impl Assets {
 
     /// Returns the leaf of a set's entry. Other users of the store report read errors.
     fn leaf_of(&self, set: &FileSet) -> Option<Leaf> {
-        self.store_view
-            .reader
-            .leaf(&set.publisher, &set.slug)
-            .ok()?
+        self.store_view.db.leaf(&set.publisher, &set.slug).ok()?
     }
 
     fn is_erased(&self, set: &FileSet) -> bool {
@@ -539,10 +536,7 @@ impl Assets {
     /// Whether the signed catalog still has the set's entry, even if it is blocked.
     fn is_signed(&self, set: &FileSet) -> bool {
         let is_omitted = || {
-            let omitted = self
-                .store_view
-                .reader
-                .omitted_leaf(&set.publisher, &set.slug);
+            let omitted = self.store_view.db.omitted_leaf(&set.publisher, &set.slug);
             omitted.map_or(true, |leaf| leaf.is_some())
         };
         // A block may begin or end between two reads.
@@ -558,7 +552,7 @@ impl Assets {
     }
 
     fn files_of(&self, publisher: PublisherId, entry: &Digest) -> Option<AssetFiles> {
-        let entry = Entry::parse(&self.store_view.reader.entry(entry).ok()??).ok()?;
+        let entry = Entry::parse(&self.store_view.db.entry(entry).ok()??).ok()?;
         AssetFiles::from_entry(publisher, &entry)
     }
 
@@ -605,23 +599,23 @@ impl Assets {
                 tracing::warn!(publisher = %id, "the assets of a publisher could not be read");
                 continue;
             };
-            assets.retain(|asset| !state.blocked.contains(&asset.subject.slug));
+            assets.retain(|asset| !state.blocked.contains(&asset.entry_key.slug));
             known.insert(*id, (state, assets));
         }
     }
 
     /// Returns a publisher's assets that have files. Skips invalid entries unless they are our own.
     pub(super) fn assets_of(&self, publisher: &PublisherId) -> Option<Vec<AssetFiles>> {
-        let reader = &self.store_view.reader;
+        let db = &self.store_view.db;
         let writer = self.store_view.derived().publisher(publisher)?.writer();
         let is_own = *publisher == self.store_view.membership().own;
-        let leaves = reader.leaves(publisher).ok()?;
+        let leaves = db.leaves(publisher).ok()?;
 
         let assets = leaves
             .iter()
             .filter(|leaf| may_have_files(leaf.kind()))
             .filter_map(|leaf| {
-                let entry = Entry::parse(&reader.entry(&leaf.entry()?.0).ok()??).ok()?;
+                let entry = Entry::parse(&db.entry(&leaf.entry()?.0).ok()??).ok()?;
                 // Validation costs more than parsing, and few entries have files.
                 entry.manifest()?;
                 let SanitisedEntry { entry, status } = entry.read(&writer);

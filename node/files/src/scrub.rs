@@ -19,12 +19,7 @@ const STORE_KEY: &str = "scrubbed";
 
 /// Runs until the node stops, or the files cannot be listed.
 pub(super) async fn run(assets: Assets) {
-    let stored = assets
-        .store_view
-        .reader
-        .peer_state(STORE_KEY)
-        .ok()
-        .flatten();
+    let stored = assets.store_view.db.peer_state(STORE_KEY).ok().flatten();
     let mut last_day = stored
         .and_then(|bytes| serde_json::from_slice(&bytes).ok())
         .unwrap_or(0);

@@ -112,12 +112,12 @@ impl Home {
     }
 
     /// Path of [`HOLDINGS_FILE`].
-    pub fn holdings(&self) -> PathBuf {
+    pub fn local_releases(&self) -> PathBuf {
         self.root.join(HOLDINGS_FILE)
     }
 
-    /// Path to which a damaged record of the holdings is moved.
-    pub fn damaged_holdings(&self) -> PathBuf {
+    /// Path to which a damaged record of the local releases is moved.
+    pub fn damaged_local_releases(&self) -> PathBuf {
         self.root.join("holdings.damaged")
     }
 

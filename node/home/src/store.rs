@@ -46,7 +46,7 @@ pub fn open_reader(home: &Home) -> Result<StoreReader, Failure> {
     home.require_initialised()?;
     let path = home.store();
     match StoreReader::open_read_only(&path) {
-        Ok(reader) => Ok(reader),
+        Ok(db) => Ok(db),
         Err(OpenError::NeedsRepair) => {
             let _lock = HomeLock::acquire_shared(home)?;
             StoreReader::repair_and_open(&path).map_err(|error| open_failure(&path, &error))
@@ -97,13 +97,12 @@ pub fn needs_identity() -> Failure {
 /// # Errors
 ///
 /// `not_initialised` if the store has no identity, `store_damaged` if it cannot be read.
-pub fn read_own_identity(reader: &StoreReader) -> Result<Identity, Failure> {
-    let own = reader
+pub fn read_own_identity(db: &StoreReader) -> Result<Identity, Failure> {
+    let own = db
         .own_publisher()
         .map_err(read_failure)?
         .ok_or_else(needs_identity)?;
-    reader
-        .identity(&own)
+    db.identity(&own)
         .map_err(read_failure)?
         .ok_or_else(|| Failure::from(ErrorCode::NotInitialised))
 }

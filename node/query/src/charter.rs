@@ -315,7 +315,7 @@ impl QueryView {
             return Vec::new();
         }
 
-        let signed = self.reader.delta(&own, kreisnetz_catalog::Since::Start);
+        let signed = self.db.delta(&own, kreisnetz_catalog::Since::Start);
         let signed = signed.ok().flatten();
         signed
             .iter()

@@ -228,7 +228,7 @@ impl QueryView {
         let mut hits = Vec::with_capacity(ranked.len());
         for (rank, one) in (first_rank..).zip(ranked) {
             // The entry may have been withdrawn since the snapshot was taken.
-            let Some(found) = self.live_entry(&one.row.subject)? else {
+            let Some(found) = self.live_entry(&one.row.entry_key)? else {
                 continue;
             };
 

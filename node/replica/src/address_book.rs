@@ -130,8 +130,8 @@ impl AddressBook {
         let membership = self.store_view.membership();
         let used = derived
             .adoptions_by(membership.own)
-            .map(|(subject, _)| subject);
-        let used = used.filter(|subject| in_use(&derived, membership.own, subject).is_some());
+            .map(|(entry_key, _)| entry_key);
+        let used = used.filter(|entry_key| in_use(&derived, membership.own, entry_key).is_some());
         let providers: BTreeSet<PublisherId> =
             used.map(|EntryKey { publisher, .. }| *publisher).collect();
         if providers.is_empty() {
@@ -227,10 +227,10 @@ impl AddressBook {
         charter: &Chain,
         before: Option<&CachedNodes>,
     ) -> Result<CachedNodes, ReadError> {
-        let reader = &self.store_view.reader;
+        let db = &self.store_view.db;
         let leaf = NODE_SLUG
             .parse()
-            .map_or(Ok(None), |slug| reader.leaf(id, &slug))?;
+            .map_or(Ok(None), |slug| db.leaf(id, &slug))?;
         let entry = leaf
             .as_ref()
             .and_then(Leaf::entry)
@@ -238,7 +238,7 @@ impl AddressBook {
 
         let nodes = match (before, entry) {
             (Some(before), _) if before.entry == entry => before.nodes.clone(),
-            (_, Some(digest)) => reader
+            (_, Some(digest)) => db
                 .entry(&digest)?
                 .and_then(|bytes| Entry::parse(&bytes).ok())
                 .map(|entry| Self::nodes(id, &entry, charter))

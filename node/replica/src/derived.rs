@@ -12,10 +12,10 @@ mod adoptions;
 pub(crate) mod cache;
 mod entry_map;
 pub mod erasure;
-mod holdings;
-mod holdings_file;
 mod known_publisher;
 pub mod last_contact;
+mod local_releases;
+mod local_releases_file;
 mod membership;
 mod naming;
 mod objections;
@@ -39,8 +39,10 @@ pub mod visits;
 mod vouches;
 
 pub use adoptions::{Adoption, Amounts, VersionInUse};
-pub use holdings::{HOLDINGS_MAX, Holding, Holdings, Objection, OpenWarning, pinned_entry};
 pub use known_publisher::KnownPublisher;
+pub use local_releases::{
+    HOLDINGS_MAX, LocalRelease, LocalReleases, Objection, OpenWarning, pinned_entry,
+};
 pub use membership::{MembershipView, NOBODY};
 pub use naming::NamingError;
 pub(crate) use postdated::Postdated;

@@ -19,11 +19,11 @@ use kreisnetz_home::Home;
 use kreisnetz_home::config::Assets as Settings;
 use kreisnetz_identity::{Digest, PublisherId};
 
-use crate::derived::Holding;
+use crate::derived::LocalRelease;
 
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct AssetFiles {
-    pub subject: EntryKey,
+    pub entry_key: EntryKey,
     pub summary: ManifestSummary,
     /// Whether the licence allows redistribution.
     pub is_free: bool,
@@ -33,13 +33,13 @@ impl AssetFiles {
     /// Returns the publisher and the manifest digest. This pair determines which nodes keep copies
     /// of the files.
     pub const fn key(&self) -> (PublisherId, Digest) {
-        (self.subject.publisher, self.summary.digest)
+        (self.entry_key.publisher, self.summary.digest)
     }
 
     pub fn set(&self) -> FileSet {
         FileSet {
-            publisher: self.subject.publisher,
-            slug: self.subject.slug.clone(),
+            publisher: self.entry_key.publisher,
+            slug: self.entry_key.slug.clone(),
             manifest: self.summary.digest,
         }
     }
@@ -59,7 +59,7 @@ impl AssetFiles {
             files: summary.files(),
         };
         Some(Self {
-            subject: EntryKey::new(publisher, entry.slug().clone()),
+            entry_key: EntryKey::new(publisher, entry.slug().clone()),
             summary: promised,
             is_free: licence
                 .is_some_and(|expression| licence::family(expression) != Family::NotOpen),
@@ -72,9 +72,9 @@ impl AssetFiles {
 pub struct NamedAsset {
     /// Entry reference, as `county/slug`.
     pub reference: EntryName,
-    pub subject: EntryKey,
+    pub entry_key: EntryKey,
     /// The release, as it is recorded once its files are saved.
-    pub holding: Holding,
+    pub local_release: LocalRelease,
     pub origin: FileOrigin,
     /// The asset's files, or `None` if it has none.
     pub files: Option<AssetFiles>,

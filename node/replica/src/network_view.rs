@@ -25,12 +25,12 @@ pub fn read(book: &AddressBook) -> View<PeerId> {
     let conflicts = publishers().filter_map(|known| known.conflict.as_deref().cloned());
     let network = membership.charter.network();
 
-    let losers = store_view.reader.losers().unwrap_or_else(|error| {
+    let losers = store_view.db.losers().unwrap_or_else(|error| {
         tracing::error!(event = "integrity_failed", %error, "the losing catalogs could not be read");
         Vec::new()
     });
 
-    let missing = missing_entries(&store_view.reader, &derived, &membership);
+    let missing = missing_entries(&store_view.db, &derived, &membership);
     let missing_entries = missing.unwrap_or_else(|error| {
         tracing::error!(event = "integrity_failed", %error, "the omitted entries could not be read");
         BTreeMap::new()
@@ -55,7 +55,7 @@ pub fn read(book: &AddressBook) -> View<PeerId> {
 
 /// Returns the members' entries that have not returned since their block ended, by digest.
 fn missing_entries(
-    reader: &StoreReader,
+    db: &StoreReader,
     derived: &Derived,
     membership: &MembershipView,
 ) -> Result<BTreeMap<Digest, (PublisherId, Slug)>, ReadError> {
@@ -63,7 +63,7 @@ fn missing_entries(
     let blocked = &membership.charter.blocked_entries;
     for EntryKey { publisher, slug } in derived.omitted.difference(blocked) {
         if membership.is_member_or_own(publisher)
-            && let Some(leaf) = reader.omitted_leaf(publisher, slug)?
+            && let Some(leaf) = db.omitted_leaf(publisher, slug)?
             && let Some((digest, _)) = leaf.entry()
         {
             missing.insert(digest, (*publisher, slug.clone()));

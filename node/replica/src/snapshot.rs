@@ -17,15 +17,15 @@ use kreisnetz_home::Home;
 use kreisnetz_identity::{PublisherId, Timestamp, Verified};
 use kreisnetz_store::StoreReader;
 
-use crate::derived::{Derived, Holdings, KnownPublisher, MembershipView};
+use crate::derived::{Derived, KnownPublisher, LocalReleases, MembershipView};
 
 /// The catalogs and the membership at one moment. It is read-only and cheap to clone.
 ///
-/// It holds no database transaction, because an erasure replaces the database file. What `reader`
+/// It holds no database transaction, because an erasure replaces the database file. What `db`
 /// returns may therefore be newer than `derived`.
 #[derive(Clone, Debug)]
 pub struct Snapshot {
-    pub reader: StoreReader,
+    pub db: StoreReader,
     pub derived: Arc<Derived>,
     pub membership: Arc<MembershipView>,
     /// The publisher that runs this node. A public page keeps it, although its visitor is nobody.
@@ -35,7 +35,7 @@ pub struct Snapshot {
 impl Snapshot {
     /// Computes the membership from the catalogs in `derived`, as the publisher `own` sees it.
     pub fn new(
-        reader: StoreReader,
+        db: StoreReader,
         mut derived: Derived,
         own: PublisherId,
         charter: Arc<Chain>,
@@ -46,17 +46,17 @@ impl Snapshot {
         derived.mark_disputes(&membership.admission);
         derived.redirect(&membership);
         Self {
-            reader,
+            db,
             derived: Arc::new(derived),
             membership: Arc::new(membership),
             operator: own,
         }
     }
 
-    /// Adds the releases that `home` has saved or uses. See [`Holdings::load`].
-    pub fn with_holdings(mut self, home: &Home, now: Timestamp) -> Result<Self, Failure> {
-        let holdings = Holdings::load(home, &self, now)?;
-        Arc::make_mut(&mut self.derived).holdings = Arc::new(holdings);
+    /// Adds the releases that `home` has saved or uses. See [`LocalReleases::load`].
+    pub fn with_local_releases(mut self, home: &Home, now: Timestamp) -> Result<Self, Failure> {
+        let local_releases = LocalReleases::load(home, &self, now)?;
+        Arc::make_mut(&mut self.derived).local_releases = Arc::new(local_releases);
         Ok(self)
     }
 

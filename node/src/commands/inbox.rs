@@ -109,7 +109,7 @@ fn steps(item: &InboxItem, items: &[InboxItem], screen: &Screen) -> String {
     }
 
     let step = match &item.event {
-        InboxEvent::HandedOver { .. } => msg!("inbox-follow", command = item.next),
+        InboxEvent::Superseded { .. } => msg!("inbox-follow", command = item.next),
         InboxEvent::Request { .. } | InboxEvent::Adoption { .. } | InboxEvent::Withdrawn { .. } => {
             return String::new();
         }
@@ -250,7 +250,7 @@ fn plain_cause(event: &InboxEvent) -> Option<String> {
             join_nonempty(rules, ", ")
         }
         InboxEvent::Withdrawn { withdrawal_reason } => withdrawal_reason.clone()?,
-        InboxEvent::HandedOver { successor, .. } => successor.reference.to_string(),
+        InboxEvent::Superseded { successor, .. } => successor.reference.to_string(),
         InboxEvent::NewVersion { version_after, .. } => {
             version_after.as_ref()?.as_untrusted().to_owned()
         }

@@ -1,7 +1,7 @@
 //! The pages below `/edit/`, on which signed-in staff propose and approve changes.
 //!
 //! A form is a list of schema fields (`layout`), rendered as `controls` by `form`. A posted form is
-//! read by `input` and stored by the [`Desk`] before it is validated. `preview` shows the result
+//! read by `input` and stored by the [`ProposalService`] before it is validated. `preview` shows the result
 //! and takes the decision.
 
 mod closing;
@@ -33,7 +33,7 @@ pub use self::editor::Outcome;
 use crate::exchange::{Request, Response, Settings};
 use crate::links::{Link, mailto};
 use crate::ui::Ui;
-use kreisnetz_authoring::desk::{Action, Desk, Rejection, Submission};
+use kreisnetz_authoring::editing::{Action, ProposalService, Rejection, Submission};
 use kreisnetz_query::page_source::PageSource;
 
 /// Answers a request for `/edit` or a path below it. `form` is the body of a POST. May block.
@@ -43,14 +43,18 @@ use kreisnetz_query::page_source::PageSource;
 /// Fails only if no page can be rendered, for example because the store is damaged.
 pub fn edit(
     source: &dyn PageSource,
-    desk: &dyn Desk,
+    service: &dyn ProposalService,
     settings: &Settings,
     request: &Request,
     form: Option<&Submission>,
 ) -> Result<Outcome, Failure> {
     let ui = &Ui::new(source, settings, request)?;
     let origin = request.origin.as_deref();
-    let editor = &Editor { ui, desk, origin };
+    let editor = &Editor {
+        ui,
+        service,
+        origin,
+    };
     let segments: Vec<&str> = ui.path.split('/').skip(2).collect();
     let outcome = match form {
         None => get(editor, &segments),
@@ -127,7 +131,7 @@ fn post(editor: &Editor<'_>, segments: &[&str], form: &Submission) -> Result<Out
         ["proposals", id, "form"] => input::save(editor, id, form),
         ["entries", slug, "close"] => closing::close(editor, slug),
         ["news"] => {
-            editor.desk.mark_read(input::text(form, "done"))?;
+            editor.service.mark_read(input::text(form, "done"))?;
             Ok(Outcome::SeeOther(editor.ui.to("/edit/news")))
         }
         _ => rejection(editor.ui, Rejection::Method, form).map(Outcome::Page),

@@ -95,9 +95,9 @@ fn event(language: Language, item: &InboxItem) -> Option<Message> {
         InboxEvent::Request { text: Some(text) } => {
             msg!("notice-request", name, text = quote(text))
         }
-        InboxEvent::HandedOver { successor, .. } => {
+        InboxEvent::Superseded { successor, .. } => {
             let successor = solution::with_maker(&successor.title, successor.maker.as_ref());
-            msg!("notice-handed_over", name, entry, successor)
+            msg!("notice-superseded", name, entry, successor)
         }
         InboxEvent::Withdrawn {
             withdrawal_reason: Some(reason),

@@ -262,7 +262,7 @@ impl World {
             Arc::clone(&self.charter),
             policy,
         );
-        snapshot.with_holdings(&self.home(), START).unwrap()
+        snapshot.with_local_releases(&self.home(), START).unwrap()
     }
 
     /// Returns a copy of the home directory as a crash would leave it.

@@ -233,7 +233,7 @@ events! {
         other_users: Vec<UntrustedText>,
     },
     /// The publisher of an adopted entry has named another entry as its successor.
-    "handed_over" => HandedOver {
+    "handed_over" => Superseded {
         successor: KnownSolution,
         /// Whether this county has yet to adopt the successor.
         is_new: bool,

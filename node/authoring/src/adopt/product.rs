@@ -13,7 +13,7 @@ use kreisnetz_replica::LiveEntry;
 use toml::Table;
 
 use super::Selection;
-use crate::desk::Values;
+use crate::editing::Values;
 use crate::planner::Planner;
 
 /// Returns the selection if `key` names a mirror, or our own use of a product.

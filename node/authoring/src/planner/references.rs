@@ -21,7 +21,7 @@ impl Planner<'_> {
     }
 
     const fn reader(&self) -> &StoreReader {
-        &self.sources.store_view.reader
+        &self.sources.store_view.db
     }
 
     fn resolve(&self, name: &str) -> Result<(PublisherId, u64), RefError> {
@@ -43,8 +43,8 @@ impl Planner<'_> {
         reference: &Reference,
         pin: &Pin,
     ) -> Option<EntryRef> {
-        let subject = EntryKey::new(*publisher, reference.slug().clone());
-        let named = referenced_versions(&self.snapshot.derived, self.snapshot.own_id(), &subject);
+        let entry_key = EntryKey::new(*publisher, reference.slug().clone());
+        let named = referenced_versions(&self.snapshot.derived, self.snapshot.own_id(), &entry_key);
         let (seq, digest) = named.into_iter().flatten().find(|(seq, digest)| {
             let entry = self.snapshot.revision(digest).ok().flatten();
             entry.is_some_and(|entry| matches_pin(&entry, *seq, *seq, pin))
@@ -86,8 +86,9 @@ impl Planner<'_> {
         if let Some(pin) = reference.pin() {
             return self.find_referenced_version(publisher, reference, pin);
         }
-        let subject = EntryKey::new(*publisher, reference.slug().clone());
-        if referenced_versions(&self.snapshot.derived, self.snapshot.own_id(), &subject).is_empty()
+        let entry_key = EntryKey::new(*publisher, reference.slug().clone());
+        if referenced_versions(&self.snapshot.derived, self.snapshot.own_id(), &entry_key)
+            .is_empty()
         {
             return None;
         }

@@ -96,8 +96,11 @@ impl Candidate<'_> {
 
     fn check_recalls(&self, release: &Release, before: Option<&Entry>) -> Option<Problem> {
         let snapshot = &self.planner.snapshot;
-        let subject = EntryKey::new(snapshot.own_id(), self.entry.slug().clone());
-        for recall in snapshot.derived.recalls_of(&subject, &snapshot.membership) {
+        let entry_key = EntryKey::new(snapshot.own_id(), self.entry.slug().clone());
+        for recall in snapshot
+            .derived
+            .recalls_of(&entry_key, &snapshot.membership)
+        {
             if !recall.is_cleared && self.has_files_of(recall, before) {
                 return Some(self.problem(ProblemLevel::Error, msg!("problem-files_recalled")));
             }
@@ -105,7 +108,7 @@ impl Candidate<'_> {
 
         if !snapshot
             .derived
-            .is_recalled(&subject, release, &snapshot.membership)
+            .is_recalled(&entry_key, release, &snapshot.membership)
         {
             return None;
         }

@@ -150,9 +150,9 @@ fn duplicate(planner: &Planner<'_>, entry: &Entry) -> Option<String> {
     let mut slugs: Vec<_> = match key_of(entry) {
         Some(key) => planner.uses.of(&key).map(Entry::slug).collect(),
         None => {
-            let subject = derived.resolve(entry.adoption()?.about()?);
+            let entry_key = derived.resolve(entry.adoption()?.about()?);
             let own = derived.adoptions_by(planner.snapshot.own_id());
-            own.filter(|(about, _)| **about == subject)
+            own.filter(|(about, _)| **about == entry_key)
                 .map(|(_, adoption)| &adoption.slug)
                 .collect()
         }

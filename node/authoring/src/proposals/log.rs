@@ -13,7 +13,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_home::{SECRET_MODE, io_failure, is_absent, open_file, sync_parent};
 use serde::{Deserialize, Serialize};
 
-use crate::desk::Summary;
+use crate::editing::Summary;
 
 const FILE_NAME: &str = "log.jsonl";
 /// Number of bytes at the end of the log in which a repeated approval is looked up.

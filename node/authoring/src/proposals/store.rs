@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicU64;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use crate::desk::{Action, ProposalFile, Summary, User, Values, field_of};
+use crate::editing::{Action, ProposalFile, Summary, User, Values, field_of};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_blobs::BlobStore;
@@ -41,7 +41,7 @@ pub(super) struct Record {
     pub(super) slug: Option<String>,
     /// The entries that the proposal concerns, unless they were already erased or blocked when it
     /// was saved.
-    pub(super) subjects: BTreeSet<EntryKey>,
+    pub(super) entry_keys: BTreeSet<EntryKey>,
     /// Set while the proposal is being signed.
     pub(super) signing: Option<Signing>,
 }

@@ -9,7 +9,7 @@ use kreisnetz_replica::Snapshot;
 
 use super::store::{Proposals, Record};
 use super::target::Target;
-use crate::desk::{Action, LIFETIME_DAYS};
+use crate::editing::{Action, LIFETIME_DAYS};
 
 const LIFETIME_SECONDS: i64 = LIFETIME_DAYS * 24 * 60 * 60;
 
@@ -42,7 +42,7 @@ impl Proposals {
 ///
 /// An entry that is hidden already does not count, because staff must still be able to withdraw it
 /// or to end its use.
-pub(super) fn note_subjects(
+pub(super) fn note_entry_keys(
     snapshot: &Snapshot,
     record: &mut Record,
     target: &Target,
@@ -65,14 +65,14 @@ pub(super) fn note_subjects(
         if let Ok(resolved) = snapshot.resolve_text(name, Scope::Exact)
             && !is_hidden(snapshot, &resolved.named)?
         {
-            record.subjects.insert(resolved.named);
+            record.entry_keys.insert(resolved.named);
         }
     }
     Ok(())
 }
 
 fn has_lost_entry(snapshot: &Snapshot, record: &Record) -> Result<bool, Failure> {
-    for key in &record.subjects {
+    for key in &record.entry_keys {
         if is_hidden(snapshot, key)? {
             return Ok(true);
         }

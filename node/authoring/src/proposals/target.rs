@@ -1,6 +1,6 @@
 //! Finds the entry that a proposal is about.
 
-use crate::desk::{Action, Values, field_of};
+use crate::editing::{Action, Values, field_of};
 use crate::plan::has_form;
 use crate::planner::Planner;
 use crate::{adopt, draft_text};
@@ -48,7 +48,7 @@ impl Target {
         action: &Action,
     ) -> Result<Self, Failure> {
         let sources = planner.sources;
-        let reader = &sources.store_view.reader;
+        let db = &sources.store_view.db;
         let mut target = match action {
             Action::New { kind } => {
                 let is_new = |schema: &&schema::Schema| {
@@ -70,11 +70,11 @@ impl Target {
 
         let entry = target.entry.as_ref();
         if let Action::New { .. } | Action::Change { .. } | Action::Use { .. } = action {
-            target.values = entry.map(|entry| values_of(reader, entry));
+            target.values = entry.map(|entry| values_of(db, entry));
         }
 
         let draft = entry
-            .map(|entry| draft_text::fields(reader, entry))
+            .map(|entry| draft_text::fields(db, entry))
             .unwrap_or_default();
         if target.adopted.is_none() && target.kind == Kind::Adoption.name() {
             target.adopted = adopted_reference(&draft);
@@ -212,10 +212,10 @@ pub(super) fn not_editable() -> Failure {
     Failure::new(ErrorCode::Usage, msg!("error-usage-not_editable"))
 }
 
-pub(super) fn values_of(reader: &StoreReader, entry: &Entry) -> Values {
+pub(super) fn values_of(db: &StoreReader, entry: &Entry) -> Values {
     let values = entry
         .kind()
-        .map(|kind| crate::form_values::to_values(kind, &draft_text::fields(reader, entry)));
+        .map(|kind| crate::form_values::to_values(kind, &draft_text::fields(db, entry)));
     clean_all(&values.unwrap_or_default())
 }
 

@@ -54,9 +54,9 @@ async fn entry_lost_in_a_fork_is_saved_to_a_file() {
     there.publish_bus("Dorfbus").await;
     there.replicate_to(&here).await;
 
-    let save = || crate::lost_entries::save_all(&here.home(), &here.store_view.reader).unwrap();
+    let save = || crate::lost_entries::save_all(&here.home(), &here.store_view.db).unwrap();
     let unsaved = || {
-        kreisnetz_query::foreign_heads(&here.store_view.reader)
+        kreisnetz_query::foreign_heads(&here.store_view.db)
             .unwrap()
             .unsaved
     };
@@ -185,7 +185,7 @@ async fn suggests_recovery_when_sequence_numbers_run_out() {
     head.issued = Timestamp::from_seconds(u64::MAX);
     let serving = here
         .store_view
-        .reader
+        .db
         .delta_with_identity(&own.identity, None, Since::Start);
     let serving = serving.unwrap().unwrap();
     let delta = Delta {

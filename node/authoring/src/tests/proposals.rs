@@ -1,13 +1,13 @@
 //! Proposals, from the saved form to the signed entry.
 
-use crate::desk::{Action, Desk, Edit, Preview, Proposal, User, Values, field_of};
+use crate::editing::{Action, Edit, Preview, Proposal, ProposalService, User, Values, field_of};
 use kreisnetz_api::i18n::Message;
 use kreisnetz_home::config::Config;
 use kreisnetz_query::{Context, HomeView, QueryView};
 use tokio::runtime::Runtime;
 
 use super::*;
-use crate::proposals::{ProposalDesk, Proposals, ReceivedFile};
+use crate::proposals::{Proposals, ReceivedFile, UserProposals};
 
 const GUIDE: &[(&str, &str)] = &[
     ("title.de", "Termine"),
@@ -128,7 +128,7 @@ impl Office {
         &self,
         user: &str,
         files: &[(&str, &str)],
-        work: impl FnOnce(&dyn Desk) -> T,
+        work: impl FnOnce(&dyn ProposalService) -> T,
     ) -> T {
         let mut uploads: Vec<ReceivedFile> = Vec::new();
         for (name, content) in files {
@@ -136,7 +136,7 @@ impl Office {
             file.write(content.as_bytes()).unwrap();
             uploads.push(file);
         }
-        work(&ProposalDesk {
+        work(&UserProposals {
             proposals: &self.proposals,
             authoring: &self.node.authoring,
             context: &Context {
@@ -154,7 +154,7 @@ impl Office {
         })
     }
 
-    pub(super) fn by<T>(&self, user: &str, work: impl FnOnce(&dyn Desk) -> T) -> T {
+    pub(super) fn by<T>(&self, user: &str, work: impl FnOnce(&dyn ProposalService) -> T) -> T {
         self.request(user, &[], work)
     }
 
@@ -165,10 +165,10 @@ impl Office {
         values: &[(&str, &str)],
         files: &[(&str, &str)],
     ) -> (String, Preview) {
-        self.request("chef", files, |desk| {
-            let saved = desk.save(&typed(&desk.start(action).unwrap(), values));
+        self.request("chef", files, |service| {
+            let saved = service.save(&typed(&service.start(action).unwrap(), values));
             let id = saved.unwrap().summary.id;
-            let preview = desk.preview(&id).unwrap();
+            let preview = service.preview(&id).unwrap();
             (id, preview)
         })
     }
@@ -183,7 +183,8 @@ impl Office {
         let (id, preview) = self.propose(action, values, files);
         assert!(preview.digest.is_some(), "{preview:#?}");
         let digest = preview.digest.as_deref().unwrap();
-        self.by("chef", |desk| desk.approve(&id, digest)).unwrap();
+        self.by("chef", |service| service.approve(&id, digest))
+            .unwrap();
         preview
     }
 
@@ -192,7 +193,7 @@ impl Office {
     }
 
     fn values(&self, slug: &str) -> Values {
-        self.by("chef", |desk| desk.start(&change(slug)))
+        self.by("chef", |service| service.start(&change(slug)))
             .unwrap()
             .values
     }
@@ -232,10 +233,10 @@ impl Office {
 
     /// Saves the guide with its file as `user`. Returns the proposal's id and its digest.
     fn propose_guide(&self, user: &str) -> (String, String) {
-        self.request(user, &[("leitfaden.pdf", "%PDF")], |desk| {
-            let edit = typed(&desk.start(&new("asset")).unwrap(), GUIDE);
-            desk.save(&edit).unwrap();
-            let digest = desk.preview(&edit.id).unwrap().digest.unwrap();
+        self.request(user, &[("leitfaden.pdf", "%PDF")], |service| {
+            let edit = typed(&service.start(&new("asset")).unwrap(), GUIDE);
+            service.save(&edit).unwrap();
+            let digest = service.preview(&edit.id).unwrap().digest.unwrap();
             (edit.id, digest)
         })
     }
@@ -244,7 +245,7 @@ impl Office {
     fn version_in_use(&self) -> Option<String> {
         let view = self.node.authoring.sources.snapshot();
         let (_, adoption) = view.derived.adoptions_by(view.own_id()).next().unwrap();
-        view.derived.holdings.version_in_use(adoption).name
+        view.derived.local_releases.version_in_use(adoption).name
     }
 }
 
@@ -304,9 +305,9 @@ fn entry_lifecycle_can_be_managed_through_proposals() {
         &[],
     );
 
-    office.by("chef", |desk| {
-        assert_eq!(desk.load(&pending).unwrap().values["version"], "3.0");
-        assert_eq!(desk.preview(&pending).unwrap().digest, None);
+    office.by("chef", |service| {
+        assert_eq!(service.load(&pending).unwrap().values["version"], "3.0");
+        assert_eq!(service.preview(&pending).unwrap().digest, None);
     });
     assert_eq!(
         office.publish_guide().changes[0].planned.reference,
@@ -402,10 +403,12 @@ pub(super) fn use_of_mirror(office: &Office) -> Action {
 fn saving_a_closed_proposal_keeps_all_fields() {
     let [office] = offices(["uelzen"]);
     let (id, _) = office.propose(&new("asset"), GUIDE, &[]);
-    let open = office.by("chef", |desk| desk.load(&id)).unwrap();
-    office.by("chef", |desk| desk.discard(&id)).unwrap();
+    let open = office.by("chef", |service| service.load(&id)).unwrap();
+    office.by("chef", |service| service.discard(&id)).unwrap();
     let saved = office
-        .by("chef", |desk| desk.save(&typed(&open, &[("version", "2")])))
+        .by("chef", |service| {
+            service.save(&typed(&open, &[("version", "2")]))
+        })
         .unwrap();
     assert_eq!(
         [&saved.values["title.de"], &saved.values["version"]],
@@ -458,26 +461,26 @@ fn changed_entry_needs_the_author_again() {
     let [office] = offices(["uelzen"]);
     office.publish_guide();
     let (id, shown) = office.propose(&change("termine"), &[("title.de", "A")], &[]);
-    let old_tab = office.by("chef", |desk| desk.load(&id)).unwrap();
+    let old_tab = office.by("chef", |service| service.load(&id)).unwrap();
     office.publish(&change("termine"), &[("licence", "MIT")], &[]);
 
-    office.by("chefin", |desk| {
+    office.by("chefin", |service| {
         assert_fails(
-            desk.approve(&id, &shown.digest.unwrap()),
+            service.approve(&id, &shown.digest.unwrap()),
             &msg!("error-expectation_failed-preview"),
         );
-        assert_eq!(desk.preview(&id).unwrap().digest, None);
+        assert_eq!(service.preview(&id).unwrap().digest, None);
     });
-    office.by("chef", |desk| {
-        let kept = desk.save(&typed(&old_tab, &[])).unwrap();
+    office.by("chef", |service| {
+        let kept = service.save(&typed(&old_tab, &[])).unwrap();
         assert!(kept.is_outdated);
         assert_eq!(kept.values["title.de"], "A");
 
-        assert!(!desk.save(&typed(&kept, &[])).unwrap().is_outdated);
-        let preview = desk.preview(&id).unwrap();
+        assert!(!service.save(&typed(&kept, &[])).unwrap().is_outdated);
+        let preview = service.preview(&id).unwrap();
         assert_eq!(preview.changes[0].values_before["licence"], "MIT");
         assert_eq!(preview.changes[0].values_after["licence"], "CC0-1.0");
-        desk.approve(&id, &preview.digest.unwrap()).unwrap();
+        service.approve(&id, &preview.digest.unwrap()).unwrap();
     });
     assert_eq!(office.values("termine")["title.de"], "A");
 }
@@ -486,14 +489,14 @@ fn changed_entry_needs_the_author_again() {
 fn short_form_leaves_other_fields_as_published() {
     let [office] = offices(["uelzen"]);
     office.publish_guide();
-    let blank = office.by("anna", |desk| desk.start(&change("termine")));
+    let blank = office.by("anna", |service| service.start(&change("termine")));
     let mut edit = typed(&blank.unwrap(), &[("title.de", "A")]);
     edit.fields = ["title".to_owned()].into();
-    office.by("anna", |desk| desk.save(&edit)).unwrap();
+    office.by("anna", |service| service.save(&edit)).unwrap();
     office.publish(&change("termine"), &[("licence", "MIT")], &[]);
 
     let values = office
-        .by("anna", |desk| desk.load(&edit.id))
+        .by("anna", |service| service.load(&edit.id))
         .unwrap()
         .values;
     assert_eq!([&values["title.de"], &values["licence"]], ["A", "MIT"]);
@@ -503,16 +506,16 @@ fn short_form_leaves_other_fields_as_published() {
 fn only_approvers_sign() {
     let [office] = offices(["uelzen"]);
     let (id, digest) = office.propose_guide("anna");
-    office.by("anna", |desk| {
-        assert!(!desk.preview(&id).unwrap().may_approve);
+    office.by("anna", |service| {
+        assert!(!service.preview(&id).unwrap().may_approve);
         assert_fails(
-            desk.approve(&id, &digest),
+            service.approve(&id, &digest),
             &msg!("error-permission_denied-approver"),
         );
     });
 
     office
-        .by("chef", |desk| desk.approve(&id, &digest))
+        .by("chef", |service| service.approve(&id, &digest))
         .unwrap();
     assert_eq!(office.files("termine"), ["leitfaden.pdf 4"]);
     assert_eq!(office.log(), ["approved anna chef"]);
@@ -524,15 +527,15 @@ fn four_eyes_need_a_second_approver() {
     let [mut office] = offices(["uelzen"]);
     office.four_eyes = true;
     let (id, digest) = office.propose_guide("chef");
-    office.by("CHEF@kreis.example", |desk| {
-        assert!(!desk.preview(&id).unwrap().may_approve);
+    office.by("CHEF@kreis.example", |service| {
+        assert!(!service.preview(&id).unwrap().may_approve);
         assert_fails(
-            desk.approve(&id, &digest),
+            service.approve(&id, &digest),
             &msg!("error-permission_denied-four_eyes"),
         );
     });
     office
-        .by("chefin", |desk| desk.approve(&id, &digest))
+        .by("chefin", |service| service.approve(&id, &digest))
         .unwrap();
 }
 
@@ -540,9 +543,13 @@ fn four_eyes_need_a_second_approver() {
 fn only_the_author_changes_a_proposal() {
     let [office] = offices(["uelzen"]);
     let (id, digest) = office.propose_guide("anna");
-    let shown = office.by("anna", |desk| desk.load(&id)).unwrap();
+    let shown = office.by("anna", |service| service.load(&id)).unwrap();
     let edit = typed(&shown, &[("version", "2")]);
-    let save = |user| office.request(user, &[("leitfaden.pdf", "Neu")], |desk| desk.save(&edit));
+    let save = |user| {
+        office.request(user, &[("leitfaden.pdf", "Neu")], |service| {
+            service.save(&edit)
+        })
+    };
 
     assert_fails(save("bernd"), &msg!("error-permission_denied-proposal"));
     assert_fails(
@@ -550,7 +557,7 @@ fn only_the_author_changes_a_proposal() {
         &msg!("error-permission_denied-proposal"),
     );
     assert_fails(save("chef"), &msg!("error-permission_denied-author"));
-    let preview = office.by("chef", |desk| desk.preview(&id)).unwrap();
+    let preview = office.by("chef", |service| service.preview(&id)).unwrap();
     assert_eq!(preview.digest, Some(digest));
     assert_eq!(save("Anna").unwrap().values["version"], "2");
 }
@@ -561,18 +568,18 @@ fn authors_see_their_own_and_approvers_all() {
     let (id, _) = office.propose_guide("anna");
     office.propose_guide("bernd");
     for (user, expected) in [("anna", "anna"), ("bernd", "bernd"), ("chef", "anna bernd")] {
-        office.by(user, |desk| {
-            let listed = desk.list().unwrap().into_iter();
+        office.by(user, |service| {
+            let listed = service.list().unwrap().into_iter();
             let mut authors: Vec<_> = listed.map(|summary| summary.author).collect();
             authors.sort();
             assert_eq!(authors.join(" "), expected);
 
             let upload = office
                 .proposals
-                .open_upload(desk.user(), &id, "leitfaden.pdf");
+                .open_upload(service.user(), &id, "leitfaden.pdf");
             let access = [
-                desk.load(&id).is_ok(),
-                desk.preview(&id).is_ok(),
+                service.load(&id).is_ok(),
+                service.preview(&id).is_ok(),
                 upload.is_ok(),
             ];
             assert_eq!(access, [user != "bernd"; 3], "{user}");
@@ -586,10 +593,10 @@ fn author_or_approver_discards() {
     for user in ["anna", "chef"] {
         let (id, _) = office.propose_guide("anna");
         assert_fails(
-            office.by("bernd", |desk| desk.discard(&id)),
+            office.by("bernd", |service| service.discard(&id)),
             &msg!("error-permission_denied-proposal"),
         );
-        office.by(user, |desk| desk.discard(&id)).unwrap();
+        office.by(user, |service| service.discard(&id)).unwrap();
         assert!(!office.has(&id));
     }
     assert_eq!(office.log(), ["discarded anna anna", "discarded anna chef"]);
@@ -615,7 +622,7 @@ fn signing_twice_publishes_once() {
     let (id, digest) = office.propose_guide("anna");
     let seq = office.node.seq();
     for _ in 0..2 {
-        let entries = office.by("chef", |desk| desk.approve(&id, &digest));
+        let entries = office.by("chef", |service| service.approve(&id, &digest));
         assert_eq!(entries.unwrap(), ["uelzen/termine"]);
     }
     assert_eq!(office.node.seq(), seq + 1);
@@ -627,7 +634,7 @@ fn crash_after_the_signature_publishes_once() {
     let [office] = offices(["uelzen"]);
     let (id, digest) = office.propose_guide("anna");
     let seq = office.node.seq();
-    let approve = || office.by("chef", |desk| desk.approve(&id, &digest));
+    let approve = || office.by("chef", |service| service.approve(&id, &digest));
 
     // Hold up the signature, to copy the file that a crash would leave behind.
     let left_behind = std::thread::scope(|scope| {
@@ -655,8 +662,10 @@ fn approval_fails_if_proposal_changed_after_preview() {
     let [office] = offices(["uelzen"]);
     office.publish_guide();
     let resave = |id: &str, values: &[(&str, &str)], files: &[(&str, &str)]| {
-        office.request("chef", files, |desk| {
-            desk.save(&typed(&desk.load(id).unwrap(), values)).unwrap();
+        office.request("chef", files, |service| {
+            service
+                .save(&typed(&service.load(id).unwrap(), values))
+                .unwrap();
         });
     };
     let release = [("version", "2.0")];
@@ -668,11 +677,11 @@ fn approval_fails_if_proposal_changed_after_preview() {
             resave(id, &[], &[("leitfaden.pdf", "Neu")]);
         },
         &|id| {
-            office.request("chef", &[("leitfaden.pdf", "Neu")], |desk| {
-                desk.discard(id).unwrap();
-                let mut edit = typed(&desk.start(&change("termine")).unwrap(), &release);
+            office.request("chef", &[("leitfaden.pdf", "Neu")], |service| {
+                service.discard(id).unwrap();
+                let mut edit = typed(&service.start(&change("termine")).unwrap(), &release);
                 edit.id = id.into();
-                desk.save(&edit).unwrap();
+                service.save(&edit).unwrap();
             });
         },
         &|_| drop(office.publish(&change("termine"), &[("licence", "MIT")], &[])),
@@ -683,7 +692,7 @@ fn approval_fails_if_proposal_changed_after_preview() {
         let digest = shown.digest.unwrap();
         let seq = office.node.seq();
         assert_fails(
-            office.by("chef", |desk| desk.approve(&id, &digest)),
+            office.by("chef", |service| service.approve(&id, &digest)),
             &msg!("error-expectation_failed-preview"),
         );
         assert_eq!(office.node.seq(), seq);
@@ -706,15 +715,15 @@ fn proposals_cannot_access_protected_data() {
         &[("unnamed.txt", "")],
     );
     for name in ["unnamed.txt", "../log.jsonl", &key] {
-        let opened = office.by("chef", |desk| {
-            office.proposals.open_upload(desk.user(), &id, name)
+        let opened = office.by("chef", |service| {
+            office.proposals.open_upload(service.user(), &id, name)
         });
         assert!(opened.is_err());
     }
     let county = Action::Withdraw {
         slug: "county".into(),
     };
-    office.by("chef", |desk| {
+    office.by("chef", |service| {
         for action in [
             change("node"),
             new("county"),
@@ -722,12 +731,12 @@ fn proposals_cannot_access_protected_data() {
             new("recall"),
             county,
         ] {
-            assert_fails(desk.start(&action), &msg!("error-usage-not_editable"));
+            assert_fails(service.start(&action), &msg!("error-usage-not_editable"));
         }
-        assert!(desk.start(&change("../keys/signing")).is_err());
-        let mut edit = typed(&desk.start(&new("service")).unwrap(), &[]);
+        assert!(service.start(&change("../keys/signing")).is_err());
+        let mut edit = typed(&service.start(&new("service")).unwrap(), &[]);
         edit.id = "../../config".into();
-        assert_fails(desk.save(&edit), &msg!("error-not_found-proposal"));
+        assert_fails(service.save(&edit), &msg!("error-not_found-proposal"));
     });
     let renamed = office.publish(
         &change("termine"),
@@ -746,17 +755,17 @@ fn proposal_title_cannot_be_forged() {
     };
     let forged = [("title.de", "Harmlos")];
     let (id, _) = office.propose(&withdraw, &[("reason", "legal")], &[]);
-    office.by("chef", |desk| {
-        let mut edit = typed(&desk.load(&id).unwrap(), &forged);
+    office.by("chef", |service| {
+        let mut edit = typed(&service.load(&id).unwrap(), &forged);
         edit.action = new("asset");
-        assert_fails(desk.save(&edit), &msg!("error-usage-not_editable"));
+        assert_fails(service.save(&edit), &msg!("error-usage-not_editable"));
         edit.action = withdraw;
-        assert_eq!(desk.save(&edit).unwrap().summary.title, "Termine");
+        assert_eq!(service.save(&edit).unwrap().summary.title, "Termine");
     });
-    office.by("anna", |desk| {
-        let mut edit = typed(&desk.start(&new("service")).unwrap(), &forged);
+    office.by("anna", |service| {
+        let mut edit = typed(&service.start(&new("service")).unwrap(), &forged);
         edit.kind = "asset".into();
-        assert_fails(desk.save(&edit), &msg!("error-usage-not_editable"));
+        assert_fails(service.save(&edit), &msg!("error-usage-not_editable"));
     });
 }
 
@@ -774,12 +783,12 @@ fn detects_concurrent_change_to_an_attached_file() {
         &[("version", "2.0")],
         &[("leitfaden.pdf", "Bernd")],
     );
-    office.by("chef", |desk| {
-        assert_eq!(desk.preview(&id).unwrap().digest, None);
-        let shown = desk.load(&id).unwrap();
+    office.by("chef", |service| {
+        assert_eq!(service.preview(&id).unwrap().digest, None);
+        let shown = service.load(&id).unwrap();
         assert!(shown.is_outdated);
-        desk.save(&typed(&shown, &[])).unwrap();
-        assert!(desk.preview(&id).unwrap().digest.is_some());
+        service.save(&typed(&shown, &[])).unwrap();
+        assert!(service.preview(&id).unwrap().digest.is_some());
     });
 }
 
@@ -892,8 +901,8 @@ fn block_deletes_the_proposals_about_an_entry() {
 fn proposal_limit_is_enforced_per_author() {
     let [office] = offices(["uelzen"]);
     let save = |user| {
-        office.by(user, |desk| {
-            desk.save(&typed(&desk.start(&new("service"))?, &[]))
+        office.by(user, |service| {
+            service.save(&typed(&service.start(&new("service"))?, &[]))
         })
     };
     for _ in 0..50 {
@@ -917,6 +926,6 @@ fn vouch_cannot_be_withdrawn_in_the_browser() {
     founder.runtime.block_on(vouching).unwrap();
 
     let slug = "vouch-03351".into();
-    let form = founder.by("chef", |desk| desk.start(&Action::Withdraw { slug }));
+    let form = founder.by("chef", |service| service.start(&Action::Withdraw { slug }));
     assert_fails(form, &msg!("error-usage-not_editable"));
 }

@@ -280,7 +280,7 @@ impl History {
             let EntryKey {
                 publisher: maker,
                 slug,
-            } = self.subject();
+            } = self.entry_key();
             let forged = own_entry(&self.maker, SLUG);
             let about = EntryRef::any_version(maker, slug);
             let recall = theft_recall(&about, Some(&forged), entries.first(), clock().today());
@@ -313,16 +313,16 @@ impl History {
 
     /// Restarts the user's node, under a charter with the present block.
     async fn restart(mut self) -> Self {
-        let subject = self.subject();
+        let entry_key = self.entry_key();
         let block = self.block;
         self.user = open_with(self.user.stop().await, |home, charter, clock| {
             let mut policy = Policy::default();
             if block == Some(Block::Publisher) {
-                policy = policy.blocking([subject.publisher]);
+                policy = policy.blocking([entry_key.publisher]);
             }
             let charter = kreisnetz_testkit::refounded(&charter, |terms| {
                 if block == Some(Block::Entry) {
-                    terms.blocked_entries.insert(subject);
+                    terms.blocked_entries.insert(entry_key);
                 }
             });
             storage::open(home, Arc::new(charter), policy, clock)
@@ -357,12 +357,12 @@ impl History {
                 owner,
             )
             .unwrap();
-        let mut holding = asset.holding.clone();
-        holding.has_files = true;
+        let mut local_release = asset.local_release.clone();
+        local_release.has_files = true;
         self.user
             .authoring
             .storage
-            .add_holding(self.subject(), holding)
+            .add_local_release(self.entry_key(), local_release)
             .await
             .unwrap();
 
@@ -393,7 +393,7 @@ impl History {
             (Resolution::Gone, Some(name)) => format!("{REF}@{name}"),
             (Resolution::Gone, None) => format!("{REF}@unknown"),
         };
-        let selected = self.view().holdings_to_resolve(&text).unwrap();
+        let selected = self.view().local_releases_to_resolve(&text).unwrap();
         self.user
             .authoring
             .storage
@@ -523,7 +523,7 @@ impl History {
             };
             assert!(
                 view.derived
-                    .is_recalled(&self.subject(), &release, &view.membership)
+                    .is_recalled(&self.entry_key(), &release, &view.membership)
             );
         }
     }
@@ -551,7 +551,7 @@ impl History {
         self.user.authoring.sources.query()
     }
 
-    fn subject(&self) -> EntryKey {
+    fn entry_key(&self) -> EntryKey {
         EntryKey::new(
             self.maker.authoring.sources.snapshot().own_id(),
             SLUG.parse().unwrap(),
@@ -623,7 +623,7 @@ async fn oldest_releases_become_one_unknown_release() {
         history.release(files).await;
         history.replicate().await;
     }
-    assert_eq!(history.view().holdings_named(REF).len(), HOLDINGS_MAX);
+    assert_eq!(history.view().local_releases_named(REF).len(), HOLDINGS_MAX);
 
     history.recall(Some("=1,=21".to_owned()), 0..0).await;
     history.replicate().await;

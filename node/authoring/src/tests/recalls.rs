@@ -116,7 +116,7 @@ async fn recall_reaches_editions_that_have_left_the_history() {
     uelzen.authoring.recall(so_far).await.unwrap();
 
     let view = uelzen.authoring.sources.snapshot();
-    let subject = EntryKey::new(view.own_id(), "konzept".parse().unwrap());
+    let entry_key = EntryKey::new(view.own_id(), "konzept".parse().unwrap());
     for edition in 0..=13 {
         let release = Release {
             digest: None,
@@ -124,7 +124,7 @@ async fn recall_reaches_editions_that_have_left_the_history() {
         };
         assert_eq!(
             view.derived
-                .is_recalled(&subject, &release, &view.membership),
+                .is_recalled(&entry_key, &release, &view.membership),
             edition <= 12
         );
     }

@@ -40,7 +40,7 @@ pub(super) fn run(node: Node) -> impl Future<Output = ()> {
 
 /// Logs who connects and who is lost, and stores when.
 async fn log_members(node: &Node) {
-    let mut contacts = last_contact::read(&node.store_view.reader);
+    let mut contacts = last_contact::read(&node.store_view.db);
     let mut before = BTreeSet::new();
     let mut logged = BTreeSet::new();
     loop {

@@ -77,11 +77,11 @@ impl OwnAddresses {
     /// Takes over what the service has last published about itself. An embedded node listens nowhere
     /// and keeps no copies, and must not change that.
     pub(super) fn keep_published(&self, store_view: &StoreView) {
-        let reader = &store_view.reader;
+        let db = &store_view.db;
         let own = store_view.membership().own;
         let published = || {
-            let leaf = reader.leaf(&own, &NODE_SLUG.parse().ok()?).ok()??;
-            Entry::parse(&reader.entry(&leaf.entry()?.0).ok()??).ok()
+            let leaf = db.leaf(&own, &NODE_SLUG.parse().ok()?).ok()??;
+            Entry::parse(&db.entry(&leaf.entry()?.0).ok()??).ok()
         };
         let entry = published();
         let view = entry.as_ref().and_then(Entry::node);

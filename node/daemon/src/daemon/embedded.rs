@@ -16,7 +16,7 @@ use kreisnetz_home::config::{Config, LoadedConfig};
 use kreisnetz_home::{DiskSpace, Home, HomeLock};
 use tokio_util::sync::CancellationToken;
 
-use super::readers::retry_while_in_use;
+use super::other_commands::retry_while_in_use;
 use super::startup::Startup;
 use super::{
     Host, Timing, Verbosity, block_on, erasure, log, run_service, shut_down, spawn_common_tasks,

@@ -26,9 +26,9 @@ pub(super) async fn save_lost_entries(node: Node) {
 }
 
 async fn save(home: Home, store_view: &StoreView, storage: &StorageHandle) -> Result<(), Failure> {
-    let reader = store_view.reader.clone();
+    let db = store_view.db.clone();
     let saved =
-        spawn_blocking(move || kreisnetz_authoring::lost_entries::save_all(&home, &reader)).await;
+        spawn_blocking(move || kreisnetz_authoring::lost_entries::save_all(&home, &db)).await;
     let saved = saved.map_err(Failure::internal)??;
     if saved.is_empty() {
         return Ok(());

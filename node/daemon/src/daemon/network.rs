@@ -60,7 +60,7 @@ pub(super) fn driver_settings(
         engine,
         view: network_view::read(book),
         contacts: contacts(config, home, &membership, book)?,
-        memory: network_memory::read(&store_view.reader),
+        memory: network_memory::read(&store_view.db),
         wall: kreisnetz_net::clock::Clock::new(move || {
             Duration::from_secs(clock.now().as_seconds())
         }),

@@ -245,12 +245,12 @@ impl CatalogServer {
         let derived = self.store_view.derived();
         let known_head = derived.head(&identity.publisher());
         self.store_view
-            .reader
+            .db
             .delta_with_identity(identity, known_head, since)
     }
 
     fn read(&self, request: StoreRead, frames: &mpsc::Sender<Vec<u8>>) {
-        let reader = &self.store_view.reader;
+        let db = &self.store_view.db;
         match request {
             StoreRead::Batch(requests) => send_all(
                 frames,
@@ -269,7 +269,7 @@ impl CatalogServer {
                 send_all(frames, ResponseFrames::entries(entries));
             }
             StoreRead::Loser { publisher, head } => {
-                let read = |identity: &Identity| reader.loser(identity, &head);
+                let read = |identity: &Identity| db.loser(identity, &head);
                 self.send_catalog(&publisher, Since::Start, read, frames);
             }
         }
@@ -277,9 +277,9 @@ impl CatalogServer {
 
     /// Reads the current version of an entry. Returns `None` if it is withdrawn, blocked or unreadable.
     fn read_entry(&self, publisher: &PublisherId, slug: &Slug) -> Option<Vec<u8>> {
-        let reader = &self.store_view.reader;
-        let (digest, _) = reader.leaf(publisher, slug).ok()??.entry()?;
-        reader.entry(&digest).ok()?
+        let db = &self.store_view.db;
+        let (digest, _) = db.leaf(publisher, slug).ok()??.entry()?;
+        db.entry(&digest).ok()?
     }
 
     /// Reads a catalog's changes since `since` for a batch response. Returns `None` if they are

@@ -170,7 +170,7 @@ impl Composer {
         } else if let Some(to_do) = item.what().to_do() {
             details.push(self.say(to_do));
         }
-        if item.what() == InboxKind::HandedOver {
+        if item.what() == InboxKind::Superseded {
             details.push(self.say(msg!("mail-command", command = item.next)));
         }
         if let Some(contact) = &item.contact {
@@ -274,7 +274,7 @@ fn heading(kind: InboxKind, county: &str) -> i18n::Message {
         InboxKind::MaintenanceEnded => msg!("mail-heading-maintenance_ended"),
         InboxKind::MaintenanceEnding => msg!("mail-heading-maintenance_ending"),
         InboxKind::PublisherSilent => msg!("mail-heading-publisher_silent", county),
-        InboxKind::HandedOver => msg!("mail-heading-handed_over", county),
+        InboxKind::Superseded => msg!("mail-heading-superseded", county),
         InboxKind::NewIdentity => msg!("mail-heading-new_identity", county),
         InboxKind::NewVersion => msg!("mail-heading-new_version", county),
         InboxKind::Revised => msg!("mail-heading-revised", county),

@@ -40,7 +40,7 @@ impl Node {
 
         // The import continues with the data it has received even if the caller disconnects.
         let data = spawn_blocking(move || {
-            let bundle = Importer::open(&store_view.reader, bundle)?;
+            let bundle = Importer::open(&store_view.db, bundle)?;
             // Apply the charter first, because it determines which catalogs are accepted.
             let has_new_charter = match bundle.charter() {
                 Some(chain) if !request.check => {

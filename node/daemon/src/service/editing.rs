@@ -5,8 +5,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::moment_of;
-use kreisnetz_authoring::desk::{Action, Rejection, Submission, User};
-use kreisnetz_authoring::proposals::{ProposalDesk, Proposals, ReceivedFile};
+use kreisnetz_authoring::editing::{Action, Rejection, Submission, User};
+use kreisnetz_authoring::proposals::{Proposals, ReceivedFile, UserProposals};
 use kreisnetz_authoring::{lost_entries, undo};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::Slug;
@@ -93,7 +93,7 @@ impl Node {
             }
 
             let (submission, uploads) = form.unzip();
-            let desk = ProposalDesk {
+            let service = UserProposals {
                 proposals: node.proposals(),
                 authoring: &node.authoring,
                 context,
@@ -101,7 +101,7 @@ impl Node {
                 user,
                 uploads: uploads.as_deref().unwrap_or_default(),
             };
-            kreisnetz_web::edit(context, &desk, &settings, &request, submission.as_ref())
+            kreisnetz_web::edit(context, &service, &settings, &request, submission.as_ref())
         })
         .await
     }

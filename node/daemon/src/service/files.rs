@@ -26,7 +26,7 @@ impl Handler for ResolveRequest {
         let resolution = self.resolution.ok_or_else(missing)?;
         let text = self.reference.clone();
         let selected = node
-            .read(move |view| view.holdings_to_resolve(&text))
+            .read(move |view| view.local_releases_to_resolve(&text))
             .await?;
 
         if !self.dry_run {
@@ -42,8 +42,8 @@ impl Handler for ResolveRequest {
             Ok(ResolveData {
                 dry_run: self.dry_run,
                 resolution,
-                resolved: view.describe_holdings(&selected),
-                recorded: view.describe_holdings(&view.holdings_named(name)),
+                resolved: view.describe_local_releases(&selected),
+                recorded: view.describe_local_releases(&view.local_releases_named(name)),
             })
         });
         Ok(node.respond(data.await?))
@@ -84,10 +84,10 @@ impl Node {
         // The command saves the files next. Anonymous users of the pages must not be able to fill
         // the record, or to cause warnings that only the administrator can end.
         if requester != Requester::Anybody && is_saved && asset.files.is_some() {
-            let mut holding = asset.holding.clone();
-            holding.has_files = true;
+            let mut local_release = asset.local_release.clone();
+            local_release.has_files = true;
             self.storage
-                .add_holding(asset.subject.clone(), holding)
+                .add_local_release(asset.entry_key.clone(), local_release)
                 .await?;
         }
         Ok(self.respond(data))

@@ -51,13 +51,13 @@ async fn copy_files(node: &Node, original: EntryKey, copy: &Entry) -> Result<(),
 
     let store = node.assets.store().clone();
     // After an earlier run, the files are ours already.
-    let subject = if store.get(&own.id()).is_some() {
-        own.subject.clone()
+    let entry_key = if store.get(&own.id()).is_some() {
+        own.entry_key.clone()
     } else {
         original
     };
     let source = AssetFiles {
-        subject,
+        entry_key,
         ..own.clone()
     };
     let progress = watch::Sender::default();
@@ -67,7 +67,7 @@ async fn copy_files(node: &Node, original: EntryKey, copy: &Entry) -> Result<(),
     let manifest = fetched.await?.manifest;
 
     blocking(move || {
-        let EntryKey { publisher, slug } = own.subject;
+        let EntryKey { publisher, slug } = own.entry_key;
         let files = OwnFiles::new(store.clone());
         files.import_with(publisher, &slug, &manifest, |file| {
             store.read(file).map_err(Failure::internal)

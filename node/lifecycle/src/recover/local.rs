@@ -89,21 +89,21 @@ impl LocalState {
             Err(OpenError::NeedsRepair) => StoreReader::repair_and_open(&path),
             opened => opened,
         };
-        let reader = opened.map_err(failed)?;
+        let db = opened.map_err(failed)?;
 
-        self.contacts = load_contacts(&reader)?;
-        self.derived = Some(derive(&reader)?);
+        self.contacts = load_contacts(&db)?;
+        self.derived = Some(derive(&db)?);
         if home.is_reader() {
             return Ok(());
         }
 
-        let identity = self.identity.insert(read_own_identity(&reader)?);
-        if let Some(head) = reader.head_with_identity(identity).map_err(read_failure)? {
-            if let Some(leaves) = reader.trusted_leaves().map_err(read_failure)? {
-                self.trusted = Some(load_catalog(&reader, head.clone(), leaves)?);
+        let identity = self.identity.insert(read_own_identity(&db)?);
+        if let Some(head) = db.head_with_identity(identity).map_err(read_failure)? {
+            if let Some(leaves) = db.trusted_leaves().map_err(read_failure)? {
+                self.trusted = Some(load_catalog(&db, head.clone(), leaves)?);
             }
-            let leaves = reader.leaves(&head.publisher).map_err(read_failure)?;
-            self.catalog = Some(load_catalog(&reader, head, leaves)?);
+            let leaves = db.leaves(&head.publisher).map_err(read_failure)?;
+            self.catalog = Some(load_catalog(&db, head, leaves)?);
         }
         Ok(())
     }
@@ -119,30 +119,30 @@ fn is_store_unusable(failure: &Failure) -> bool {
 /// Returns the catalog of `identity` from the store of a reader.
 pub(super) fn readers_copy(home: &Home, identity: &Identity) -> Result<Option<Catalog>, Failure> {
     query_store(home, || {
-        let reader = open_reader(home)?;
-        let Some(head) = reader.head_with_identity(identity).map_err(read_failure)? else {
+        let db = open_reader(home)?;
+        let Some(head) = db.head_with_identity(identity).map_err(read_failure)? else {
             return Ok(None);
         };
-        let leaves = reader.leaves(&head.publisher).map_err(read_failure)?;
-        load_catalog(&reader, head, leaves).map(Some)
+        let leaves = db.leaves(&head.publisher).map_err(read_failure)?;
+        load_catalog(&db, head, leaves).map(Some)
     })
 }
 
 fn load_catalog(
-    reader: &StoreReader,
+    db: &StoreReader,
     head: Verified<Head>,
     mut leaves: Vec<Leaf>,
 ) -> Result<Catalog, Failure> {
     let entries = leaves.iter().filter_map(Leaf::entry).map(|(digest, _)| {
-        let bytes = reader.entry(&digest).map_err(read_failure)?;
+        let bytes = db.entry(&digest).map_err(read_failure)?;
         Ok((digest, bytes.ok_or(ErrorCode::StoreDamaged)?))
     });
     let mut entries: BTreeMap<_, _> = entries.collect::<Result<_, Failure>>()?;
 
     // The reader shows blocked entries as tombstones, which must not be signed.
-    entries.extend(reader.own_blocked_entries().map_err(read_failure)?);
+    entries.extend(db.own_blocked_entries().map_err(read_failure)?);
     for leaf in leaves.iter_mut().filter(|leaf| leaf.entry().is_none()) {
-        let signed = reader.omitted_leaf(&head.publisher, leaf.slug());
+        let signed = db.omitted_leaf(&head.publisher, leaf.slug());
         if let Some(signed) = signed.map_err(read_failure)?
             && signed.rev() == leaf.rev()
         {
@@ -157,8 +157,8 @@ fn load_catalog(
 }
 
 /// Returns the known peers. Manually dialled peers come first.
-fn load_contacts(reader: &StoreReader) -> Result<Vec<Contact>, Failure> {
-    let memory = reader.peer_state("network").map_err(read_failure)?;
+fn load_contacts(db: &StoreReader) -> Result<Vec<Contact>, Failure> {
+    let memory = db.peer_state("network").map_err(read_failure)?;
     let memory: Option<NetworkMemory> =
         memory.and_then(|bytes| serde_json::from_slice(&bytes).ok());
     let mut contacts: Vec<Contact> = memory
@@ -169,11 +169,11 @@ fn load_contacts(reader: &StoreReader) -> Result<Vec<Contact>, Failure> {
         .collect();
 
     let slug = NODE_SLUG.parse().map_err(Failure::internal)?;
-    let publishers = reader.publishers().map_err(read_failure)?;
-    let own = reader.own_publisher().map_err(read_failure)?;
+    let publishers = db.publishers().map_err(read_failure)?;
+    let own = db.own_publisher().map_err(read_failure)?;
     for publisher in &publishers {
         if Some(*publisher) != own {
-            contacts.extend(published_contact(reader, publisher, &slug)?);
+            contacts.extend(published_contact(db, publisher, &slug)?);
         }
     }
     Ok(contacts)
@@ -181,15 +181,15 @@ fn load_contacts(reader: &StoreReader) -> Result<Vec<Contact>, Failure> {
 
 /// Returns the first node in the entry `slug` of `publisher`, if there is a valid one.
 fn published_contact(
-    reader: &StoreReader,
+    db: &StoreReader,
     publisher: &PublisherId,
     slug: &Slug,
 ) -> Result<Option<Contact>, Failure> {
-    let leaf = reader.leaf(publisher, slug).map_err(read_failure)?;
+    let leaf = db.leaf(publisher, slug).map_err(read_failure)?;
     let Some((digest, _)) = leaf.as_ref().and_then(Leaf::entry) else {
         return Ok(None);
     };
-    let bytes = reader.entry(&digest).map_err(read_failure)?;
+    let bytes = db.entry(&digest).map_err(read_failure)?;
     let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
     let node = entry
         .as_ref()

@@ -16,7 +16,7 @@ use kreisnetz_replica::Scope;
 use crate::solutions::item::best_text;
 use crate::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{Adoption, Holding};
+use kreisnetz_replica::derived::{Adoption, LocalRelease};
 
 /// Preferred language for adoption notes.
 const LANGUAGE: &str = "de";
@@ -39,8 +39,8 @@ impl QueryView {
         let own = self.own()?.identity.publisher();
 
         let mut items = Vec::new();
-        for (subject, adoption) in self.derived.adoptions_by(own) {
-            let item = self.adoption_item(subject, adoption)?;
+        for (entry_key, adoption) in self.derived.adoptions_by(own) {
+            let item = self.adoption_item(entry_key, adoption)?;
             let matches_stage = stage.is_none_or(|stage| stage == item.stage.value());
             if matches_stage && (item.newer || !request.newer) {
                 items.push(item);
@@ -74,17 +74,17 @@ impl QueryView {
         self.uses_of(self.membership.own)
             .iter()
             .filter(|used| used.statement.row.is_running_service())
-            .map(|used| self.name(&used.shown.subject))
+            .map(|used| self.name(&used.shown.entry_key))
             .filter(|reference| !is_adopted(reference))
             .collect()
     }
 
     pub(crate) fn adoption_item(
         &self,
-        subject: &EntryKey,
+        entry_key: &EntryKey,
         adoption: &Adoption,
     ) -> Result<AdoptionItem, Failure> {
-        let live = self.live_entry(subject)?;
+        let live = self.live_entry(entry_key)?;
         let upstream = if adoption.names_product() {
             None
         } else {
@@ -95,9 +95,9 @@ impl QueryView {
         let view = own_entry.and_then(|entry| entry.adoption());
 
         let version = self.own_version(adoption)?;
-        let held = self.derived.holdings.adopted(adoption);
-        let release = held.map_or(Release::UNKNOWN, Holding::release);
-        let is_recalled = self.is_release_recalled(subject, &release)?;
+        let held = self.derived.local_releases.adopted(adoption);
+        let release = held.map_or(Release::UNKNOWN, LocalRelease::release);
+        let is_recalled = self.is_release_recalled(entry_key, &release)?;
         let newer = match upstream {
             Some(upstream) => self.is_newer(upstream, adoption)?,
             None => false,
@@ -105,8 +105,8 @@ impl QueryView {
         let latest_version = upstream.and_then(|upstream| upstream.entry.content_version());
         let silent_since = upstream.and_then(|upstream| upstream.known.silent_since(self.now));
 
-        let mirror = self.adopted_mirror(subject);
-        let shown = mirror.map_or(subject, |row| &row.subject);
+        let mirror = self.adopted_mirror(entry_key);
+        let shown = mirror.map_or(entry_key, |row| &row.entry_key);
         let reference = self.name(shown);
         let publisher = self.upstream_publisher(shown);
         let (title, maker) = match (own_entry.and_then(|entry| entry.product()), upstream) {
@@ -119,8 +119,8 @@ impl QueryView {
         let tasks = own_entry.into_iter().flat_map(|entry| entry.tasks());
         let operating_model = view.as_ref().and_then(AdoptionView::operating_model);
 
-        let mut notices = self.notices(subject, adoption, LANGUAGE)?;
-        self.add_warnings(&mut notices, |warned| warned == subject, LANGUAGE)?;
+        let mut notices = self.notices(entry_key, adoption, LANGUAGE)?;
+        self.add_warnings(&mut notices, |warned| warned == entry_key, LANGUAGE)?;
 
         Ok(AdoptionItem {
             reference,
@@ -150,14 +150,14 @@ impl QueryView {
             held_bytes: 0,
             total_bytes: upstream.and_then(total_bytes).unwrap_or_default(),
             silent_since: silent_since.map(moment_of),
-            provider_state: self.provider_state(subject, adoption, upstream, is_recalled)?,
+            provider_state: self.provider_state(entry_key, adoption, upstream, is_recalled)?,
         })
     }
 
     /// Returns the state of an adopted entry at its publisher.
     fn provider_state(
         &self,
-        subject: &EntryKey,
+        entry_key: &EntryKey,
         adoption: &Adoption,
         upstream: Option<&LiveEntry<'_>>,
         is_recalled: bool,
@@ -165,7 +165,7 @@ impl QueryView {
         if adoption.names_product() {
             return Ok(None);
         }
-        if self.membership.blocks(subject) {
+        if self.membership.blocks(entry_key) {
             return Ok(Some(ProviderState::Blocked));
         }
         if is_recalled {
@@ -175,15 +175,15 @@ impl QueryView {
             return Ok(upstream.entry.state().map(ProviderState::Published));
         }
 
-        let EntryKey { publisher, slug } = subject;
+        let EntryKey { publisher, slug } = entry_key;
         let is_member = self.membership.is_member_or_own(publisher);
         if self.derived.head(publisher).is_some() && !is_member {
             return Ok(Some(ProviderState::NotAdmitted));
         }
 
-        let has_moved = adoption.target != *subject;
+        let has_moved = adoption.target != *entry_key;
         if has_moved || !is_member {
-            let leaf = self.reader.leaf(publisher, slug).map_err(read_failure)?;
+            let leaf = self.db.leaf(publisher, slug).map_err(read_failure)?;
             // The entry is missing, but was not withdrawn. Report no state, since a notice
             // explains why it is unavailable.
             if leaf.is_none() {
@@ -197,13 +197,13 @@ impl QueryView {
     }
 
     /// Returns the entry's publisher, or a placeholder if the publisher is unknown.
-    fn upstream_publisher(&self, subject: &EntryKey) -> Publisher {
-        self.derived.publisher(&subject.publisher).map_or_else(
+    fn upstream_publisher(&self, entry_key: &EntryKey) -> Publisher {
+        self.derived.publisher(&entry_key.publisher).map_or_else(
             || Publisher {
-                id: subject.publisher.to_string(),
+                id: entry_key.publisher.to_string(),
                 ags: None,
-                slug: subject.publisher.to_string(),
-                name: subject.publisher.to_string().into(),
+                slug: entry_key.publisher.to_string(),
+                name: entry_key.publisher.to_string().into(),
                 land: None,
                 kind: PublisherKind::Partner,
                 admission: Admission::Pending,

@@ -14,7 +14,7 @@ use kreisnetz_replica::Resolved;
 use crate::QueryView;
 use crate::resolve::no_such_version;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{Holding, KnownPublisher, in_use, pinned_entry};
+use kreisnetz_replica::derived::{KnownPublisher, LocalRelease, in_use, pinned_entry};
 use kreisnetz_replica::files::{AssetFiles, NamedAsset};
 use kreisnetz_replica::storage::referenced_versions;
 
@@ -35,7 +35,7 @@ impl QueryView {
     ) -> Result<NamedAsset, Failure> {
         let adoption = in_use(&self.derived, self.own_id(), &resolved.key);
         let adopted_digest =
-            adoption.and_then(|adoption| self.derived.holdings.adopted_digest(adoption));
+            adoption.and_then(|adoption| self.derived.local_releases.adopted_digest(adoption));
         let is_replaced = self.names_replaced_version(resolved)?;
         let digest = if self.membership.is_member_or_own(&resolved.key.publisher) && !is_replaced {
             digest
@@ -75,16 +75,13 @@ impl QueryView {
             return Err(no_such_version(&name, pin));
         }
 
-        let leaf = self
-            .reader
-            .leaf(&publisher, &key.slug)
-            .map_err(read_failure)?;
+        let leaf = self.db.leaf(&publisher, &key.slug).map_err(read_failure)?;
         let pin = leaf.map(|leaf| (leaf.rev(), entry.digest()));
         let manifest = entry.manifest().map(|files| files.digest());
         Ok(NamedAsset {
             reference: name,
-            subject: key.clone(),
-            holding: Holding::new(entry.release(), manifest, pin),
+            entry_key: key.clone(),
+            local_release: LocalRelease::new(entry.release(), manifest, pin),
             origin: FileOrigin::Entry,
             files: AssetFiles::from_entry(publisher, &entry),
             entry: digest,
@@ -98,7 +95,7 @@ impl QueryView {
         resolved: &Resolved,
         digest: Option<Digest>,
     ) -> Result<Option<NamedAsset>, Failure> {
-        let Some((subject, held)) = self.adopted_holding(resolved) else {
+        let Some((entry_key, held)) = self.adopted_local_release(resolved) else {
             return Ok(None);
         };
         let pinned = held.pin.map(|(_, digest)| digest);
@@ -107,22 +104,22 @@ impl QueryView {
         }
         let Some(files) = held
             .manifest
-            .and_then(|manifest| self.stored_files(subject, manifest))
+            .and_then(|manifest| self.stored_files(entry_key, manifest))
         else {
             return Ok(None);
         };
 
         // Whoever can edit a backup can swap the files together with the records that name them.
-        let signed = pinned_entry(held.pin, &self.reader)?.and_then(|entry| entry.manifest());
+        let signed = pinned_entry(held.pin, &self.db)?.and_then(|entry| entry.manifest());
         let origin = if signed.map(|files| files.digest()) == held.manifest {
             FileOrigin::AdoptedCopy
         } else {
             FileOrigin::UnverifiedCopy
         };
         Ok(Some(NamedAsset {
-            reference: self.name(subject),
-            subject: subject.clone(),
-            holding: Holding::new(held.release(), held.manifest, held.pin),
+            reference: self.name(entry_key),
+            entry_key: entry_key.clone(),
+            local_release: LocalRelease::new(held.release(), held.manifest, held.pin),
             origin,
             files: Some(files),
             entry: pinned,
@@ -131,7 +128,7 @@ impl QueryView {
 
     /// Whether `resolved` names the version that we have adopted, and the catalog no longer has that.
     fn names_replaced_version(&self, resolved: &Resolved) -> Result<bool, Failure> {
-        if resolved.pin().is_none() || self.adopted_holding(resolved).is_none() {
+        if resolved.pin().is_none() || self.adopted_local_release(resolved).is_none() {
             return Ok(false);
         }
         Ok(match self.state(resolved)? {
@@ -141,24 +138,24 @@ impl QueryView {
         })
     }
 
-    fn adopted_holding(&self, resolved: &Resolved) -> Option<(&EntryKey, &Holding)> {
+    fn adopted_local_release(&self, resolved: &Resolved) -> Option<(&EntryKey, &LocalRelease)> {
         let adoption = in_use(&self.derived, self.own_id(), &resolved.key)?;
-        let held = self.derived.holdings.adopted(adoption)?;
+        let held = self.derived.local_releases.adopted(adoption)?;
         let is_named = resolved
             .pin()
             .is_none_or(|pin| held.release().name() == Some(pin.version()));
         is_named.then_some((&adoption.target, held))
     }
 
-    fn stored_files(&self, subject: &EntryKey, digest: Digest) -> Option<AssetFiles> {
+    fn stored_files(&self, entry_key: &EntryKey, digest: Digest) -> Option<AssetFiles> {
         let set = FileSet {
-            publisher: subject.publisher,
-            slug: subject.slug.clone(),
+            publisher: entry_key.publisher,
+            slug: entry_key.slug.clone(),
             manifest: digest,
         };
         let manifest = read_manifest(&self.blobs, &set.id()).ok()??;
         Some(AssetFiles {
-            subject: subject.clone(),
+            entry_key: entry_key.clone(),
             summary: ManifestSummary {
                 digest,
                 bytes: manifest.bytes(),
@@ -222,7 +219,7 @@ impl QueryView {
         entry: &Entry,
     ) -> Result<bool, Failure> {
         let leaf = self
-            .reader
+            .db
             .leaf(publisher, entry.slug())
             .map_err(read_failure)?;
         Ok(leaf

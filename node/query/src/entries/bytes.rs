@@ -66,7 +66,7 @@ impl QueryView {
     pub fn leaves_cbor(&self, county: &str) -> Result<Vec<u8>, Failure> {
         let id = self.publisher(county)?.identity.publisher();
         let leaves: Vec<Leaf> = self
-            .reader
+            .db
             .catalog(&id)
             .map_err(read_failure)?
             .leaves()
@@ -94,7 +94,7 @@ impl QueryView {
 
     /// Returns the raw bytes of the entry with this digest.
     pub fn entry_bytes(&self, digest: &Digest) -> Result<Vec<u8>, Failure> {
-        let bytes = self.reader.entry(digest).map_err(read_failure)?;
+        let bytes = self.db.entry(digest).map_err(read_failure)?;
         bytes.ok_or_else(|| {
             Failure::new(
                 ErrorCode::NotFound,

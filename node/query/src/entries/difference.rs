@@ -29,7 +29,12 @@ impl QueryView {
         let missing = |message| Failure::new(ErrorCode::NotFound, message);
         let adoption = in_use(&self.derived, self.membership.own, &found.key())
             .ok_or_else(|| missing(msg!("error-not_found-adoption", ref = name)))?;
-        if self.derived.holdings.adopted_digest(adoption).is_none() {
+        if self
+            .derived
+            .local_releases
+            .adopted_digest(adoption)
+            .is_none()
+        {
             return Err(missing(msg!("error-not_found-unknown_version", ref = name)));
         }
 

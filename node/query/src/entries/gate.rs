@@ -82,7 +82,10 @@ impl QueryView {
         asset: NamedAsset,
         requester: Requester,
     ) -> Result<PermittedAsset, Failure> {
-        let is_forced = match (self.refusal(&asset.subject, &asset.holding)?, requester) {
+        let is_forced = match (
+            self.refusal(&asset.entry_key, &asset.local_release)?,
+            requester,
+        ) {
             (None, _) => false,
             (
                 Some(_),

@@ -76,7 +76,7 @@ impl QueryView {
     /// Returns the pictures that a member's entries declare. This reads all of the member's assets and services
     /// from the store.
     pub fn picture_sources(&self, publisher: PublisherId) -> Result<Vec<PictureSource>, Failure> {
-        let leaves = self.reader.leaves(&publisher).map_err(read_failure)?;
+        let leaves = self.db.leaves(&publisher).map_err(read_failure)?;
         leaves
             .iter()
             .filter(|leaf| {
@@ -93,20 +93,20 @@ impl QueryView {
     /// Returns the pictures that an entry declares, if the entry may be shown.
     pub(super) fn picture_source(
         &self,
-        subject: &EntryKey,
+        entry_key: &EntryKey,
     ) -> Result<Option<PictureSource>, Failure> {
-        let found = self.live_entry(subject)?;
+        let found = self.live_entry(entry_key)?;
         let found = found.filter(|found| found.status.is_readable() && !self.is_recalled(found));
         let Some(found) = found else {
             return Ok(None);
         };
-        let Some(files) = AssetFiles::from_entry(subject.publisher, &found.entry) else {
+        let Some(files) = AssetFiles::from_entry(entry_key.publisher, &found.entry) else {
             return Ok(None);
         };
 
         let mut key = format!(
             "{}/{}\n{}",
-            subject.publisher, subject.slug, files.summary.digest
+            entry_key.publisher, entry_key.slug, files.summary.digest
         );
         let mut paths = Vec::new();
         for file in found.entry.files() {
@@ -143,8 +143,8 @@ impl QueryView {
 
     /// Returns an entry's picture folder and its list of pictures.
     fn stored_gallery(&self, publisher: &str, slug: &str) -> Option<(PathBuf, Gallery)> {
-        let subject = EntryKey::new(publisher.parse().ok()?, slug.parse().ok()?);
-        let source = self.picture_source(&subject).ok()??;
+        let entry_key = EntryKey::new(publisher.parse().ok()?, slug.parse().ok()?);
+        let source = self.picture_source(&entry_key).ok()??;
         let folder = self.picture_folder(&source);
         let stored = kreisnetz_home::read_file(&folder.join(GALLERY_FILE), GALLERY_BYTES_MAX).ok();
         let gallery = stored.and_then(|json| serde_json::from_slice(&json).ok());

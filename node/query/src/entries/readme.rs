@@ -18,7 +18,7 @@ use crate::QueryView;
 impl QueryView {
     /// Returns the README of the current release `asset`, if it is to be shown and is stored here.
     pub(crate) fn readme(&self, asset: &PermittedAsset) -> Option<Readme> {
-        let source = self.picture_source(&asset.subject).ok()??;
+        let source = self.picture_source(&asset.entry_key).ok()??;
         if !source.shows_readme || asset.files.as_ref() != Some(&source.files) {
             return None;
         }
@@ -40,7 +40,7 @@ impl QueryView {
     fn prefetched_readme(&self, source: &PictureSource) -> Option<Readme> {
         let path = self.picture_folder(source).join(README_FILE);
         let bytes = read_file(&path, readme::BYTES_MAX).ok()?;
-        let manifest = self.prefetched_manifest(&source.files.subject)?;
+        let manifest = self.prefetched_manifest(&source.files.entry_key)?;
         let file = readme::shown(&manifest)?;
         if Digest::of(&bytes).as_bytes() != file.sha256() {
             return None;
@@ -49,8 +49,8 @@ impl QueryView {
     }
 
     /// Returns the list of files that was fetched with the README.
-    pub(super) fn prefetched_manifest(&self, subject: &EntryKey) -> Option<Manifest> {
-        let source = self.picture_source(subject).ok()??;
+    pub(super) fn prefetched_manifest(&self, entry_key: &EntryKey) -> Option<Manifest> {
+        let source = self.picture_source(entry_key).ok()??;
         let path = self.picture_folder(&source).join(MANIFEST_FILE);
         let bytes = read_file(&path, MANIFEST_BYTES_MAX as u64).ok()?;
         accept_manifest(&bytes, &source.files.summary).ok()

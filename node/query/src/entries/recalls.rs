@@ -44,10 +44,10 @@ impl QueryView {
 
     pub(crate) fn is_release_recalled(
         &self,
-        subject: &EntryKey,
+        entry_key: &EntryKey,
         release: &Release,
     ) -> Result<bool, Failure> {
-        let objections = self.objections(subject, release)?;
+        let objections = self.objections(entry_key, release)?;
         Ok(objections.iter().any(Objection::is_recall))
     }
 
@@ -57,11 +57,11 @@ impl QueryView {
         found: &LiveEntry<'_>,
         lang: &str,
     ) -> Result<(Vec<RecallInfo>, Vec<RecallInfo>), Failure> {
-        let subject = found.key();
+        let entry_key = found.key();
         let mut relevant = Vec::new();
         let mut others = Vec::new();
-        for listed in self.list_recalls(&subject, &[found.entry.release()]) {
-            match self.read_recall(&subject, &listed.slug, lang)? {
+        for listed in self.list_recalls(&entry_key, &[found.entry.release()]) {
+            match self.read_recall(&entry_key, &listed.slug, lang)? {
                 Some((info, _)) if listed.is_relevant => relevant.push(info),
                 Some((info, _)) => others.push(info),
                 None => {}
@@ -73,10 +73,10 @@ impl QueryView {
     /// Returns the reason for the newest active recall.
     pub(crate) fn recall_reason(
         &self,
-        subject: &EntryKey,
+        entry_key: &EntryKey,
     ) -> Result<Option<UntrustedText>, Failure> {
-        for listed in self.list_recalls(subject, &[Release::UNKNOWN]) {
-            if let Some((info, _)) = self.read_recall(subject, &listed.slug, "de")?
+        for listed in self.list_recalls(entry_key, &[Release::UNKNOWN]) {
+            if let Some((info, _)) = self.read_recall(entry_key, &listed.slug, "de")?
                 && info.all_clear.is_none()
             {
                 return Ok(Some(info.reason));
@@ -86,13 +86,13 @@ impl QueryView {
     }
 
     /// Lists the active and the recently lifted recalls that matter most to a user of `releases`.
-    fn list_recalls(&self, subject: &EntryKey, releases: &[Release]) -> Vec<Listed> {
+    fn list_recalls(&self, entry_key: &EntryKey, releases: &[Release]) -> Vec<Listed> {
         let is_relevant =
             |recall: &Recall| releases.iter().any(|release| recall.names_release(release));
         let recent = Some(self.today().saturating_sub(ALL_CLEAR_DAYS.days()));
         let mut recalls: Vec<&Recall> = self
             .derived
-            .recalls_of(subject, &self.membership)
+            .recalls_of(entry_key, &self.membership)
             .filter(|recall| !recall.is_cleared || recall.modified >= recent)
             .collect();
         recalls.sort_by_key(|recall| {
@@ -117,11 +117,11 @@ impl QueryView {
     /// blocked.
     fn read_recall(
         &self,
-        subject: &EntryKey,
+        entry_key: &EntryKey,
         slug: &Slug,
         lang: &str,
     ) -> Result<Option<(RecallInfo, Moment)>, Failure> {
-        let mut recalls = self.derived.recalls_of(subject, &self.membership);
+        let mut recalls = self.derived.recalls_of(entry_key, &self.membership);
         let Some(recall) = recalls.find(|recall| recall.entry.slug == *slug) else {
             return Ok(None);
         };
@@ -145,9 +145,9 @@ impl QueryView {
         };
         let day = |date: Option<jiff::civil::Date>| date.map_or(at.day(), Into::into);
         let info = RecallInfo {
-            reference: self.name(subject),
+            reference: self.name(entry_key),
             title: self
-                .live_entry(subject)?
+                .live_entry(entry_key)?
                 .map(|found| self.title(&found, lang)),
             by: known.name().into_owned().into(),
             day: day(live.entry.issued()),
@@ -176,25 +176,26 @@ impl QueryView {
                 items.extend(self.user_messages(
                     &base,
                     &self.held_releases(&base),
-                    &row.subject,
+                    &row.entry_key,
                     lang,
                 )?);
             }
         }
 
         let adoptions = derived.adoptions_by(own);
-        for (subject, adoption) in adoptions.filter(|(_, adoption)| adoption.stage != Stage::Ended)
+        for (entry_key, adoption) in
+            adoptions.filter(|(_, adoption)| adoption.stage != Stage::Ended)
         {
             let about = EntryKey::new(own, adoption.slug.clone());
             items.extend(self.user_messages(
-                subject,
-                &self.held_releases(subject),
+                entry_key,
+                &self.held_releases(entry_key),
                 &about,
                 lang,
             )?);
 
             // Only its operator knows which release a service runs.
-            let row = derived.model.row(subject);
+            let row = derived.model.row(entry_key);
             let service = row.filter(|row| row.kind == Some(Kind::Service));
             for base in service.into_iter().flat_map(|row| derived.bases_of(row)) {
                 items.extend(self.user_messages(&base, &[Release::UNKNOWN], &about, lang)?);
@@ -203,26 +204,31 @@ impl QueryView {
         Ok(items)
     }
 
-    fn held_releases(&self, subject: &EntryKey) -> Vec<Release> {
-        let held = self.derived.holdings.of_entry(subject, &self.derived);
-        held.into_iter().map(|holding| holding.release()).collect()
+    fn held_releases(&self, entry_key: &EntryKey) -> Vec<Release> {
+        let held = self
+            .derived
+            .local_releases
+            .of_entry(entry_key, &self.derived);
+        held.into_iter()
+            .map(|local_release| local_release.release())
+            .collect()
     }
 
-    /// Returns a message for each recall of `subject`, of which our entry `about` uses `releases`.
+    /// Returns a message for each recall of `entry_key`, of which our entry `about` uses `releases`.
     fn user_messages(
         &self,
-        subject: &EntryKey,
+        entry_key: &EntryKey,
         releases: &[Release],
         about: &EntryKey,
         lang: &str,
     ) -> Result<Vec<InboxItem>, Failure> {
-        if subject.publisher == self.membership.own {
+        if entry_key.publisher == self.membership.own {
             return Ok(Vec::new());
         }
 
         let mut items = Vec::new();
-        for Listed { slug, is_relevant } in self.list_recalls(subject, releases) {
-            let mut item = self.recall_message(subject, &slug, self.as_of, lang)?;
+        for Listed { slug, is_relevant } in self.list_recalls(entry_key, releases) {
+            let mut item = self.recall_message(entry_key, &slug, self.as_of, lang)?;
             let Some(recall) = item.event.recall().cloned() else {
                 continue;
             };
@@ -243,14 +249,14 @@ impl QueryView {
     /// longer be read.
     pub(crate) fn recall_message(
         &self,
-        subject: &EntryKey,
+        entry_key: &EntryKey,
         slug: &Slug,
         since: Moment,
         lang: &str,
     ) -> Result<InboxItem, Failure> {
-        let (recall, at) = self.read_recall(subject, slug, lang)?.unzip();
-        let name = self.name(subject);
-        let known = self.derived.publisher(&subject.publisher);
+        let (recall, at) = self.read_recall(entry_key, slug, lang)?.unzip();
+        let name = self.name(entry_key);
+        let known = self.derived.publisher(&entry_key.publisher);
 
         let mut item = InboxItem {
             next: SuggestedCommand::new(["show", &name, "--versions"]),
@@ -263,9 +269,9 @@ impl QueryView {
                 slug.as_str(),
             )
         };
-        if let Some(adoption) = in_use(&self.derived, self.membership.own, subject) {
+        if let Some(adoption) = in_use(&self.derived, self.membership.own, entry_key) {
             item.version_before = self.own_version(adoption)?;
-            if item.title.is_none() && !self.membership.blocks(subject) {
+            if item.title.is_none() && !self.membership.blocks(entry_key) {
                 item.title = self
                     .adopted_entry(adoption)?
                     .map(|entry| title(&entry, lang));

@@ -46,7 +46,7 @@ impl QueryView {
     ) -> Result<Option<UntrustedText>, Failure> {
         let private = || {
             self.derived
-                .holdings
+                .local_releases
                 .version_in_use(adoption)
                 .name
                 .map(Into::into)
@@ -57,8 +57,8 @@ impl QueryView {
     /// Returns the entry as it was when we adopted it, if it is known and stored.
     pub(crate) fn adopted_entry(&self, adoption: &Adoption) -> Result<Option<Entry>, Failure> {
         pinned_entry(
-            self.derived.holdings.version_in_use(adoption).pin,
-            &self.reader,
+            self.derived.local_releases.version_in_use(adoption).pin,
+            &self.db,
         )
     }
 
@@ -120,7 +120,12 @@ impl QueryView {
             _ => self.own_version(adoption)?,
         };
         let name = live.reference();
-        let next = if self.derived.holdings.adopted_digest(adoption).is_some() {
+        let next = if self
+            .derived
+            .local_releases
+            .adopted_digest(adoption)
+            .is_some()
+        {
             SuggestedCommand::new(["show", &name, "--diff"])
         } else {
             SuggestedCommand::new(["show", &name])

@@ -60,8 +60,8 @@ impl QueryView {
         let entry = self.item(found, request.lang.map(Language::tag));
         let lang = entry.lang.clone();
         let usage = self.usage(found, &lang)?;
-        let reader_lang = request.lang.map(Language::tag).unwrap_or(&lang);
-        let (recalls, other_recalls) = self.recalls(found, reader_lang)?;
+        let user_lang = request.lang.map(Language::tag).unwrap_or(&lang);
+        let (recalls, other_recalls) = self.recalls(found, user_lang)?;
         let mut data = ShowData {
             entry,
             description: best_text(found.entry.description(), &lang),
@@ -88,7 +88,7 @@ impl QueryView {
             size: None,
             recalls,
             other_recalls,
-            unresolved: self.unresolved_about(&found.key(), reader_lang)?,
+            unresolved: self.unresolved_about(&found.key(), user_lang)?,
             diff: None,
             update: None,
             versions: versions(found),
@@ -195,7 +195,7 @@ impl Context<'_> {
 
         if data.files.is_empty()
             && let Ok(asset) = &permitted
-            && let Some(manifest) = self.catalogs.prefetched_manifest(&asset.subject)
+            && let Some(manifest) = self.catalogs.prefetched_manifest(&asset.entry_key)
         {
             let files = manifest.files().iter();
             data.files = files.map(|file| describe_file(file, 0)).collect();

@@ -71,7 +71,7 @@ impl QueryView {
 
     pub(crate) fn export_planned(&self, plan: ExportPlan, guard: impl Send + 'static) -> Export {
         start_export(
-            self.reader.clone(),
+            self.db.clone(),
             self.membership.charter.clone(),
             plan,
             self.source,

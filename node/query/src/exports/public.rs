@@ -95,7 +95,7 @@ fn is_current(cached: &Snapshot, local: &Snapshot) -> bool {
 }
 
 fn listed_leaves(view: &QueryView, publisher: PublisherId) -> Result<Vec<Leaf>, Failure> {
-    let mut leaves = view.reader.leaves(&publisher).map_err(read_failure)?;
+    let mut leaves = view.db.leaves(&publisher).map_err(read_failure)?;
     leaves.retain(|leaf| {
         leaf.entry().is_some()
             && require_listed(leaf.kind()).is_ok()
@@ -113,7 +113,7 @@ fn public_state(local: &Snapshot) -> Snapshot {
     let membership = MembershipView::new(NOBODY, Arc::clone(&local.membership.charter), register);
 
     let mut derived = Derived::clone(&local.derived);
-    derived.holdings = Arc::default();
+    derived.local_releases = Arc::default();
     derived.redirect(&membership);
     derived.publishers.retain(|id, known| {
         known.received = Arc::default();
@@ -155,11 +155,7 @@ impl PublicView {
     fn omitted_publishers(&self) -> Result<BTreeSet<PublisherId>, Failure> {
         let mut publishers = BTreeSet::new();
         for EntryKey { publisher, slug } in self.view.membership.hidden() {
-            let leaf = self
-                .view
-                .reader
-                .leaf(publisher, slug)
-                .map_err(read_failure)?;
+            let leaf = self.view.db.leaf(publisher, slug).map_err(read_failure)?;
             if leaf.is_some_and(|leaf| leaf.entry().is_some()) {
                 publishers.insert(*publisher);
             }
@@ -198,7 +194,7 @@ impl PublicView {
                 .as_ref()
                 .zip(asset.files.as_ref())
                 .is_some_and(|(offer, files)| {
-                    offer.includes(files, files.subject.publisher == self.view.operator)
+                    offer.includes(files, files.entry_key.publisher == self.view.operator)
                 });
         if !is_offered {
             return Err(ErrorCode::NotFound.into());

@@ -74,7 +74,7 @@ impl QueryView {
         }
 
         check_proposals(&mut checks, damaged_proposals);
-        self.check_holdings(&mut checks, home);
+        self.check_local_releases(&mut checks, home);
         self.check_site(&mut checks, home);
         self.check_charter(&mut checks, context.node);
         self.check_version(&mut checks, context.node);
@@ -194,8 +194,9 @@ impl QueryView {
     }
 
     fn check_version(&self, checks: &mut Checks, node: Option<&RuntimeStatus>) {
-        let is_searched = |subject: &&EntryKey| {
-            self.membership.is_member_or_own(&subject.publisher) && !self.membership.blocks(subject)
+        let is_searched = |entry_key: &&EntryKey| {
+            self.membership.is_member_or_own(&entry_key.publisher)
+                && !self.membership.blocks(entry_key)
         };
         let entries: Vec<_> = self
             .derived
@@ -338,8 +339,8 @@ impl QueryView {
     }
 
     /// Reports the open warnings about saved releases, and the loss of their record.
-    fn check_holdings(&self, checks: &mut Checks, home: &Home) {
-        let damaged = home.damaged_holdings();
+    fn check_local_releases(&self, checks: &mut Checks, home: &Home) {
+        let damaged = home.damaged_local_releases();
         if damaged.exists() {
             checks.report(
                 CheckId::HoldingsDamaged,

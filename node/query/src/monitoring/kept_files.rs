@@ -95,7 +95,7 @@ impl QueryView {
             kept: kreisnetz_blobs::read_all(&self.blobs).unwrap_or_default(),
             ..FilesStatus::default()
         });
-        let visits = visits::read(&self.reader);
+        let visits = visits::read(&self.db);
         let mut without_room = BTreeSet::new();
         let mut failed: BTreeMap<FileCheck, BTreeSet<String>> = BTreeMap::new();
         let mut fail = |check, set: &FileSet| {
@@ -169,7 +169,7 @@ impl QueryView {
             .filter(|(_, adoption)| {
                 adoption.stage != Stage::Ended && adoption.target.publisher != own
             })
-            .filter_map(|(_, adoption)| self.derived.holdings.adopted_files(adoption))
+            .filter_map(|(_, adoption)| self.derived.local_releases.adopted_files(adoption))
             .map(|set| set.id())
             .collect()
     }
@@ -182,7 +182,7 @@ impl QueryView {
 
     /// Whether the set is erased or blocked. The record of a stopped node may not say so yet.
     fn is_removed(&self, Kept { set, retention, .. }: &Kept) -> bool {
-        let leaf = self.reader.leaf(&set.publisher, &set.slug).ok().flatten();
+        let leaf = self.db.leaf(&set.publisher, &set.slug).ok().flatten();
         retention.is_erased
             || leaf.is_some_and(|leaf| leaf.is_erased())
             || self.membership.blocks_catalog(&set.publisher)

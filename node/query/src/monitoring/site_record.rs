@@ -22,10 +22,10 @@ impl QueryView {
     pub(crate) fn site_record(&self) -> Result<String, Failure> {
         let mut record = String::new();
         for (id, _) in self.searched() {
-            for leaf in self.reader.leaves(id).map_err(read_failure)? {
-                let subject = EntryKey::new(*id, leaf.slug().clone());
-                if leaf.entry().is_some() && !self.membership.blocks(&subject) {
-                    let recalls = self.active_recalls(&subject);
+            for leaf in self.db.leaves(id).map_err(read_failure)? {
+                let entry_key = EntryKey::new(*id, leaf.slug().clone());
+                if leaf.entry().is_some() && !self.membership.blocks(&entry_key) {
+                    let recalls = self.active_recalls(&entry_key);
                     record += &format!("{id} {} {recalls}\n", leaf.slug());
                 }
             }
@@ -54,31 +54,31 @@ impl QueryView {
         let mut names = Vec::new();
         for line in BufReader::new(record).lines() {
             let line = line.map_err(|error| io_failure(&path, &error))?;
-            let Some((subject, recalls)) = parse(&line) else {
+            let Some((entry_key, recalls)) = parse(&line) else {
                 continue;
             };
-            if !self.is_outdated_in_site(&subject, recalls)? {
+            if !self.is_outdated_in_site(&entry_key, recalls)? {
                 continue;
             }
             if names.len() == NAMES_MAX {
                 names.push("…".to_owned());
                 break;
             }
-            names.push(self.name(&subject).to_string());
+            names.push(self.name(&entry_key).to_string());
         }
         Ok(names)
     }
 
-    /// Whether `subject` was erased, blocked or recalled after a site recorded it with `recalls`.
-    fn is_outdated_in_site(&self, subject: &EntryKey, recalls: &str) -> Result<bool, Failure> {
-        let is_gone = is_erased(&self.reader, subject)?;
-        let active = self.active_recalls(subject);
+    /// Whether `entry_key` was erased, blocked or recalled after a site recorded it with `recalls`.
+    fn is_outdated_in_site(&self, entry_key: &EntryKey, recalls: &str) -> Result<bool, Failure> {
+        let is_gone = is_erased(&self.db, entry_key)?;
+        let active = self.active_recalls(entry_key);
         let has_new_recalls = !active.is_empty() && active != recalls;
-        Ok(is_gone || self.membership.blocks(subject) || has_new_recalls)
+        Ok(is_gone || self.membership.blocks(entry_key) || has_new_recalls)
     }
 
-    fn active_recalls(&self, subject: &EntryKey) -> String {
-        let recalls = self.derived.recalls_of(subject, &self.membership);
+    fn active_recalls(&self, entry_key: &EntryKey) -> String {
+        let recalls = self.derived.recalls_of(entry_key, &self.membership);
         let active: Vec<_> = recalls
             .filter(|recall| !recall.is_cleared)
             .map(|recall| (recall.entry.slug.as_str(), &recall.versions))
@@ -92,6 +92,6 @@ impl QueryView {
 
 fn parse(line: &str) -> Option<(EntryKey, &str)> {
     let mut words = line.split(' ');
-    let subject = EntryKey::new(words.next()?.parse().ok()?, words.next()?.parse().ok()?);
-    Some((subject, words.next()?))
+    let entry_key = EntryKey::new(words.next()?.parse().ok()?, words.next()?.parse().ok()?);
+    Some((entry_key, words.next()?))
 }

@@ -102,7 +102,7 @@ impl QueryView {
             check_digits: self.membership.own.check_digits().to_string(),
             epoch: delegation.as_ref().map(|signed| signed.claims().epoch),
             moved: signed.is_some_and(|(head, delegation)| !head.has_delegation(delegation)),
-            foreign_heads: foreign_heads(&self.reader)?,
+            foreign_heads: foreign_heads(&self.db)?,
         })
     }
 
@@ -124,7 +124,7 @@ impl QueryView {
         node: Option<&RuntimeStatus>,
     ) -> Result<CatalogStatus, Failure> {
         let leaves = self
-            .reader
+            .db
             .leaves(&known.identity.publisher())
             .map_err(read_failure)?;
         let head = known.head.as_ref();
@@ -139,7 +139,7 @@ impl QueryView {
     }
 
     fn replica(&self, node: Option<&RuntimeStatus>, home: &Home) -> Result<Replica, Failure> {
-        let figures = self.reader.stats().map_err(read_failure)?;
+        let figures = self.db.stats().map_err(read_failure)?;
         let reconciled = node.and_then(|node| node.network.reconciled_at);
         Ok(Replica {
             publishers: figures.catalogs,
@@ -160,7 +160,7 @@ impl Query for StatusRequest {
         let node = context.node.map(RunningNode::status).transpose()?;
         if node.is_none() {
             // The saved rows hide damaged entries, which may be why the node does not start.
-            kreisnetz_replica::derived::derive(&context.catalogs.reader)?;
+            kreisnetz_replica::derived::derive(&context.catalogs.db)?;
         }
 
         let mut response = context.catalogs.status(&StatusContext {
@@ -209,15 +209,15 @@ const fn peer_counts(network: &Connectivity, has_other_members: bool) -> PeerCou
 }
 
 /// Returns the unacknowledged versions of our catalog that another machine has signed.
-pub fn foreign_heads(reader: &StoreReader) -> Result<ForeignHeads, Failure> {
-    let foreign = reader.foreign_heads().map_err(read_failure)?;
+pub fn foreign_heads(db: &StoreReader) -> Result<ForeignHeads, Failure> {
+    let foreign = db.foreign_heads().map_err(read_failure)?;
     let names = |slugs: &[Slug]| slugs.iter().map(Slug::to_string).collect();
-    let own = reader.own_publisher().map_err(read_failure)?;
+    let own = db.own_publisher().map_err(read_failure)?;
 
     let mut listed = Vec::new();
     for head in &foreign.listed {
         let withdrawn = match &own {
-            Some(own) => withdrawn_among(reader, own, &head.changed)?,
+            Some(own) => withdrawn_among(db, own, &head.changed)?,
             None => Vec::new(),
         };
         listed.push(ForeignHead {
@@ -239,18 +239,18 @@ pub fn foreign_heads(reader: &StoreReader) -> Result<ForeignHeads, Failure> {
     Ok(ForeignHeads {
         count: foreign.count,
         listed,
-        unsaved: reader.lost_entries().map_err(read_failure)?.len() as u64,
+        unsaved: db.lost_entries().map_err(read_failure)?.len() as u64,
     })
 }
 
 fn withdrawn_among(
-    reader: &StoreReader,
+    db: &StoreReader,
     publisher: &PublisherId,
     slugs: &[Slug],
 ) -> Result<Vec<String>, Failure> {
     let mut withdrawn = Vec::new();
     for slug in slugs {
-        let leaf = reader.leaf(publisher, slug).map_err(read_failure)?;
+        let leaf = db.leaf(publisher, slug).map_err(read_failure)?;
         if leaf.is_some_and(|leaf| leaf.entry().is_none()) {
             withdrawn.push(slug.to_string());
         }

@@ -39,7 +39,7 @@ impl QueryView {
         let Some(network) = network else {
             return Vec::new();
         };
-        let contacts = last_contact::read(&self.reader);
+        let contacts = last_contact::read(&self.db);
 
         let mut silent = Vec::new();
         for (id, known) in &self.derived.publishers {

@@ -50,7 +50,7 @@ impl QueryView {
     fn head_infos(&self, known: &KnownPublisher) -> Result<Vec<HeadInfo>, Failure> {
         // Load one extra head to check the `prev` link of the oldest one shown.
         let heads = self
-            .reader
+            .db
             .verified_history(&known.identity, HISTORY_HEADS_MAX + 1)
             .map_err(read_failure)?;
         let before = heads

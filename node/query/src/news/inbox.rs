@@ -125,10 +125,10 @@ impl QueryView {
     /// Returns all messages, read and unread, sorted by urgency.
     pub fn all_messages(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
         let mut items = Vec::new();
-        for (subject, adoption) in self.derived.adoptions_by(self.membership.own) {
-            if adoption.stage != Stage::Ended && subject.publisher != self.membership.own {
-                items.extend(self.upstream_message(subject, adoption, lang)?);
-                items.extend(self.notices(subject, adoption, lang)?);
+        for (entry_key, adoption) in self.derived.adoptions_by(self.membership.own) {
+            if adoption.stage != Stage::Ended && entry_key.publisher != self.membership.own {
+                items.extend(self.upstream_message(entry_key, adoption, lang)?);
+                items.extend(self.notices(entry_key, adoption, lang)?);
             }
         }
 
@@ -190,7 +190,7 @@ impl QueryView {
     }
 
     pub(crate) fn stored_read_ids(&self) -> Result<BTreeSet<String>, Failure> {
-        let stored = self.reader.peer_state(READ_IDS_KEY).map_err(read_failure)?;
+        let stored = self.db.peer_state(READ_IDS_KEY).map_err(read_failure)?;
         // Treat a corrupt list as empty. Showing a message twice is better than not showing it at
         // all.
         Ok(stored
@@ -201,33 +201,33 @@ impl QueryView {
     /// Returns the message that an adopted entry was changed or withdrawn.
     fn upstream_message(
         &self,
-        subject: &EntryKey,
+        entry_key: &EntryKey,
         adoption: &Adoption,
         lang: &str,
     ) -> Result<Option<InboxItem>, Failure> {
-        let EntryKey { publisher, slug } = subject;
-        let Some(leaf) = self.reader.leaf(publisher, slug).map_err(read_failure)? else {
+        let EntryKey { publisher, slug } = entry_key;
+        let Some(leaf) = self.db.leaf(publisher, slug).map_err(read_failure)? else {
             return Ok(None);
         };
         let Some(known) = self.derived.publisher(publisher) else {
             return Ok(None);
         };
         // Blocked entries get a separate notice.
-        if self.membership.blocks(subject) {
+        if self.membership.blocks(entry_key) {
             return Ok(None);
         }
 
         match leaf.content() {
-            Content::Live { .. } => match self.live_entry(subject)? {
+            Content::Live { .. } => match self.live_entry(entry_key)? {
                 Some(live) => self.release_message(&live, adoption, lang),
                 None => Ok(None),
             },
             Content::Withdrawn { reason } => {
-                let name = self.name(subject);
+                let name = self.name(entry_key);
                 let at = moment_of(known.updated_at(leaf.rev(), None));
                 let key = format!(
                     "{reason} {:?}",
-                    self.derived.holdings.adopted_digest(adoption)
+                    self.derived.local_releases.adopted_digest(adoption)
                 );
                 let adopted = self.adopted_entry(adoption)?;
                 let event = InboxEvent::Withdrawn {
@@ -255,14 +255,14 @@ impl QueryView {
         let id = own.identity.publisher();
         // The tasks for which we use or plan something, each with the entry that says so.
         let mut tasks = BTreeMap::new();
-        for leaf in self.reader.leaves(&id).map_err(read_failure)? {
-            let subject = EntryKey::new(id, leaf.slug().clone());
-            let name = self.name(&subject);
-            for (known, adoption) in self.adopters_of(&subject) {
+        for leaf in self.db.leaves(&id).map_err(read_failure)? {
+            let entry_key = EntryKey::new(id, leaf.slug().clone());
+            let name = self.name(&entry_key);
+            for (known, adoption) in self.adopters_of(&entry_key) {
                 items.extend(self.new_adoption_message(known, adoption, &leaf, &name, lang)?);
             }
 
-            let Some(live) = self.live_entry(&subject)? else {
+            let Some(live) = self.live_entry(&entry_key)? else {
                 continue;
             };
             items.extend(self.refusal_message(&live, &leaf, &name));
@@ -276,19 +276,19 @@ impl QueryView {
         Ok(())
     }
 
-    /// Returns the counties that have adopted the entry `subject` itself, and not just its product.
-    fn adopters_of(&self, subject: &EntryKey) -> Vec<(&KnownPublisher, &Adoption)> {
+    /// Returns the counties that have adopted the entry `entry_key` itself, and not just its product.
+    fn adopters_of(&self, entry_key: &EntryKey) -> Vec<(&KnownPublisher, &Adoption)> {
         if self
             .derived
-            .adoptions_of(subject)
+            .adoptions_of(entry_key)
             .iter()
             .all(|adoption| adoption.names_product())
         {
             return Vec::new();
         }
-        let mut uses = self.solutions().of_entry(subject).uses();
+        let mut uses = self.solutions().of_entry(entry_key).uses();
         uses.retain(|one| {
-            self.derived.adopted_by(one.row) == Some(subject) && !one.row.is_product_use()
+            self.derived.adopted_by(one.row) == Some(entry_key) && !one.row.is_product_use()
         });
         uses.into_iter()
             .filter_map(|one| Some((one.known, one.adoption()?)))
@@ -379,9 +379,9 @@ impl QueryView {
             return Ok(Vec::new());
         }
 
-        let subject = adoption.and_then(|adoption| Some(self.derived.resolve(adoption.about()?)));
-        let adopted = match subject {
-            Some(subject) => self.live_entry(&subject)?,
+        let entry_key = adoption.and_then(|adoption| Some(self.derived.resolve(adoption.about()?)));
+        let adopted = match entry_key {
+            Some(entry_key) => self.live_entry(&entry_key)?,
             None => None,
         };
         let ids = entry
@@ -405,28 +405,31 @@ impl QueryView {
             .model
             .targets()
             .filter(|EntryKey { publisher, .. }| *publisher == own);
-        let subjects: BTreeSet<_> = used.map(|(subject, _)| subject).chain(published).collect();
+        let entry_keys: BTreeSet<_> = used
+            .map(|(entry_key, _)| entry_key)
+            .chain(published)
+            .collect();
 
-        for subject in subjects {
-            let mut referrers = self.solutions().of_entry(subject).referrers();
+        for entry_key in entry_keys {
+            let mut referrers = self.solutions().of_entry(entry_key).referrers();
             referrers.retain(|(_, referrer)| *referrer.publisher() != own);
 
             for (_, referrer, _) in fair_share::referrers(referrers) {
-                items.extend(self.referrer_message(referrer, subject, lang)?);
+                items.extend(self.referrer_message(referrer, entry_key, lang)?);
             }
         }
         Ok(())
     }
 
     /// Returns the message about `referrer` if it is a current report, offer or variant.
-    /// It refers to `subject`.
+    /// It refers to `entry_key`.
     fn referrer_message(
         &self,
         referrer: &Row,
-        subject: &EntryKey,
+        entry_key: &EntryKey,
         lang: &str,
     ) -> Result<Option<InboxItem>, Failure> {
-        let Some(found) = self.live_entry(&referrer.subject)? else {
+        let Some(found) = self.live_entry(&referrer.entry_key)? else {
             return Ok(None);
         };
         if self.is_expired(&found) {
@@ -436,21 +439,21 @@ impl QueryView {
         let entry = &found.entry;
         let what = match entry.kind() {
             Some(Kind::Report) => InboxEvent::Report,
-            Some(Kind::Offer) if self.is_request(subject)? => InboxEvent::Answer {
+            Some(Kind::Offer) if self.is_request(entry_key)? => InboxEvent::Answer {
                 text: best_text(entry.description().or(entry.summary()), lang),
             },
             Some(Kind::Offer) => InboxEvent::Offer,
-            Some(Kind::Asset) if self.derived.bases_of(referrer).contains(subject) => {
+            Some(Kind::Asset) if self.derived.bases_of(referrer).contains(entry_key) => {
                 InboxEvent::Variant
             }
             _ => return Ok(None),
         };
-        let about = self.name(subject);
+        let about = self.name(entry_key);
         Ok(Some(self.entry_message(what, &found, &about, lang)))
     }
 
-    fn is_request(&self, subject: &EntryKey) -> Result<bool, Failure> {
-        let found = self.live_entry(subject)?;
+    fn is_request(&self, entry_key: &EntryKey) -> Result<bool, Failure> {
+        let found = self.live_entry(entry_key)?;
         Ok(found.is_some_and(|found| found.entry.kind() == Some(Kind::Request)))
     }
 

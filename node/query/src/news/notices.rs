@@ -26,7 +26,7 @@ const LISTED_MAX: usize = 10;
 
 /// Our adoption of an entry that is still published.
 struct LiveAdoption<'a> {
-    subject: &'a EntryKey,
+    entry_key: &'a EntryKey,
     adoption: &'a Adoption,
     live: LiveEntry<'a>,
     /// When the entry was last changed.
@@ -44,49 +44,49 @@ struct SupportLoss {
 impl QueryView {
     pub(crate) fn notices(
         &self,
-        subject: &EntryKey,
+        entry_key: &EntryKey,
         adoption: &Adoption,
         lang: &str,
     ) -> Result<Vec<InboxItem>, Failure> {
-        if adoption.stage == Stage::Ended || subject.publisher == self.membership.own {
+        if adoption.stage == Stage::Ended || entry_key.publisher == self.membership.own {
             return Ok(Vec::new());
         }
-        if self.membership.blocks(subject) {
-            return Ok(vec![self.blocked_notice(subject, adoption)?]);
+        if self.membership.blocks(entry_key) {
+            return Ok(vec![self.blocked_notice(entry_key, adoption)?]);
         }
 
         let mut items = Vec::new();
-        items.extend(self.return_notice(subject, adoption)?);
-        let Some(live) = self.live_entry(subject)? else {
-            items.extend(self.unavailable_notice(subject, adoption)?);
+        items.extend(self.return_notice(entry_key, adoption)?);
+        let Some(live) = self.live_entry(entry_key)? else {
+            items.extend(self.unavailable_notice(entry_key, adoption)?);
             return Ok(items);
         };
 
         let changed = moment_of(live.known.updated_at(live.leaf.rev(), Some(&live.entry)));
         let used = LiveAdoption {
-            subject,
+            entry_key,
             adoption,
             live,
             changed,
         };
         // With a successor, it no longer matters whether the old entry is supported.
-        match self.handover_notice(&used, lang)? {
+        match self.succession_notice(&used, lang)? {
             Some(notice) => items.push(notice),
             None => items.extend(self.support_notices(&used, lang)?),
         }
-        if adoption.target != *subject {
+        if adoption.target != *entry_key {
             items.push(self.move_notice(&used, lang));
         }
         Ok(items)
     }
 
     /// Returns a notice if the entry has a successor that is on offer.
-    fn handover_notice(
+    fn succession_notice(
         &self,
         used: &LiveAdoption<'_>,
         lang: &str,
     ) -> Result<Option<InboxItem>, Failure> {
-        let Some(target) = self.successor(used.subject)? else {
+        let Some(target) = self.successor(used.entry_key)? else {
             return Ok(None);
         };
         let Some(successor) = self
@@ -99,7 +99,7 @@ impl QueryView {
         let key = successor.reference.clone();
         let own = self.own_id();
         let is_new = target.publisher != own && in_use(&self.derived, own, &target).is_none();
-        let event = InboxEvent::HandedOver { successor, is_new };
+        let event = InboxEvent::Superseded { successor, is_new };
         Ok(Some(InboxItem {
             next: self.follow_command(used.adoption, &used.live.reference(), &target),
             ..self.live_notice(event, used, used.changed, &key, lang)
@@ -145,7 +145,7 @@ impl QueryView {
     ) -> InboxItem {
         let live = &used.live;
         // Include the publisher id so that each identity change produces a new message.
-        let key = format!("{} {key}", used.subject.publisher);
+        let key = format!("{} {key}", used.entry_key.publisher);
         InboxItem {
             about: Some(self.name(&used.adoption.key())),
             title: Some(self.title(live, lang)),
@@ -153,9 +153,9 @@ impl QueryView {
         }
     }
 
-    /// Returns the latest successor of `subject` that is on offer.
-    fn successor(&self, subject: &EntryKey) -> Result<Option<EntryKey>, Failure> {
-        let chain = successor_chain(&self.derived, &self.reader, subject)?;
+    /// Returns the latest successor of `entry_key` that is on offer.
+    fn successor(&self, entry_key: &EntryKey) -> Result<Option<EntryKey>, Failure> {
+        let chain = successor_chain(&self.derived, &self.db, entry_key)?;
         for successor in chain.into_iter().rev() {
             let found = self.valid_entry(&successor)?;
             if found.is_some_and(|found| !self.is_recalled(&found)) {
@@ -165,7 +165,7 @@ impl QueryView {
         Ok(None)
     }
 
-    /// Returns the next command by which `adoption`, of the entry `name`, follows a handover.
+    /// Returns the next command by which `adoption`, of the entry `name`, follows a succession.
     fn follow_command(
         &self,
         adoption: &Adoption,
@@ -188,10 +188,10 @@ impl QueryView {
     /// Returns a notice if the publisher has recently ended a long silence during our adoption.
     fn return_notice(
         &self,
-        subject: &EntryKey,
+        entry_key: &EntryKey,
         adoption: &Adoption,
     ) -> Result<Option<InboxItem>, Failure> {
-        let silence = Silence::read(&self.reader, &subject.publisher).map_err(read_failure)?;
+        let silence = Silence::read(&self.db, &entry_key.publisher).map_err(read_failure)?;
         let is_news = |silence: &Silence| {
             let day = day_of(silence.until);
             self.today() <= day.saturating_add(WARNING_DAYS.days()) && adoption.since <= Some(day)
@@ -200,9 +200,9 @@ impl QueryView {
             return Ok(None);
         };
 
-        let name = self.name(subject);
+        let name = self.name(entry_key);
         let since = day_of(since);
-        let known = self.derived.publisher(&subject.publisher);
+        let known = self.derived.publisher(&entry_key.publisher);
         Ok(Some(InboxItem {
             about: Some(self.name(&adoption.key())),
             next: SuggestedCommand::new(["show", &name]),
@@ -221,10 +221,10 @@ impl QueryView {
 
     fn blocked_notice(
         &self,
-        subject: &EntryKey,
+        entry_key: &EntryKey,
         adoption: &Adoption,
     ) -> Result<InboxItem, Failure> {
-        let EntryKey { publisher, slug } = subject;
+        let EntryKey { publisher, slug } = entry_key;
         let charter = &self.membership.charter;
         let by_charter =
             charter.blocked.contains(publisher) || charter.blocks_entry(publisher, slug);
@@ -234,11 +234,11 @@ impl QueryView {
             BlockSource::Policy
         };
 
-        let name = self.name(subject);
+        let name = self.name(entry_key);
         let known = self.derived.publisher(publisher);
         let event = InboxEvent::Blocked {
             blocked_by: Some(source),
-            other_users: self.other_adopter_emails(subject)?,
+            other_users: self.other_adopter_emails(entry_key)?,
         };
         Ok(InboxItem {
             about: Some(self.name(&adoption.key())),
@@ -251,18 +251,18 @@ impl QueryView {
     /// Returns a notice if the entry's publisher is no longer a member or was replaced.
     fn unavailable_notice(
         &self,
-        subject: &EntryKey,
+        entry_key: &EntryKey,
         adoption: &Adoption,
     ) -> Result<Option<InboxItem>, Failure> {
-        let Some(known) = self.derived.publisher(&subject.publisher) else {
+        let Some(known) = self.derived.publisher(&entry_key.publisher) else {
             return Ok(None);
         };
         let leaf = self
-            .reader
-            .leaf(&subject.publisher, &subject.slug)
+            .db
+            .leaf(&entry_key.publisher, &entry_key.slug)
             .map_err(read_failure)?;
-        let is_gone = if self.membership.is_member_or_own(&subject.publisher) {
-            let has_moved = adoption.target != *subject;
+        let is_gone = if self.membership.is_member_or_own(&entry_key.publisher) {
+            let has_moved = adoption.target != *entry_key;
             has_moved && known.head.is_some() && leaf.is_none()
         } else {
             // Withdrawals get a separate message.
@@ -272,7 +272,7 @@ impl QueryView {
             return Ok(None);
         }
 
-        let name = self.name(subject);
+        let name = self.name(entry_key);
         // Membership changes have no date, so use the time at which the old publisher last signed a
         // head.
         let signed = self
@@ -283,7 +283,7 @@ impl QueryView {
         let at = at.unwrap_or(self.as_of);
         let key = adoption.target.publisher.to_string();
         let event = InboxEvent::Unavailable {
-            other_users: self.other_adopter_emails(subject)?,
+            other_users: self.other_adopter_emails(entry_key)?,
         };
         let about = self.name(&adoption.key());
         Ok(Some(InboxItem {
@@ -364,8 +364,8 @@ impl QueryView {
     }
 
     /// Returns the email addresses of the other adopters, those in operation first.
-    fn other_adopter_emails(&self, subject: &EntryKey) -> Result<Vec<UntrustedText>, Failure> {
-        let solution = self.solutions().of_entry(subject);
+    fn other_adopter_emails(&self, entry_key: &EntryKey) -> Result<Vec<UntrustedText>, Failure> {
+        let solution = self.solutions().of_entry(entry_key);
         let mut counted = solution.users();
         counted.retain(|one| {
             let adopter = *one.row.publisher();
@@ -377,7 +377,7 @@ impl QueryView {
 
         let mut mailboxes = Vec::new();
         for one in counted {
-            if let Some(found) = self.live_entry(&one.row.subject)?
+            if let Some(found) = self.live_entry(&one.row.entry_key)?
                 && let Some(contact) = self.contact(&found, "de")?
                 && !mailboxes.contains(&contact.email)
             {
@@ -391,8 +391,8 @@ impl QueryView {
     fn unread_notices(&self) -> Result<Vec<InboxItem>, Failure> {
         let read = self.stored_read_ids()?;
         let mut unread = Vec::new();
-        for (subject, adoption) in self.derived.adoptions_by(self.membership.own) {
-            let mut items = self.notices(subject, adoption, "en")?;
+        for (entry_key, adoption) in self.derived.adoptions_by(self.membership.own) {
+            let mut items = self.notices(entry_key, adoption, "en")?;
             items.retain(|item| !read.contains(&item.id));
             unread.extend(items);
         }

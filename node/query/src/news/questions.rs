@@ -62,7 +62,7 @@ impl QueryView {
 
         let mut named = Vec::new();
         for row in rows.iter().take(NAMED_MAX) {
-            if let Some(found) = self.live_entry(&row.subject)? {
+            if let Some(found) = self.live_entry(&row.entry_key)? {
                 let title = self.title(&found, lang);
                 named.push(format!("{} ({})", title.as_untrusted(), found.known.name()));
             }
@@ -75,7 +75,7 @@ impl QueryView {
         let at = moment_of(self.asked_at(newest).unwrap_or(self.now));
         let event = InboxEvent::Questions {
             text: named.join("; ").into(),
-            questions: rows.iter().map(|row| self.name(&row.subject)).collect(),
+            questions: rows.iter().map(|row| self.name(&row.entry_key)).collect(),
         };
         Ok(Some(InboxItem {
             // The id stays the same whichever question is the newest.
@@ -89,7 +89,7 @@ impl QueryView {
                 "--sort",
                 "fresh",
             ]),
-            ..self.message(event, &self.name(&newest.subject), None, at, "")
+            ..self.message(event, &self.name(&newest.entry_key), None, at, "")
         }))
     }
 

@@ -10,35 +10,35 @@ use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::reference::Parts;
 use kreisnetz_entries::reference::Reference;
-use kreisnetz_replica::derived::{Holding, Objection};
+use kreisnetz_replica::derived::{LocalRelease, Objection};
 
 use crate::QueryView;
 
 impl QueryView {
     /// Returns the references of the entries with an open warning.
     pub fn unresolved(&self) -> BTreeSet<EntryName> {
-        let holdings = self.derived.holdings.iter();
-        holdings
-            .filter(|(_, holding)| holding.warning.is_some())
-            .map(|(subject, _)| self.current_name(subject))
+        let local_releases = self.derived.local_releases.iter();
+        local_releases
+            .filter(|(_, local_release)| local_release.warning.is_some())
+            .map(|(entry_key, _)| self.current_name(entry_key))
             .collect()
     }
 
-    /// Returns the messages with an open warning about `subject` or, if it is ours, about what it
+    /// Returns the messages with an open warning about `entry_key` or, if it is ours, about what it
     /// builds on.
     pub(crate) fn unresolved_about(
         &self,
-        subject: &EntryKey,
+        entry_key: &EntryKey,
         lang: &str,
     ) -> Result<Vec<InboxItem>, Failure> {
-        let mut subjects = vec![subject.clone()];
-        if subject.publisher == self.membership.own
-            && let Some(row) = self.derived.model.row(subject)
+        let mut entry_keys = vec![entry_key.clone()];
+        if entry_key.publisher == self.membership.own
+            && let Some(row) = self.derived.model.row(entry_key)
         {
-            subjects.extend(self.derived.bases_of(row));
+            entry_keys.extend(self.derived.bases_of(row));
         }
         let mut items = Vec::new();
-        self.add_warnings(&mut items, |warned| subjects.contains(warned), lang)?;
+        self.add_warnings(&mut items, |warned| entry_keys.contains(warned), lang)?;
         Ok(items)
     }
 
@@ -50,17 +50,17 @@ impl QueryView {
         is_wanted: impl Fn(&EntryKey) -> bool,
         lang: &str,
     ) -> Result<(), Failure> {
-        for (subject, holding) in self.derived.holdings.iter() {
-            let Some(warning) = &holding.warning else {
+        for (entry_key, local_release) in self.derived.local_releases.iter() {
+            let Some(warning) = &local_release.warning else {
                 continue;
             };
-            let current = self.derived.resolve_subject(subject);
+            let current = self.derived.current_key(entry_key);
             if !is_wanted(&current) {
                 continue;
             }
 
-            let release = holding.release();
-            let in_force = self.objections(subject, &release)?;
+            let release = local_release.release();
+            let in_force = self.objections(entry_key, &release)?;
             let version = release.name().map(Into::into);
             for cause in &warning.causes {
                 let message =
@@ -78,16 +78,22 @@ impl QueryView {
         Ok(())
     }
 
-    /// Returns the version of `subject` that is on offer, if nothing speaks against it.
-    fn unaffected_version(&self, subject: &EntryKey) -> Result<Option<UntrustedText>, Failure> {
-        let Some(live) = self.live_entry(subject)? else {
+    /// Returns the version of `entry_key` that is on offer, if nothing speaks against it.
+    fn unaffected_version(&self, entry_key: &EntryKey) -> Result<Option<UntrustedText>, Failure> {
+        let Some(live) = self.live_entry(entry_key)? else {
             return Ok(None);
         };
         let offered = live.entry.release();
-        let held = self.derived.holdings.of_entry(subject, &self.derived);
-        let mut warned = held.iter().filter(|holding| holding.warning.is_some());
-        let is_warned = warned.any(|holding| holding.release().name() == offered.name());
-        if is_warned || !self.objections(subject, &offered)?.is_empty() {
+        let held = self
+            .derived
+            .local_releases
+            .of_entry(entry_key, &self.derived);
+        let mut warned = held
+            .iter()
+            .filter(|local_release| local_release.warning.is_some());
+        let is_warned =
+            warned.any(|local_release| local_release.release().name() == offered.name());
+        if is_warned || !self.objections(entry_key, &offered)?.is_empty() {
             return Ok(None);
         }
         Ok(offered.name().map(Into::into))
@@ -95,14 +101,14 @@ impl QueryView {
 
     fn cause_message(
         &self,
-        subject: &EntryKey,
+        entry_key: &EntryKey,
         cause: &Objection,
         since: Moment,
         lang: &str,
     ) -> Result<InboxItem, Failure> {
         let event = match cause {
             Objection::Recall(slug) => {
-                return self.recall_message(subject, slug, since, lang);
+                return self.recall_message(entry_key, slug, since, lang);
             }
             Objection::Erasure => InboxEvent::Withdrawn {
                 withdrawal_reason: None,
@@ -114,22 +120,25 @@ impl QueryView {
                 }
             }
         };
-        let known = self.derived.publisher(&subject.publisher);
+        let known = self.derived.publisher(&entry_key.publisher);
         Ok(InboxItem {
             next: SuggestedCommand::new(["help", "resolve"]),
-            ..self.message(event, &self.current_name(subject), known, since, "")
+            ..self.message(event, &self.current_name(entry_key), known, since, "")
         })
     }
 
-    /// Returns the holdings that `resolve` means by `text`: those of one version, or else those of
+    /// Returns the local releases that `resolve` means by `text`: those of one version, or else those of
     /// an entry or a publisher that have an open warning. So resolving twice never forgets the fix.
     ///
     /// # Errors
     ///
     /// `not_found` if nothing of that name is recorded.
-    pub fn holdings_to_resolve(&self, text: &str) -> Result<Vec<(EntryKey, Holding)>, Failure> {
+    pub fn local_releases_to_resolve(
+        &self,
+        text: &str,
+    ) -> Result<Vec<(EntryKey, LocalRelease)>, Failure> {
         let Parts { name, version, .. } = Reference::split(text);
-        let mut found = self.holdings_named(name);
+        let mut found = self.local_releases_named(name);
         if found.is_empty() {
             return Err(Failure::new(
                 ErrorCode::NotFound,
@@ -139,17 +148,17 @@ impl QueryView {
         }
 
         let Some(version) = version else {
-            found.retain(|(_, holding)| holding.warning.is_some());
+            found.retain(|(_, local_release)| local_release.warning.is_some());
             return Ok(found);
         };
 
-        let version_of = |holding: &Holding| {
-            let release = holding.release();
+        let version_of = |local_release: &LocalRelease| {
+            let release = local_release.release();
             release.name().unwrap_or(UNKNOWN_VERSION).to_owned()
         };
         let mut recorded: Vec<_> = found.iter().map(|(_, held)| version_of(held)).collect();
         recorded.dedup();
-        found.retain(|(_, holding)| version_of(holding) == version);
+        found.retain(|(_, local_release)| version_of(local_release) == version);
         if found.is_empty() {
             return Err(Failure::new(
                 ErrorCode::NotFound,

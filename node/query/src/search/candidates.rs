@@ -145,7 +145,7 @@ impl QueryView {
             .chain(with_task)
             .chain(named.filter(|row| results.matches.contains_key(&row.document)))
         {
-            candidates.entry(&row.subject).or_insert_with(|| {
+            candidates.entry(&row.entry_key).or_insert_with(|| {
                 let found = results
                     .matches
                     .get(&row.document)
@@ -188,10 +188,12 @@ impl QueryView {
 
         for (root, found, is_weak) in inheritance {
             for &row in lineage.describe(&root) {
-                let heir = candidates.entry(&row.subject).or_insert_with(|| Candidate {
-                    is_weak,
-                    ..Candidate::new(root.clone(), row, found)
-                });
+                let heir = candidates
+                    .entry(&row.entry_key)
+                    .or_insert_with(|| Candidate {
+                        is_weak,
+                        ..Candidate::new(root.clone(), row, found)
+                    });
                 heir.found = better(heir.found, found);
                 heir.is_weak &= is_weak;
             }
@@ -224,7 +226,7 @@ impl<'a> Lineage<'a> {
     /// Returns what an adoption or a report is about, or the software of a service or of material.
     fn parent_of(&mut self, row: &'a Row) -> Option<Solution<'a>> {
         if row.is_product_use() {
-            return Some(self.solutions.subject_of(row));
+            return Some(self.solutions.entry_key_of(row));
         }
         if row.mirror.is_some() || is_software(row) {
             return None;

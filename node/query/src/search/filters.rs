@@ -173,7 +173,7 @@ impl QueryView {
                 .searched()
                 .filter(|(_, known)| known.stable_slug() == slug);
             let uses = users.flat_map(|(id, _)| self.uses_of(*id));
-            filters.adopted_by = Some(uses.map(|used| used.shown.subject.clone()).collect());
+            filters.adopted_by = Some(uses.map(|used| used.shown.entry_key.clone()).collect());
         }
 
         if let Some(number) = request.min_adopters.filter(|number| *number > 0) {

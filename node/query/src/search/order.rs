@@ -150,7 +150,7 @@ impl<'a> Ranker<'a> {
             slug.or_insert_with(|| one.known.slug());
         }
         ranked.sort_by_cached_key(|one| {
-            let EntryKey { publisher, slug } = &one.row.subject;
+            let EntryKey { publisher, slug } = &one.row.entry_key;
             (Reverse(one.key), &slugs[publisher], slug)
         });
 

@@ -199,7 +199,7 @@ impl<'a> Selector<'a> {
     fn is_ruled_out(&self, row: &Row) -> bool {
         let lacks_files = self.filters.has.contains(&Has::Files) && !row.has_files;
         let adopted = self.filters.adopted_by.as_ref();
-        let is_not_adopted = adopted.is_some_and(|adopted| !adopted.contains(&row.subject));
+        let is_not_adopted = adopted.is_some_and(|adopted| !adopted.contains(&row.entry_key));
         lacks_files || is_not_adopted || self.is_too_old(row)
     }
 

@@ -90,7 +90,7 @@ impl QueryView {
 
     /// Returns `None` if the adoption or the service has just been withdrawn.
     pub(crate) fn adopter(&self, one: Use<'_>, lang: &str) -> Result<Option<Adopter>, Failure> {
-        let Some(found) = self.live_entry(&one.row.subject)? else {
+        let Some(found) = self.live_entry(&one.row.entry_key)? else {
             return Ok(None);
         };
 

@@ -54,7 +54,7 @@ impl QueryView {
             lang,
             ..ShowRequest::default()
         };
-        let found = self.live_entry(&row.subject)?;
+        let found = self.live_entry(&row.entry_key)?;
         found
             .map(|found| self.show_data(&found, &request))
             .transpose()

@@ -151,7 +151,7 @@ impl QueryView {
             product: entry.product().map(|product| kreisnetz_api::Product {
                 reference: self
                     .adopted_mirror(&found.key())
-                    .map(|row| self.name(&row.subject)),
+                    .map(|row| self.name(&row.entry_key)),
                 name: product.name.into(),
                 vendor: product.vendor.map(Into::into),
             }),
@@ -269,7 +269,7 @@ impl QueryView {
         let Some((_, digest)) = adoption.pin() else {
             return Ok(None);
         };
-        let bytes = self.reader.entry(&digest).map_err(read_failure)?;
+        let bytes = self.db.entry(&digest).map_err(read_failure)?;
         let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
         Ok(entry.and_then(|entry| entry.content_version().map(UntrustedText::from)))
     }

@@ -15,17 +15,19 @@ impl QueryView {
     /// Returns the references of up to `max` shown mirrors with the title `name`.
     pub(crate) fn mirrors_named(&self, name: &str, max: usize) -> Vec<String> {
         let mirrors = self.solutions().mirrors_named(name).take(max);
-        mirrors.map(|row| self.name(&row.subject).into()).collect()
+        mirrors
+            .map(|row| self.name(&row.entry_key).into())
+            .collect()
     }
 
-    /// Returns the mirror that stands for the product which the adoption `subject` names.
-    pub(crate) fn adopted_mirror(&self, subject: &EntryKey) -> Option<&Row> {
+    /// Returns the mirror that stands for the product which the adoption `entry_key` names.
+    pub(crate) fn adopted_mirror(&self, entry_key: &EntryKey) -> Option<&Row> {
         let row = self
             .derived
             .model
-            .row(subject)
+            .row(entry_key)
             .filter(|row| row.is_product_use())?;
-        self.solutions().subject_of(row).description_for(row)
+        self.solutions().entry_key_of(row).description_for(row)
     }
 
     /// Like [`Self::find`], but an adoption of a shown mirror, or an equal copy, leads to that mirror.
@@ -39,7 +41,7 @@ impl QueryView {
             None => self.adopted_mirror(&found.key()),
         };
         match mirror {
-            Some(row) => Ok(self.live_entry(&row.subject)?.unwrap_or(found)),
+            Some(row) => Ok(self.live_entry(&row.entry_key)?.unwrap_or(found)),
             None => Ok(found),
         }
     }

@@ -36,7 +36,7 @@ impl QueryView {
             if !reads.take(*candidate.publisher()) {
                 continue;
             }
-            let Some(other) = self.listable_entry(&candidate.subject)? else {
+            let Some(other) = self.listable_entry(&candidate.entry_key)? else {
                 continue;
             };
             if !shares.take(*candidate.publisher()) {
@@ -65,15 +65,15 @@ impl QueryView {
 
         let descriptions = solution.descriptions();
         for programme in descriptions.filter(|row| row.kind == Some(Kind::Programme)) {
-            let funded = Key::Funding(programme.subject.clone());
+            let funded = Key::Funding(programme.entry_key.clone());
             candidates.extend(self.linked(&funded, |_| true));
         }
         candidates
     }
 
     /// Looks up an entry that is valid and current.
-    fn listable_entry(&self, subject: &EntryKey) -> Result<Option<LiveEntry<'_>>, Failure> {
-        let found = self.valid_entry(subject)?;
+    fn listable_entry(&self, entry_key: &EntryKey) -> Result<Option<LiveEntry<'_>>, Failure> {
+        let found = self.valid_entry(entry_key)?;
         Ok(found.filter(|found| !self.is_expired(found) && !found.entry.is_discontinued()))
     }
 

@@ -32,26 +32,26 @@ impl QueryView {
             .filter(|(_, row)| row.kind == Some(Kind::Service))
         {
             for (known, row) in self.solutions().of_row(service).referrers() {
-                referrers.insert(&row.subject, (known, row));
-                services.insert(&row.subject, *service);
+                referrers.insert(&row.entry_key, (known, row));
+                services.insert(&row.entry_key, *service);
             }
         }
         for (known, row) in direct {
-            referrers.insert(&row.subject, (known, row));
-            services.remove(&row.subject);
+            referrers.insert(&row.entry_key, (known, row));
+            services.remove(&row.entry_key);
         }
         referrers.retain(|_, (_, row)| row.report_type.is_some());
 
         let mut reports = Vec::new();
         for (_, row, more) in fair_share::referrers(referrers.into_values().collect()) {
-            let Some(found) = self.live_entry(&row.subject)? else {
+            let Some(found) = self.live_entry(&row.entry_key)? else {
                 continue;
             };
             let Some(mut report) = self.report_info(&found, solution, more, lang) else {
                 continue;
             };
-            if let Some(service) = services.get(&row.subject) {
-                let service = self.live_entry(&service.subject)?;
+            if let Some(service) = services.get(&row.entry_key) {
+                let service = self.live_entry(&service.entry_key)?;
                 report.service = service.map(|service| title(&service.entry, lang));
             }
             reports.push(report);

@@ -70,7 +70,7 @@ impl QueryView {
             .filter(|used| used.is_in_use())
             // A use without an entry appears only on its own county's page.
             .filter(|used| used.shown.adoption.is_none())
-            .map(|used| self.name(&used.shown.subject))
+            .map(|used| self.name(&used.shown.entry_key))
             .collect();
         adopted.sort();
         SimilarCounty {

@@ -54,7 +54,7 @@ impl QueryView {
 
         let mut questions = Vec::new();
         for row in in_turns(self.open_questions()).take(QUESTIONS_MAX) {
-            if let Some(found) = self.live_entry(&row.subject)? {
+            if let Some(found) = self.live_entry(&row.entry_key)? {
                 let answers = self.related(&self.solutions().of_row(row), lang)?;
                 questions.push((self.item(&found, Some(lang)), answers.len()));
             }
@@ -81,7 +81,7 @@ impl QueryView {
         let candidates = in_turns(made).chain(in_turns(mirrors));
         let mut hits = Vec::new();
         for row in candidates.take(CANDIDATES_MAX) {
-            if let Some(found) = self.live_entry(&row.subject)?
+            if let Some(found) = self.live_entry(&row.entry_key)?
                 && !self.is_recalled(&found)
                 && maintained_until(&found.entry).is_none_or(|last| last >= self.today())
             {

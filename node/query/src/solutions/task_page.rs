@@ -277,7 +277,7 @@ impl QueryView {
         let mut sections = BTreeMap::from([(TaskSectionKind::Plans, Contents::default())]);
         let mut placed = BTreeSet::new();
         for used in self.used_solutions(task, county) {
-            placed.insert(&used.row.subject);
+            placed.insert(&used.row.entry_key);
             let is_in_use = used.is_in_use();
             let contents = sections
                 .entry(section_of_solution(used.row, is_in_use))
@@ -293,7 +293,7 @@ impl QueryView {
         for row in solutions.rows_with(&Key::Task(task.id())) {
             let is_current = row.expires.is_none_or(|last| last >= self.today());
             if is_current
-                && !placed.contains(&row.subject)
+                && !placed.contains(&row.entry_key)
                 && let Some(what) = section_of_row(solutions, row)
             {
                 sections.entry(what).or_default().rows.push(row);
@@ -332,8 +332,8 @@ impl QueryView {
             let is_offered = matches!(row.kind, Some(Kind::Asset | Kind::Service))
                 && row.state != Some(State::Discontinued);
             if is_offered || row.adoption.is_some() {
-                let solution =
-                    availability::host(solutions, row).unwrap_or_else(|| solutions.subject_of(row));
+                let solution = availability::host(solutions, row)
+                    .unwrap_or_else(|| solutions.entry_key_of(row));
                 let id = solution.id.clone();
                 listed.entry(id).or_insert((solution, *row.publisher()));
             }
@@ -367,7 +367,7 @@ impl QueryView {
         limits: Limits,
         lang: &str,
     ) -> Result<Option<TaskSolution>, Failure> {
-        let Some(found) = self.live_entry(&used.row.subject)? else {
+        let Some(found) = self.live_entry(&used.row.entry_key)? else {
             return Ok(None);
         };
         // A product may cost much more or less for another task.
@@ -432,7 +432,7 @@ impl QueryView {
 
             section.total += 1;
             if section.items.len() < max
-                && let Some(found) = self.valid_entry(&row.subject)?
+                && let Some(found) = self.valid_entry(&row.entry_key)?
             {
                 let rank = section.items.len() as u64 + 1;
                 section.items.push(self.list_row(&found, rank, lang)?);
@@ -499,7 +499,7 @@ impl QueryView {
                 // A user that names no task has the solution for what its entry says.
                 let mut tasks = &row.tasks[..];
                 if tasks.is_empty() && row.adoption.is_some() {
-                    let solution = solutions.subject_of(row);
+                    let solution = solutions.entry_key_of(row);
                     let stated = stated_tasks.entry(solution.id.clone());
                     tasks = stated.or_insert_with(|| solution.tasks());
                 }

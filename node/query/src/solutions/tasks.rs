@@ -60,7 +60,7 @@ impl QueryView {
         let mut alternatives = BTreeMap::new();
         let mut planners = BTreeSet::new();
         for row in solutions.rows_with(&Key::Task(task.id())) {
-            let other = solutions.subject_of(row);
+            let other = solutions.entry_key_of(row);
             if other.id == shown.id {
                 continue;
             }
@@ -104,7 +104,7 @@ impl QueryView {
 
         let mut listed = Vec::new();
         for (row, used_by) in ranked.into_iter().take(ALTERNATIVES_MAX) {
-            let Some(found) = self.live_entry(&row.subject)? else {
+            let Some(found) = self.live_entry(&row.entry_key)? else {
                 continue;
             };
             let origin = mirror(&found.entry, &self.solutions().of_row(row));
@@ -155,7 +155,7 @@ impl QueryView {
         }) {
             if *row.publisher() != self.membership.own
                 && !self.is_answer(row)
-                && let Some(found) = self.valid_entry(&row.subject)?
+                && let Some(found) = self.valid_entry(&row.entry_key)?
                 && !self.is_expired(&found)
             {
                 open.push(found);

@@ -52,14 +52,14 @@ impl QueryView {
             } else if let Some(target) = self.derived.adopted_by(row) {
                 let is_latest = adopted.insert(target);
                 if is_latest && statement.stage() != Stage::Ended {
-                    let shown = adoptable_entry(&solutions.subject_of(row), row).unwrap_or(row);
+                    let shown = adoptable_entry(&solutions.entry_key_of(row), row).unwrap_or(row);
                     uses.push(PublisherUse { statement, shown });
                 }
             }
         }
 
-        uses.sort_by_key(|used| (&used.shown.subject, !used.is_in_use()));
-        uses.dedup_by_key(|used| &used.shown.subject);
+        uses.sort_by_key(|used| (&used.shown.entry_key, !used.is_in_use()));
+        uses.dedup_by_key(|used| &used.shown.entry_key);
         uses
     }
 
@@ -74,14 +74,14 @@ impl QueryView {
         if id != self.membership.own {
             for used in self.uses_of(self.membership.own) {
                 if used.is_in_use() {
-                    ours.insert(&used.shown.subject);
+                    ours.insert(&used.shown.entry_key);
                 }
             }
         }
 
         let mut described = Vec::new();
         for PublisherUse { statement, shown } in uses.iter().take(DESCRIBED_MAX) {
-            let Some(found) = self.live_entry(&shown.subject)? else {
+            let Some(found) = self.live_entry(&shown.entry_key)? else {
                 continue;
             };
             let task = statement.row.tasks.first().or(shown.tasks.first());
@@ -92,7 +92,7 @@ impl QueryView {
                 stage: statement.stage(),
                 has_entry: !found.is_adoption(),
                 is_reusable: availability::of_row(shown).is_some_and(Availability::is_shared),
-                is_also_ours: ours.contains(&shown.subject),
+                is_also_ours: ours.contains(&shown.entry_key),
             });
         }
         described.sort_by(|a, b| a.reference.cmp(&b.reference));

@@ -47,7 +47,8 @@ pub fn open_stopped(
     let reader = reader.with_hidden(charter.blocked_entries.clone());
     let reader = reader.map_err(read_failure)?;
     let derived = derive_cached(&reader, home)?;
-    let snapshot = Snapshot::new(reader, derived, own, charter, policy).with_holdings(home, now)?;
+    let snapshot =
+        Snapshot::new(reader, derived, own, charter, policy).with_local_releases(home, now)?;
     let index = index_on_demand(home.clone(), snapshot.clone());
 
     // The age of the store's file says nothing, because a failed sync also writes to it.

@@ -195,7 +195,7 @@ fn rewording_a_recall_raises_no_warning() {
     let (mut world, about) = world();
     world.publish(COESFELD, vec![adoption("nutzung", &about, "introduction")]);
     world.publish(UELZEN, vec![recall("r", &about, "2.1.0")]);
-    let before = world.derived().holdings;
+    let before = world.derived().local_releases;
     let id = inbox(&world).remove(0).id;
 
     let words = tree(&json!({ "de": "Anders gesagt." }));
@@ -203,6 +203,6 @@ fn rewording_a_recall_raises_no_warning() {
         UELZEN,
         vec![with_field(recall("r", &about, "2.1.0"), "reason", words)],
     );
-    assert_eq!(world.derived().holdings, before);
+    assert_eq!(world.derived().local_releases, before);
     assert_eq!(inbox(&world)[0].id, id);
 }

@@ -43,7 +43,7 @@ pub struct Export {
 
 /// Starts an export on a blocking thread. `guard` is dropped when the export ends.
 pub fn start_export(
-    reader: StoreReader,
+    db: StoreReader,
     charter: Arc<Chain>,
     plan: ExportPlan,
     source: AnswerSource,
@@ -56,9 +56,8 @@ pub fn start_export(
     let for_backup = plan.for_backup;
 
     spawn_blocking(move || {
-        let written = catch_silently(|| {
-            write_bundle(&reader, &charter, &publishers, for_backup, &mut writer)
-        });
+        let written =
+            catch_silently(|| write_bundle(&db, &charter, &publishers, for_backup, &mut writer));
         match written.unwrap_or_else(|| Err(Failure::from(ErrorCode::StoreDamaged))) {
             Ok(totals) => tracing::info!(
                 event = "exported",
@@ -88,21 +87,21 @@ pub fn start_export(
 ///
 /// `store_damaged` if stored data fails verification, or a write error from `target`.
 pub fn write_bundle(
-    reader: &StoreReader,
+    db: &StoreReader,
     charter: &Chain,
     publishers: &[PublisherId],
     for_backup: bool,
     mut target: impl Write,
 ) -> Result<Totals, Failure> {
     let target_failed = |error| chunks::into_failure(error, "writing the bundle");
-    let mut writer = Writer::new(&mut target, reader.network()).map_err(target_failed)?;
+    let mut writer = Writer::new(&mut target, db.network()).map_err(target_failed)?;
     writer.write_charter(charter).map_err(target_failed)?;
 
     for publisher in publishers {
-        let identity = reader.identity(publisher).map_err(read_failure)?;
+        let identity = db.identity(publisher).map_err(read_failure)?;
         let identity = identity.ok_or(ErrorCode::StoreDamaged)?;
 
-        let catalog = catalog_to_export(reader, &identity, for_backup);
+        let catalog = catalog_to_export(db, &identity, for_backup);
         // The publisher's catalog may have been deleted since the export was planned.
         let Some(catalog) = catalog.map_err(read_failure)? else {
             continue;
@@ -121,20 +120,20 @@ pub fn write_bundle(
 /// Returns the stored catalog. A backup has our own with its blocked entries, and during an alarm as
 /// it was before the alarm.
 fn catalog_to_export(
-    reader: &StoreReader,
+    db: &StoreReader,
     identity: &Identity,
     for_backup: bool,
 ) -> Result<Option<DeltaStream>, ReadError> {
-    let stored = || reader.delta_with_identity(identity, None, Since::Start);
+    let stored = || db.delta_with_identity(identity, None, Since::Start);
     if !for_backup {
         return stored();
     }
 
-    let catalog = match reader.last_own(identity)? {
+    let catalog = match db.last_own(identity)? {
         Some(catalog) => Some(catalog),
         None => stored()?,
     };
-    let blocked = reader.own_blocked_entries()?;
+    let blocked = db.own_blocked_entries()?;
     Ok(catalog.map(|catalog| catalog.including(blocked)))
 }
 

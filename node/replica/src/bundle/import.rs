@@ -156,7 +156,7 @@ impl<'a> Importer<'a> {
         opening: &CatalogHeader,
     ) -> Result<(), Failure> {
         let publisher = Some(opening.publisher);
-        let (identity, head) = match opening.verify(self.snapshot.reader.network()) {
+        let (identity, head) = match opening.verify(self.snapshot.db.network()) {
             Ok((identity, head)) => (Arc::new(identity), head),
             Err(refusal) => {
                 self.reject(publisher, None, refusal.code());
@@ -235,7 +235,7 @@ impl<'a> Importer<'a> {
             Ok(update) => {
                 let offset = self
                     .spool
-                    .push(self.snapshot.reader.network(), &identity, &update);
+                    .push(self.snapshot.db.network(), &identity, &update);
                 self.deferred
                     .push((identity, offset.map_err(spool_failure)?));
             }
@@ -286,7 +286,7 @@ impl<'a> Importer<'a> {
         let parse = |leaf: &Leaf| {
             let (digest, _) = leaf.entry()?;
             let received = update.entries().get(&digest).cloned();
-            let bytes = received.or_else(|| self.snapshot.reader.entry(&digest).ok().flatten())?;
+            let bytes = received.or_else(|| self.snapshot.db.entry(&digest).ok().flatten())?;
             Vouch::from_entry(&Entry::parse(&bytes).ok()?)
         };
         let leaves = update.leaves().iter();
@@ -303,11 +303,7 @@ impl<'a> Importer<'a> {
     ) -> Result<(), Failure> {
         let publisher = head.publisher;
         let bytes = head.bytes;
-        let held = self
-            .snapshot
-            .reader
-            .catalog(&publisher)
-            .map_err(read_failure)?;
+        let held = self.snapshot.db.catalog(&publisher).map_err(read_failure)?;
         let blocked = self.blocked_slugs(&publisher)?;
 
         let body = reader.read_body(head).map_err(source_failure)?;
@@ -363,7 +359,7 @@ impl<'a> Importer<'a> {
     fn blocked_slugs(&self, publisher: &PublisherId) -> Result<BTreeSet<Slug>, Failure> {
         let mut blocked = self
             .snapshot
-            .reader
+            .db
             .blocked_slugs(publisher)
             .map_err(read_failure)?;
         if let Some(charter) = &self.charter {
@@ -417,7 +413,7 @@ impl<'a> Importer<'a> {
             return Err(Refusal::Catalog(CatalogError::MissingEntry(slug.clone())));
         }
 
-        let stored_entry = |digest: &_| self.snapshot.reader.entry(digest).ok().flatten();
+        let stored_entry = |digest: &_| self.snapshot.db.entry(digest).ok().flatten();
         delta
             .verify_tolerating(held, blocked, &ever_blocked, stored_entry)
             .map_err(Refusal::Catalog)

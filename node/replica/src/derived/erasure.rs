@@ -21,22 +21,22 @@ pub fn is_deletion(reason: &str) -> bool {
 
 /// Whether an entry has been erased by its publisher.
 pub fn is_erased(
-    reader: &StoreReader,
+    db: &StoreReader,
     EntryKey { publisher, slug }: &EntryKey,
 ) -> Result<bool, Failure> {
-    let leaf = reader.leaf(publisher, slug).map_err(read_failure)?;
+    let leaf = db.leaf(publisher, slug).map_err(read_failure)?;
     Ok(leaf.is_some_and(|leaf| leaf.is_erased()))
 }
 
 impl MembershipView {
     /// Whether an entry is blocked, by itself or with its whole catalog.
-    pub fn blocks(&self, subject: &EntryKey) -> bool {
-        self.blocks_entry(subject) || self.blocks_catalog(&subject.publisher)
+    pub fn blocks(&self, entry_key: &EntryKey) -> bool {
+        self.blocks_entry(entry_key) || self.blocks_catalog(&entry_key.publisher)
     }
 
     /// Whether an entry is blocked by itself, by the charter or by the local policy.
-    pub fn blocks_entry(&self, subject: &EntryKey) -> bool {
-        self.charter.blocked_entries.contains(subject) || self.hidden().contains(subject)
+    pub fn blocks_entry(&self, entry_key: &EntryKey) -> bool {
+        self.charter.blocked_entries.contains(entry_key) || self.hidden().contains(entry_key)
     }
 
     /// Returns the entries that the local policy hides. They are still stored and replicated.

@@ -15,8 +15,8 @@ pub fn encode(contacts: &LastContacts) -> Vec<u8> {
 }
 
 /// An unreadable record counts as empty.
-pub fn read(reader: &StoreReader) -> LastContacts {
-    let bytes = reader.peer_state(STORE_KEY).ok().flatten();
+pub fn read(db: &StoreReader) -> LastContacts {
+    let bytes = db.peer_state(STORE_KEY).ok().flatten();
     let list: Option<Vec<(PublisherId, Timestamp)>> =
         bytes.and_then(|bytes| kreisnetz_cbor::decode(&bytes, bytes.len()).ok());
     list.into_iter().flatten().collect()

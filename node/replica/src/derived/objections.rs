@@ -11,22 +11,22 @@ use super::erasure::is_erased;
 use crate::Snapshot;
 
 impl Snapshot {
-    /// Returns all objections to `release` of the entry `subject`, recalls first.
+    /// Returns all objections to `release` of the entry `entry_key`, recalls first.
     pub fn objections(
         &self,
-        subject: &EntryKey,
+        entry_key: &EntryKey,
         release: &Release,
     ) -> Result<BTreeSet<Objection>, Failure> {
         // A county's new identity also speaks for what its earlier one has published.
-        let current = self.derived.resolve_subject(subject);
+        let current = self.derived.current_key(entry_key);
         let recalls = self.derived.recalls_of(&current, &self.membership);
         let mut objections: BTreeSet<_> = recalls
             .filter(|recall| recall.covers(release))
             .map(|recall| Objection::Recall(recall.entry.slug.clone()))
             .collect();
 
-        for subject @ EntryKey { publisher, slug } in BTreeSet::from([subject, &current]) {
-            if is_erased(&self.reader, subject)? {
+        for entry_key @ EntryKey { publisher, slug } in BTreeSet::from([entry_key, &current]) {
+            if is_erased(&self.db, entry_key)? {
                 objections.insert(Objection::Erasure);
             }
             if self.membership.charter.blocks_entry(publisher, slug) {
@@ -35,7 +35,7 @@ impl Snapshot {
             if self.membership.blocks_catalog(publisher) {
                 objections.insert(Objection::PublisherBlock);
             }
-            if self.membership.hidden().contains(subject) {
+            if self.membership.hidden().contains(entry_key) {
                 objections.insert(Objection::Hidden);
             }
         }

@@ -46,9 +46,9 @@ pub struct ReadModel {
 }
 
 impl ReadModel {
-    pub fn row(&self, subject: &EntryKey) -> Option<&Row> {
+    pub fn row(&self, entry_key: &EntryKey) -> Option<&Row> {
         touch(1);
-        self.rows.get(subject).map(Arc::as_ref)
+        self.rows.get(entry_key).map(Arc::as_ref)
     }
 
     /// Returns all rows, sorted by publisher and slug.
@@ -80,7 +80,7 @@ impl ReadModel {
     }
 
     pub(super) fn redirected_targets(&self, row: &Row) -> Option<&[EntryKey]> {
-        self.redirected.get(&row.subject).map(AsRef::as_ref)
+        self.redirected.get(&row.entry_key).map(AsRef::as_ref)
     }
 
     pub(super) fn referring_to(&self, target: &EntryKey) -> RowList<'_> {
@@ -119,11 +119,11 @@ impl ReadModel {
             self.by_key.insert(key, &row);
         }
         self.link(&row, targets);
-        self.rows.insert(row.subject.clone(), row);
+        self.rows.insert(row.entry_key.clone(), row);
     }
 
-    pub(super) fn remove(&mut self, subject: &EntryKey) {
-        let Some(row) = self.rows.remove(subject) else {
+    pub(super) fn remove(&mut self, entry_key: &EntryKey) {
+        let Some(row) = self.rows.remove(entry_key) else {
             return;
         };
         for key in product_keys(&row) {
@@ -162,7 +162,8 @@ impl ReadModel {
             self.by_target.insert(target.clone(), row);
         }
         if targets != named_targets(row) {
-            self.redirected.insert(row.subject.clone(), targets.into());
+            self.redirected
+                .insert(row.entry_key.clone(), targets.into());
         }
     }
 
@@ -170,7 +171,7 @@ impl ReadModel {
         for target in self.targets_of(row) {
             self.by_target.remove(&target, row);
         }
-        self.redirected.remove(&row.subject);
+        self.redirected.remove(&row.entry_key);
     }
 }
 
@@ -254,5 +255,5 @@ impl<K: Clone + Ord> RowLists<K> {
 }
 
 fn position(rows: &[Arc<Row>], row: &Row) -> Result<usize, usize> {
-    rows.binary_search_by(|other| other.subject.cmp(&row.subject))
+    rows.binary_search_by(|other| other.entry_key.cmp(&row.entry_key))
 }

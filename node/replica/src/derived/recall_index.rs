@@ -74,7 +74,7 @@ impl Recall {
 #[derive(Clone, Debug, Default)]
 pub struct Recalls {
     by_entry: BTreeMap<EntryKey, Arc<Recall>>,
-    by_subject: BTreeMap<EntryKey, Vec<Arc<Recall>>>,
+    by_entry_key: BTreeMap<EntryKey, Vec<Arc<Recall>>>,
 }
 
 impl Recalls {
@@ -88,18 +88,21 @@ impl Recalls {
 
     /// Returns a copy of the index with its lookup tables rebuilt.
     pub(super) fn linked(&self, resolve: impl Fn(&EntryRef) -> EntryKey) -> Self {
-        let mut by_subject: BTreeMap<EntryKey, Vec<Arc<Recall>>> = BTreeMap::new();
+        let mut by_entry_key: BTreeMap<EntryKey, Vec<Arc<Recall>>> = BTreeMap::new();
         for recall in self.by_entry.values() {
-            let subject = resolve(&recall.about);
-            by_subject.entry(subject).or_default().push(recall.clone());
+            let entry_key = resolve(&recall.about);
+            by_entry_key
+                .entry(entry_key)
+                .or_default()
+                .push(recall.clone());
         }
         Self {
             by_entry: self.by_entry.clone(),
-            by_subject,
+            by_entry_key,
         }
     }
 
-    pub(super) fn for_subject(&self, subject: &EntryKey) -> &[Arc<Recall>] {
-        self.by_subject.get(subject).map_or(&[], Vec::as_slice)
+    pub(super) fn for_entry_key(&self, entry_key: &EntryKey) -> &[Arc<Recall>] {
+        self.by_entry_key.get(entry_key).map_or(&[], Vec::as_slice)
     }
 }

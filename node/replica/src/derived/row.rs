@@ -24,7 +24,7 @@ const SEPARATOR: char = '\n';
 /// The summary of one valid entry. It depends on nothing outside the entry's own catalog.
 #[derive(Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Row {
-    pub subject: EntryKey,
+    pub entry_key: EntryKey,
     /// The id of the entry's words in the search index.
     pub document: DocumentId,
     /// Sequence number of the head that last changed the entry.
@@ -104,7 +104,7 @@ impl Row {
         });
 
         Self {
-            subject: EntryKey::new(publisher, entry.slug().clone()),
+            entry_key: EntryKey::new(publisher, entry.slug().clone()),
             document: DocumentId::new(publisher.as_bytes(), entry.slug().as_str()),
             rev,
             kind: entry.kind(),
@@ -133,7 +133,7 @@ impl Row {
     }
 
     pub const fn publisher(&self) -> &PublisherId {
-        &self.subject.publisher
+        &self.entry_key.publisher
     }
 
     pub fn product_key(&self) -> Option<&ProductKey> {

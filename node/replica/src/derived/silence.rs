@@ -31,8 +31,8 @@ impl Silence {
         format!("silence/{publisher}")
     }
 
-    pub fn read(reader: &StoreReader, publisher: &PublisherId) -> Result<Option<Self>, ReadError> {
-        let bytes = reader.peer_state(&Self::key(publisher))?;
+    pub fn read(db: &StoreReader, publisher: &PublisherId) -> Result<Option<Self>, ReadError> {
+        let bytes = db.peer_state(&Self::key(publisher))?;
         Ok(bytes.and_then(|bytes| serde_json::from_slice(&bytes).ok()))
     }
 }

@@ -41,7 +41,7 @@ impl<'a> Solutions<'a> {
     pub fn is_visible(self, row: &Row) -> bool {
         // No blocked publisher is a member, so only the entry itself can be blocked.
         self.snapshot.membership.is_member_or_own(row.publisher())
-            && !self.snapshot.membership.blocks_entry(&row.subject)
+            && !self.snapshot.membership.blocks_entry(&row.entry_key)
     }
 
     /// Returns the [listed](Self::listed) rows that have `key`.
@@ -64,7 +64,9 @@ impl<'a> Solutions<'a> {
         rows.filter(move |row| match row.product_key() {
             Some(key) if row.mirror.is_some() => {
                 let mirrors = chosen.entry(key).or_insert_with(|| self.shown_mirrors(key));
-                mirrors.iter().any(|mirror| mirror.subject == row.subject)
+                mirrors
+                    .iter()
+                    .any(|mirror| mirror.entry_key == row.entry_key)
             }
             _ => self.is_visible(row),
         })
@@ -124,10 +126,10 @@ impl<'a> Solutions<'a> {
     }
 
     /// Like [`Self::of_row`], but the entry need not exist.
-    pub fn of_entry(self, subject: &EntryKey) -> Solution<'a> {
-        match self.snapshot.derived.model.row(subject) {
+    pub fn of_entry(self, entry_key: &EntryKey) -> Solution<'a> {
+        match self.snapshot.derived.model.row(entry_key) {
             Some(row) => self.of_row(row),
-            None => self.entry(subject.clone()),
+            None => self.entry(entry_key.clone()),
         }
     }
 
@@ -135,7 +137,7 @@ impl<'a> Solutions<'a> {
     pub fn of_row(self, row: &'a Row) -> Solution<'a> {
         match row.product_key() {
             Some(key) if row.mirror.is_some() => self.product(key),
-            _ => self.entry(row.subject.clone()),
+            _ => self.entry(row.entry_key.clone()),
         }
     }
 
@@ -152,7 +154,7 @@ impl<'a> Solutions<'a> {
     }
 
     /// Returns what `row` is a statement about: what an adoption adopts, or else [`Self::of_row`].
-    pub fn subject_of(self, row: &'a Row) -> Solution<'a> {
+    pub fn entry_key_of(self, row: &'a Row) -> Solution<'a> {
         if let Some(key) = row.product_key() {
             return self.product(key);
         }
@@ -168,9 +170,9 @@ impl<'a> Solutions<'a> {
         self.solution(SolutionId::Product(key), rows)
     }
 
-    fn entry(self, subject: EntryKey) -> Solution<'a> {
-        let rows = self.snapshot.derived.model.referring_to(&subject);
-        self.solution(SolutionId::Entry(subject), rows)
+    fn entry(self, entry_key: EntryKey) -> Solution<'a> {
+        let rows = self.snapshot.derived.model.referring_to(&entry_key);
+        self.solution(SolutionId::Entry(entry_key), rows)
     }
 
     const fn solution(self, id: SolutionId<'a>, rows: RowList<'a>) -> Solution<'a> {
@@ -204,7 +206,7 @@ impl<'a> Solution<'a> {
         let all = self.all;
         let (own, mirrors) = match &self.id {
             SolutionId::Product(key) => (None, all.shown_mirrors(key)),
-            SolutionId::Entry(subject) => (all.snapshot.derived.model.row(subject), Vec::new()),
+            SolutionId::Entry(entry_key) => (all.snapshot.derived.model.row(entry_key), Vec::new()),
         };
         // An entry that has become a mirror must not bring its users to the product.
         let own = own.filter(|row| row.product.is_none() && all.is_visible(row));
@@ -277,7 +279,7 @@ impl<'a> Solution<'a> {
             .collect();
 
         let derived = &self.all.snapshot.derived;
-        let adopted = |one: &Use<'a>| derived.adopted_by(one.row).unwrap_or(&one.row.subject);
+        let adopted = |one: &Use<'a>| derived.adopted_by(one.row).unwrap_or(&one.row.entry_key);
         uses.sort_by_cached_key(|one| {
             let ags = one.known.identity.ags();
             (ags, one.row.publisher(), adopted(one), one.recency())
@@ -313,10 +315,10 @@ impl<'a> Solution<'a> {
 
     /// Whether `known` is the publisher of the entry. No member is the maker of a product.
     pub fn is_made_by(&self, known: &KnownPublisher) -> bool {
-        let SolutionId::Entry(subject) = &self.id else {
+        let SolutionId::Entry(entry_key) = &self.id else {
             return false;
         };
-        subject.publisher == known.identity.publisher()
+        entry_key.publisher == known.identity.publisher()
     }
 }
 

@@ -15,7 +15,8 @@ use kreisnetz_identity::{PublisherId, Timestamp, Verified};
 
 use super::resolver::Resolver;
 use super::{
-    Adoption, Holdings, KnownPublisher, MembershipView, ReadModel, Recall, Recalls, Row, Vouches,
+    Adoption, KnownPublisher, LocalReleases, MembershipView, ReadModel, Recall, Recalls, Row,
+    Vouches,
 };
 
 /// Age at which a catalog counts as stale. Active members re-sign theirs weekly.
@@ -41,7 +42,7 @@ pub struct Derived {
     pub recalls: Recalls,
     /// The releases that this home has saved or uses. They are loaded from a file rather
     /// than derived from the store.
-    pub holdings: Arc<Holdings>,
+    pub local_releases: Arc<LocalReleases>,
     pub vouches: Vouches,
     /// The entries that can only be read by a newer version of this program.
     pub unsupported: BTreeSet<EntryKey>,
@@ -102,9 +103,9 @@ impl Derived {
             .filter(|newest| now.since(*newest) > STALE_AFTER_SECONDS)
     }
 
-    /// Replaces or removes the row of `subject`.
-    pub(super) fn set_row(&mut self, subject: &EntryKey, row: Option<Row>) {
-        self.model.remove(subject);
+    /// Replaces or removes the row of `entry_key`.
+    pub(super) fn set_row(&mut self, entry_key: &EntryKey, row: Option<Row>) {
+        self.model.remove(entry_key);
         if let Some(row) = row {
             let targets = row.about.iter().map(|named| self.resolve(named)).collect();
             self.model.insert(row, targets);
@@ -123,8 +124,8 @@ impl Derived {
         self.resolver().resolve(reference)
     }
 
-    /// Returns `subject` under its publisher's current identity.
-    pub fn resolve_subject(&self, EntryKey { publisher, slug }: &EntryKey) -> EntryKey {
+    /// Returns `entry_key` under its publisher's current identity.
+    pub fn current_key(&self, EntryKey { publisher, slug }: &EntryKey) -> EntryKey {
         EntryKey::new(
             self.resolver().current_identity(*publisher, None),
             slug.clone(),
@@ -181,12 +182,12 @@ impl Derived {
         rows.filter_map(|row| self.adopted_by(row).zip(row.adoption.as_deref()))
     }
 
-    /// Returns each publisher's latest adoption of the entry `subject`.
-    pub fn adoptions_of(&self, subject: &EntryKey) -> Vec<&Adoption> {
-        let referring = self.model.referring_to(subject).iter();
+    /// Returns each publisher's latest adoption of the entry `entry_key`.
+    pub fn adoptions_of(&self, entry_key: &EntryKey) -> Vec<&Adoption> {
+        let referring = self.model.referring_to(entry_key).iter();
         let adoptions = referring
-            .chain(self.model.row(subject))
-            .filter(|row| self.adopted_by(row) == Some(subject))
+            .chain(self.model.row(entry_key))
+            .filter(|row| self.adopted_by(row) == Some(entry_key))
             .filter_map(|row| row.adoption.as_deref());
 
         let mut newest: BTreeMap<PublisherId, &Adoption> = BTreeMap::new();
@@ -202,22 +203,22 @@ impl Derived {
     /// Whether a recall in force covers `release` of an entry. An unknown release counts as covered.
     pub fn is_recalled(
         &self,
-        subject: &EntryKey,
+        entry_key: &EntryKey,
         release: &Release,
         membership: &MembershipView,
     ) -> bool {
-        self.recalls_of(subject, membership)
+        self.recalls_of(entry_key, membership)
             .any(|recall| recall.covers(release))
     }
 
-    /// Returns the recalls of `subject`, including lifted ones.
+    /// Returns the recalls of `entry_key`, including lifted ones.
     pub fn recalls_of<'a>(
         &'a self,
-        subject: &EntryKey,
+        entry_key: &EntryKey,
         membership: &'a MembershipView,
     ) -> impl Iterator<Item = &'a Recall> + use<'a> {
-        let publisher = subject.publisher;
-        let recalls = self.recalls.for_subject(subject);
+        let publisher = entry_key.publisher;
+        let recalls = self.recalls.for_entry_key(entry_key);
         recalls.iter().map(Arc::as_ref).filter(move |recall| {
             let entry = &recall.entry;
             !membership.blocks(entry)
@@ -226,14 +227,14 @@ impl Derived {
     }
 }
 
-/// Returns our adoption of `subject`, unless it has ended.
+/// Returns our adoption of `entry_key`, unless it has ended.
 pub fn in_use<'d>(
     derived: &'d Derived,
     own: PublisherId,
-    subject: &EntryKey,
+    entry_key: &EntryKey,
 ) -> Option<&'d Adoption> {
     derived
-        .adoptions_of(subject)
+        .adoptions_of(entry_key)
         .into_iter()
         .find(|adoption| adoption.adopter == own && adoption.stage != Stage::Ended)
 }

@@ -132,11 +132,11 @@ impl Snapshot {
             let exact = query
                 .parse()
                 .ok()
-                .and_then(|slug| self.reader.leaf(publisher, &slug).ok()?);
+                .and_then(|slug| self.db.leaf(publisher, &slug).ok()?);
             return exact.into_iter().collect();
         }
 
-        let similar = self.reader.leaves_matching(publisher, |slug| {
+        let similar = self.db.leaves_matching(publisher, |slug| {
             *compared += 1;
             similarity(query, slug).is_some()
         });

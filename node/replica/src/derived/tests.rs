@@ -262,28 +262,28 @@ fn saved_rows_are_used() {
         content[name] = b'c';
     }
     cache::write(&node.home(), &postcard::from_bytes(&content).unwrap());
-    let subject = EntryKey::new(node.world.id(UELZEN), slug("cession"));
-    assert!(node.cached().model.row(&subject).is_some());
+    let entry_key = EntryKey::new(node.world.id(UELZEN), slug("cession"));
+    assert!(node.cached().model.row(&entry_key).is_some());
 }
 
 #[test]
 fn block_removes_a_saved_row() {
     let node = using_session(0);
-    let subject = EntryKey::new(node.world.id(UELZEN), slug("session"));
-    assert!(node.cached().model.row(&subject).is_some());
+    let entry_key = EntryKey::new(node.world.id(UELZEN), slug("session"));
+    assert!(node.cached().model.row(&entry_key).is_some());
 
     let reader = node
         .world
         .store
         .reader()
         .clone()
-        .with_hidden([subject.clone()].into())
+        .with_hidden([entry_key.clone()].into())
         .unwrap();
     assert!(
         derive_cached(&reader, &node.home())
             .unwrap()
             .model
-            .row(&subject)
+            .row(&entry_key)
             .is_none()
     );
 }

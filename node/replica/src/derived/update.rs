@@ -79,16 +79,16 @@ impl Statement {
 }
 
 /// Builds the derived state from the entire store.
-pub fn derive(reader: &StoreReader) -> Result<Derived, Failure> {
-    combine(scan_in_parallel(reader, &Parts::new())?, reader)
+pub fn derive(db: &StoreReader) -> Result<Derived, Failure> {
+    combine(scan_in_parallel(db, &Parts::new())?, db)
 }
 
 /// Like [`derive()`], but reads only the entries of catalogs that have changed since the last call.
 /// Every identity and head is still verified.
-pub fn derive_cached(reader: &StoreReader, home: &Home) -> Result<Derived, Failure> {
+pub fn derive_cached(db: &StoreReader, home: &Home) -> Result<Derived, Failure> {
     let content = cache::read(home).unwrap_or_default();
     let cached: Parts<'_> = postcard::from_bytes(&content).unwrap_or_default();
-    let catalogs = scan_in_parallel(reader, &cached)?;
+    let catalogs = scan_in_parallel(db, &cached)?;
 
     let is_current = catalogs.len() == cached.len()
         && catalogs
@@ -104,18 +104,18 @@ pub fn derive_cached(reader: &StoreReader, home: &Home) -> Result<Derived, Failu
             .map(|(fingerprint, part)| (*fingerprint, part.as_slice()));
         cache::write(home, &parts.collect());
     }
-    combine(catalogs, reader)
+    combine(catalogs, db)
 }
 
-fn combine(mut catalogs: Vec<ScannedCatalog>, reader: &StoreReader) -> Result<Derived, Failure> {
+fn combine(mut catalogs: Vec<ScannedCatalog>, db: &StoreReader) -> Result<Derived, Failure> {
     let id = |catalog: &ScannedCatalog| catalog.known.identity.publisher();
     let mut derived = Derived {
         publishers: catalogs
             .iter()
             .map(|catalog| (id(catalog), catalog.known.clone()))
             .collect(),
-        former: Arc::new(reader.former_members().map_err(read_failure)?),
-        omitted: Arc::new(reader.omitted_entries().map_err(read_failure)?),
+        former: Arc::new(db.former_members().map_err(read_failure)?),
+        omitted: Arc::new(db.omitted_entries().map_err(read_failure)?),
         ..Derived::default()
     };
 
@@ -137,17 +137,14 @@ fn combine(mut catalogs: Vec<ScannedCatalog>, reader: &StoreReader) -> Result<De
 
 /// Scans all publishers in parallel. Speed matters, because every command waits for this scan when
 /// the node is not running.
-fn scan_in_parallel(
-    reader: &StoreReader,
-    cached: &Parts<'_>,
-) -> Result<Vec<ScannedCatalog>, Failure> {
-    let publishers = reader.publishers().map_err(read_failure)?;
-    let former = reader.former_members().map_err(read_failure)?;
+fn scan_in_parallel(db: &StoreReader, cached: &Parts<'_>) -> Result<Vec<ScannedCatalog>, Failure> {
+    let publishers = db.publishers().map_err(read_failure)?;
+    let former = db.former_members().map_err(read_failure)?;
     let next = AtomicUsize::new(0);
     let work = || -> Result<Vec<ScannedCatalog>, Failure> {
         std::iter::from_fn(|| publishers.get(next.fetch_add(1, Ordering::Relaxed)))
             .filter_map(|publisher| {
-                scan_catalog(publisher, former.contains_key(publisher), cached, reader).transpose()
+                scan_catalog(publisher, former.contains_key(publisher), cached, db).transpose()
             })
             .collect()
     };
@@ -174,13 +171,13 @@ fn scan_catalog(
     publisher: &PublisherId,
     is_former: bool,
     cached: &Parts<'_>,
-    reader: &StoreReader,
+    db: &StoreReader,
 ) -> Result<Option<ScannedCatalog>, Failure> {
-    let Some(known) = read_publisher(publisher, reader)? else {
+    let Some(known) = read_publisher(publisher, db)? else {
         return Ok(None);
     };
     let root = known.head.as_ref().map(|head| head.root);
-    let blocked = reader.blocked_slugs(publisher).map_err(read_failure)?;
+    let blocked = db.blocked_slugs(publisher).map_err(read_failure)?;
     let fingerprint = cache::fingerprint(&(publisher, root, blocked, is_former));
 
     let statements = match cached
@@ -188,7 +185,7 @@ fn scan_catalog(
         .map(|part| postcard::from_bytes(part))
     {
         Some(Ok(statements)) => statements,
-        _ => read_statements(&known, is_former, reader)?,
+        _ => read_statements(&known, is_former, db)?,
     };
     Ok(Some(ScannedCatalog {
         known,
@@ -200,16 +197,16 @@ fn scan_catalog(
 fn read_statements(
     known: &KnownPublisher,
     is_former: bool,
-    reader: &StoreReader,
+    db: &StoreReader,
 ) -> Result<Vec<(Slug, Statement)>, Failure> {
-    let leaves = reader
+    let leaves = db
         .leaves(&known.identity.publisher())
         .map_err(read_failure)?;
 
     let mut statements = Vec::with_capacity(leaves.len());
     for (leaf, bytes) in leaves
         .iter()
-        .zip(reader.entries_of(&leaves).map_err(read_failure)?)
+        .zip(db.entries_of(&leaves).map_err(read_failure)?)
     {
         if let Some(bytes) = bytes.map_err(read_failure)? {
             statements.push((
@@ -224,17 +221,17 @@ fn read_statements(
 /// Reads and verifies a publisher's identity and head.
 fn read_publisher(
     publisher: &PublisherId,
-    reader: &StoreReader,
+    db: &StoreReader,
 ) -> Result<Option<KnownPublisher>, Failure> {
-    let Some(identity) = reader.identity(publisher).map_err(read_failure)? else {
+    let Some(identity) = db.identity(publisher).map_err(read_failure)? else {
         return Ok(None);
     };
-    let head = reader.head_with_identity(&identity).map_err(read_failure)?;
-    let conflict = reader.conflict(&identity).map_err(read_failure)?;
+    let head = db.head_with_identity(&identity).map_err(read_failure)?;
+    let conflict = db.conflict(&identity).map_err(read_failure)?;
     let epoch = head.as_ref().map(|head| head.epoch);
-    let issued = signing_times(publisher, epoch, reader)?;
+    let issued = signing_times(publisher, epoch, db)?;
 
-    let postdated = reader
+    let postdated = db
         .peer_state(&Postdated::key(publisher))
         .map_err(read_failure)?;
     let mut known = KnownPublisher {
@@ -253,11 +250,9 @@ fn read_publisher(
 fn signing_times(
     publisher: &PublisherId,
     epoch: Option<u64>,
-    reader: &StoreReader,
+    db: &StoreReader,
 ) -> Result<BTreeMap<u64, Timestamp>, Failure> {
-    let history = reader
-        .history(publisher, ISSUED_MAX)
-        .map_err(read_failure)?;
+    let history = db.history(publisher, ISSUED_MAX).map_err(read_failure)?;
     // Oldest first, so that the higher-ranked head wins if two share a sequence number.
     let issued = history
         .iter()
@@ -268,8 +263,13 @@ fn signing_times(
     Ok(issued.collect())
 }
 
-/// Updates `derived` after `subject` has changed to `statement`.
-fn apply(known: &KnownPublisher, subject: &EntryKey, statement: Statement, derived: &mut Derived) {
+/// Updates `derived` after `entry_key` has changed to `statement`.
+fn apply(
+    known: &KnownPublisher,
+    entry_key: &EntryKey,
+    statement: Statement,
+    derived: &mut Derived,
+) {
     let Statement {
         is_unsupported,
         vouch,
@@ -278,26 +278,26 @@ fn apply(known: &KnownPublisher, subject: &EntryKey, statement: Statement, deriv
     } = statement;
     let mut entry = entry.and_then(|bytes| readable(known, Entry::parse(&bytes).ok()?));
     if is_unsupported {
-        derived.unsupported.insert(subject.clone());
+        derived.unsupported.insert(entry_key.clone());
     } else {
-        derived.unsupported.remove(subject);
+        derived.unsupported.remove(entry_key);
     }
     if entry.as_ref().is_some_and(|entry| {
-        derived.former.contains_key(&subject.publisher) && !outlives_membership(entry, derived)
+        derived.former.contains_key(&entry_key.publisher) && !outlives_membership(entry, derived)
     }) {
         entry = None;
         row = None;
     }
 
-    if subject.slug.as_str() == Kind::County.name() {
-        update_county(subject.publisher, entry.as_ref(), derived);
+    if entry_key.slug.as_str() == Kind::County.name() {
+        update_county(entry_key.publisher, entry.as_ref(), derived);
     }
-    derived.vouches.set(subject, vouch.map(|vouch| *vouch));
+    derived.vouches.set(entry_key, vouch.map(|vouch| *vouch));
     derived.recalls.set(
-        subject,
-        entry.and_then(|entry| Recall::from_entry(subject.publisher, &entry)),
+        entry_key,
+        entry.and_then(|entry| Recall::from_entry(entry_key.publisher, &entry)),
     );
-    derived.set_row(subject, row.map(|row| *row));
+    derived.set_row(entry_key, row.map(|row| *row));
 }
 
 /// Of a former member, only the profile, the vouches and the recalls that concern an adopter count.
@@ -326,48 +326,48 @@ fn update_county(publisher: PublisherId, entry: Option<&Entry>, derived: &mut De
 pub(crate) fn apply_update(
     update: &VerifiedUpdate,
     derived: &mut Derived,
-    reader: &StoreReader,
+    db: &StoreReader,
 ) -> Result<(), Failure> {
     let publisher = update.head().publisher;
-    let blocked = reader.blocked_slugs(&publisher).map_err(read_failure)?;
+    let blocked = db.blocked_slugs(&publisher).map_err(read_failure)?;
     for slug in update.lost() {
         Arc::make_mut(&mut derived.omitted).insert(EntryKey::new(publisher, slug.clone()));
     }
 
     for leaf in update.changed() {
-        let subject = EntryKey::new(publisher, leaf.slug().clone());
+        let entry_key = EntryKey::new(publisher, leaf.slug().clone());
         let unblocked = if blocked.contains(leaf.slug()) {
             None
         } else {
             Some(leaf)
         };
-        update_entry(&subject, unblocked, update.entries(), derived, reader)?;
+        update_entry(&entry_key, unblocked, update.entries(), derived, db)?;
     }
     for slug in update.removed() {
-        let subject = EntryKey::new(publisher, slug.clone());
-        update_entry(&subject, None, update.entries(), derived, reader)?;
+        let entry_key = EntryKey::new(publisher, slug.clone());
+        update_entry(&entry_key, None, update.entries(), derived, db)?;
     }
     Ok(())
 }
 
-/// Updates `derived` after `subject` has changed to `leaf`. `received` has entries that need not be
+/// Updates `derived` after `entry_key` has changed to `leaf`. `received` has entries that need not be
 /// read from the store.
 pub(crate) fn update_entry(
-    subject: &EntryKey,
+    entry_key: &EntryKey,
     leaf: Option<&Leaf>,
     received: &BTreeMap<Digest, Vec<u8>>,
     derived: &mut Derived,
-    reader: &StoreReader,
+    db: &StoreReader,
 ) -> Result<(), Failure> {
-    let Some(known) = derived.publisher(&subject.publisher).cloned() else {
+    let Some(known) = derived.publisher(&entry_key.publisher).cloned() else {
         return Ok(());
     };
-    let is_former = derived.former.contains_key(&subject.publisher);
-    let statement = match leaf.zip(entry_bytes(leaf, received, reader)?) {
+    let is_former = derived.former.contains_key(&entry_key.publisher);
+    let statement = match leaf.zip(entry_bytes(leaf, received, db)?) {
         Some((leaf, bytes)) => Statement::read(&known, leaf, &bytes, is_former),
         None => Statement::default(),
     };
-    apply(&known, subject, statement, derived);
+    apply(&known, entry_key, statement, derived);
     Ok(())
 }
 
@@ -375,7 +375,7 @@ pub(crate) fn update_entry(
 fn entry_bytes<'a>(
     leaf: Option<&Leaf>,
     received: &'a BTreeMap<Digest, Vec<u8>>,
-    reader: &StoreReader,
+    db: &StoreReader,
 ) -> Result<Option<Cow<'a, [u8]>>, Failure> {
     let Some((digest, _)) = leaf.and_then(Leaf::entry) else {
         return Ok(None);
@@ -383,18 +383,18 @@ fn entry_bytes<'a>(
     if let Some(bytes) = received.get(&digest) {
         return Ok(Some(Cow::Borrowed(bytes.as_slice())));
     }
-    let stored = reader.entry(&digest).map_err(read_failure)?;
+    let stored = db.entry(&digest).map_err(read_failure)?;
     Ok(stored.map(Cow::from))
 }
 
 /// Loads an entry without its unknown and invalid fields. Returns `None` if it is unavailable.
 pub fn readable_entry(
     known: &KnownPublisher,
-    subject: &EntryKey,
-    reader: &StoreReader,
+    entry_key: &EntryKey,
+    db: &StoreReader,
 ) -> Result<Option<(Leaf, Entry)>, Failure> {
-    let Some(leaf) = reader
-        .leaf(&subject.publisher, &subject.slug)
+    let Some(leaf) = db
+        .leaf(&entry_key.publisher, &entry_key.slug)
         .map_err(read_failure)?
     else {
         return Ok(None);
@@ -402,7 +402,7 @@ pub fn readable_entry(
     let Some((digest, _)) = leaf.entry() else {
         return Ok(None);
     };
-    let Some(bytes) = reader.entry(&digest).map_err(read_failure)? else {
+    let Some(bytes) = db.entry(&digest).map_err(read_failure)? else {
         return Ok(None);
     };
     let entry = Entry::parse(&bytes)

@@ -36,8 +36,8 @@ pub fn encode(visits: &Visits) -> Vec<u8> {
 }
 
 /// Reads the record. If it is unreadable, the keepers are simply visited again.
-pub fn read(reader: &StoreReader) -> Visits {
-    let bytes = reader.peer_state(STORE_KEY).ok().flatten();
+pub fn read(db: &StoreReader) -> Visits {
+    let bytes = db.peer_state(STORE_KEY).ok().flatten();
     let list: Option<Vec<(Digest, Visit)>> =
         bytes.and_then(|bytes| kreisnetz_cbor::decode(&bytes, bytes.len()).ok());
     list.into_iter().flatten().collect()

@@ -113,7 +113,7 @@ pub(crate) struct IndexUpdater {
 
 #[derive(Debug)]
 struct Outdated {
-    subject: EntryKey,
+    entry_key: EntryKey,
     fingerprint: u64,
     /// The size of the entry, plus an allowance for its labels.
     bytes: u64,
@@ -134,7 +134,7 @@ impl Leftovers {
     /// Classifies the documents in `unwanted`, which belong to no entry that is still wanted.
     fn among(unwanted: &Contents, membership: &MembershipView) -> Self {
         let mut blocked = membership.charter.blocked_entries.iter();
-        if blocked.any(|subject| unwanted.on_disk.contains(&id_of(subject))) {
+        if blocked.any(|entry_key| unwanted.on_disk.contains(&id_of(entry_key))) {
             Self::Blocked
         } else if !unwanted.on_disk.is_empty() {
             Self::Erased
@@ -271,15 +271,15 @@ impl IndexUpdater {
         let mut skipped = HashSet::new();
         let publishers = derived.publishers.keys();
         for publisher in publishers.filter(|id| !derived.former.contains_key(id)) {
-            for leaf in snapshot.reader.leaves(publisher).map_err(read_failure)? {
-                let subject = EntryKey::new(*publisher, leaf.slug().clone());
-                if is_deleted(&subject, &leaf, membership) {
+            for leaf in snapshot.db.leaves(publisher).map_err(read_failure)? {
+                let entry_key = EntryKey::new(*publisher, leaf.slug().clone());
+                if is_deleted(&entry_key, &leaf, membership) {
                     continue;
                 }
 
-                let id = id_of(&subject);
+                let id = id_of(&entry_key);
                 contents.on_disk.remove(&id);
-                let Some(fingerprint) = fingerprint_of(&subject, &leaf) else {
+                let Some(fingerprint) = fingerprint_of(&entry_key, &leaf) else {
                     continue;
                 };
                 if contents.fingerprints.remove(&id) == Some(fingerprint) {
@@ -290,7 +290,7 @@ impl IndexUpdater {
                     skipped.insert(fingerprint);
                 } else {
                     outdated.push(Outdated {
-                        subject,
+                        entry_key,
                         fingerprint,
                         bytes: DOCUMENT_OVERHEAD_BYTES + leaf.entry().map_or(0, |(_, size)| size),
                     });
@@ -324,7 +324,7 @@ impl IndexUpdater {
 
         let taken = self.take_outdated();
         let gone = std::mem::take(&mut self.gone);
-        let replaced = taken.iter().map(|entry| id_of(&entry.subject));
+        let replaced = taken.iter().map(|entry| id_of(&entry.entry_key));
         self.writer()?.remove(replaced.chain(gone))?;
         for (index, entry) in taken.iter().enumerate() {
             if index % PROGRESS_DOCUMENTS == 0 {
@@ -364,7 +364,7 @@ impl IndexUpdater {
 
     /// Writes the document of an entry, or remembers that it has none.
     fn add_document(&mut self, outdated: &Outdated, snapshot: &Snapshot) -> Result<(), IndexError> {
-        let Some((known, entry)) = indexable_entry(&outdated.subject, snapshot)? else {
+        let Some((known, entry)) = indexable_entry(&outdated.entry_key, snapshot)? else {
             self.skipped.insert(outdated.fingerprint);
             return Ok(());
         };
@@ -465,29 +465,29 @@ fn complete(
 }
 
 /// Whether the entry is blocked or erased, so that its words must leave the index files.
-fn is_deleted(subject: &EntryKey, leaf: &Leaf, membership: &MembershipView) -> bool {
+fn is_deleted(entry_key: &EntryKey, leaf: &Leaf, membership: &MembershipView) -> bool {
     membership
         .charter
-        .blocks_entry(&subject.publisher, leaf.slug())
+        .blocks_entry(&entry_key.publisher, leaf.slug())
         || matches!(leaf.content(), Content::Withdrawn { reason } if is_deletion(reason))
 }
 
 /// Hashes the version of an entry that is indexed, or returns `None` if no document is wanted.
-fn fingerprint_of(subject: &EntryKey, leaf: &Leaf) -> Option<u64> {
+fn fingerprint_of(entry_key: &EntryKey, leaf: &Leaf) -> Option<u64> {
     let (digest, _) = leaf.entry()?;
     // A later release may understand more of the same bytes, such as a new field.
-    Some(hash((subject, digest, env!("CARGO_PKG_VERSION"))))
+    Some(hash((entry_key, digest, env!("CARGO_PKG_VERSION"))))
 }
 
 /// Returns the entry, if it should be indexed.
 fn indexable_entry<'a>(
-    subject: &EntryKey,
+    entry_key: &EntryKey,
     snapshot: &'a Snapshot,
 ) -> Result<Option<(&'a KnownPublisher, Entry)>, Failure> {
-    let Some(known) = snapshot.derived.publisher(&subject.publisher) else {
+    let Some(known) = snapshot.derived.publisher(&entry_key.publisher) else {
         return Ok(None);
     };
-    let Some((_, entry)) = readable_entry(known, subject, &snapshot.reader)? else {
+    let Some((_, entry)) = readable_entry(known, entry_key, &snapshot.db)? else {
         return Ok(None);
     };
     let is_delisted = entry.mirror().is_some_and(|mirror| mirror.is_delisted());

@@ -96,7 +96,7 @@ impl Snapshot {
             return Ok(EntryState::Blocked);
         }
         let leaf = self
-            .reader
+            .db
             .leaf(&key.publisher, &key.slug)
             .map_err(read_failure)?;
         let known = self.derived.publisher(&key.publisher);
@@ -146,7 +146,7 @@ impl Snapshot {
 
     /// Loads a revision of an entry as it was signed, if it is stored.
     pub fn revision(&self, digest: &Digest) -> Result<Option<Entry>, ReadError> {
-        let Some(bytes) = self.reader.entry(digest)? else {
+        let Some(bytes) = self.db.entry(digest)? else {
             return Ok(None);
         };
         Entry::parse(&bytes)
@@ -204,17 +204,12 @@ impl Snapshot {
 
     /// Whether local copies of an entry must be deleted, because it is erased or blocked.
     pub fn must_delete(&self, key: &EntryKey) -> Result<bool, Failure> {
-        let is_erased = crate::derived::erasure::is_erased(&self.reader, key)?;
+        let is_erased = crate::derived::erasure::is_erased(&self.db, key)?;
         if key.publisher != self.own_id() {
             return Ok(is_erased || self.membership.blocks(key));
         }
         // The county keeps its own blocked entries, and a thief may have signed its erasure. A foreign
         // head is stored together with its alarm, so the alarm is read last.
-        Ok(is_erased
-            && self
-                .reader
-                .trusted_leaves()
-                .map_err(read_failure)?
-                .is_none())
+        Ok(is_erased && self.db.trusted_leaves().map_err(read_failure)?.is_none())
     }
 }

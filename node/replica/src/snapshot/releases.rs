@@ -8,21 +8,24 @@ use kreisnetz_entries::reference::{EntryName, Reference};
 use kreisnetz_identity::PublisherId;
 
 use super::{Scope, Snapshot};
-use crate::derived::{Holding, Objection};
+use crate::derived::{LocalRelease, Objection};
 
 impl Snapshot {
     /// Returns why the release of `wanted` must not be taken: an objection to it, or an open
     /// warning about it. The code is `recalled`, `withdrawn` or `blocked`.
     pub fn refusal(
         &self,
-        subject: &EntryKey,
-        wanted: &Holding,
+        entry_key: &EntryKey,
+        wanted: &LocalRelease,
     ) -> Result<Option<Failure>, Failure> {
-        let objections = self.objections(subject, &wanted.release())?;
-        let held = self.derived.holdings.of_entry(subject, &self.derived);
+        let objections = self.objections(entry_key, &wanted.release())?;
+        let held = self
+            .derived
+            .local_releases
+            .of_entry(entry_key, &self.derived);
         let is_warned = held.iter().any(|held| held.warns_of(wanted));
 
-        let name = || self.name(subject);
+        let name = || self.name(entry_key);
         let refusal = match objections.first() {
             Some(Objection::Recall(_)) => Failure::new(
                 ErrorCode::Recalled,
@@ -49,8 +52,8 @@ impl Snapshot {
         Ok(Some(refusal))
     }
 
-    /// Returns all holdings of the entry or the publisher `name`. Both may be blocked or gone.
-    pub fn holdings_named(&self, name: &str) -> Vec<(EntryKey, Holding)> {
+    /// Returns all local releases of the entry or the publisher `name`. Both may be blocked or gone.
+    pub fn local_releases_named(&self, name: &str) -> Vec<(EntryKey, LocalRelease)> {
         let entry = Reference::qualified(name);
         let county = entry
             .as_ref()
@@ -65,24 +68,27 @@ impl Snapshot {
                 || self.derived.slug_of(id) == county
         };
         self.derived
-            .holdings
+            .local_releases
             .iter()
             .filter(|(held, _)| slug.is_none_or(|slug| *slug == held.slug))
             .filter(|(held, _)| {
-                is_named(&held.publisher) || is_named(&self.derived.resolve_subject(held).publisher)
+                is_named(&held.publisher) || is_named(&self.derived.current_key(held).publisher)
             })
-            .map(|(subject, holding)| (subject.clone(), holding.clone()))
+            .map(|(entry_key, local_release)| (entry_key.clone(), local_release.clone()))
             .collect()
     }
 
-    /// Describes `holdings`, each release once.
-    pub fn describe_holdings(&self, holdings: &[(EntryKey, Holding)]) -> Vec<HeldRelease> {
+    /// Describes `local_releases`, each release once.
+    pub fn describe_local_releases(
+        &self,
+        local_releases: &[(EntryKey, LocalRelease)],
+    ) -> Vec<HeldRelease> {
         let mut releases = Vec::new();
-        for (subject, holding) in holdings {
+        for (entry_key, local_release) in local_releases {
             let release = HeldRelease {
-                reference: self.current_name(subject),
-                version: holding.release().name().map(Into::into),
-                has_warning: holding.warning.is_some(),
+                reference: self.current_name(entry_key),
+                version: local_release.release().name().map(Into::into),
+                has_warning: local_release.warning.is_some(),
             };
             if !releases.contains(&release) {
                 releases.push(release);
@@ -92,7 +98,7 @@ impl Snapshot {
     }
 
     /// Returns the name of an entry under its county's current identity.
-    pub fn current_name(&self, subject: &EntryKey) -> EntryName {
-        self.name(&self.derived.resolve_subject(subject))
+    pub fn current_name(&self, entry_key: &EntryKey) -> EntryName {
+        self.name(&self.derived.current_key(entry_key))
     }
 }

@@ -103,7 +103,7 @@ impl Snapshot {
         let key = match reference.pin() {
             Some(_) if scope == Scope::Own => return Err(ResolveError::Pinned),
             Some(_) => named.clone(),
-            None => self.derived.resolve_subject(&named),
+            None => self.derived.current_key(&named),
         };
         Ok(Resolved {
             key,
@@ -192,7 +192,7 @@ impl Snapshot {
     /// Returns the leaf of an entry, whatever has become of it. Fails if no stored catalog has its name.
     pub fn require_leaf(&self, resolved: &Resolved) -> Result<Leaf, Failure> {
         let EntryKey { publisher, slug } = &resolved.named;
-        match self.reader.leaf(publisher, slug).map_err(read_failure)? {
+        match self.db.leaf(publisher, slug).map_err(read_failure)? {
             Some(leaf) => Ok(leaf),
             None if self.membership.is_member_or_own(publisher) => {
                 Err(self.missing_failure(resolved))
@@ -208,7 +208,7 @@ impl Snapshot {
     }
 
     fn resolve_bare(&self, slug: &Slug, scope: Scope) -> Result<EntryKey, ResolveError> {
-        if scope == Scope::Browse && self.reader.leaf(&self.own_id(), slug)?.is_none() {
+        if scope == Scope::Browse && self.db.leaf(&self.own_id(), slug)?.is_none() {
             let guess = self
                 .mirror_titled(slug.as_str())?
                 .or_else(|| self.only_entry_named(slug));
@@ -224,7 +224,7 @@ impl Snapshot {
 
     fn mirror_titled(&self, title: &str) -> Result<Option<EntryKey>, ResolveError> {
         let mirrors = self.solutions().mirrors_named(title).take(MIRRORS_MAX);
-        let mut keys: Vec<EntryKey> = mirrors.map(|row| row.subject.clone()).collect();
+        let mut keys: Vec<EntryKey> = mirrors.map(|row| row.entry_key.clone()).collect();
         if keys.len() > 1 {
             return Err(ResolveError::Ambiguous(keys));
         }
@@ -240,7 +240,7 @@ impl Snapshot {
             .filter(|row| row.has_listed_kind());
         let mut rows = self.solutions().shown(rows);
         let first = rows.next()?;
-        rows.next().is_none().then(|| first.subject.clone())
+        rows.next().is_none().then(|| first.entry_key.clone())
     }
 
     /// Explains why `text`, which names `publisher`, could not be resolved.

@@ -48,8 +48,8 @@ impl Storage {
             self.readmit()?;
         }
         self.update_former_members()?;
-        let holdings = Arc::clone(&self.derived().holdings);
-        self.save_holdings_if_possible(&holdings)?;
+        let local_releases = Arc::clone(&self.derived().local_releases);
+        self.save_local_releases_if_possible(&local_releases)?;
 
         if self.disk_space.can_write() {
             if std::mem::take(&mut self.erasure.has_changes) {
@@ -128,9 +128,9 @@ impl Storage {
         tracing::info!(event = "catalog_deleted", %publisher, reason, "a catalog was deleted");
 
         let slugs = slugs.into_iter().flatten();
-        let subjects: Vec<_> = slugs.map(|slug| EntryKey::new(*publisher, slug)).collect();
+        let entry_keys: Vec<_> = slugs.map(|slug| EntryKey::new(*publisher, slug)).collect();
         self.erasure.deleted.push(*publisher);
-        self.reload(&subjects, Some(publisher))
+        self.reload(&entry_keys, Some(publisher))
     }
 
     /// Unloads the catalogs of publishers that are no longer members, and loads those of readmitted ones.
@@ -179,21 +179,21 @@ impl Storage {
         let room = VOUCHES_MAX.saturating_sub(reloaded.len());
         reloaded.extend(readmitted.take(room));
 
-        let mut subjects = Vec::new();
+        let mut entry_keys = Vec::new();
         for publisher in before.symmetric_difference(&after) {
             let leaves = self
                 .store
                 .reader()
                 .leaves(publisher)
                 .map_err(read_failure)?;
-            subjects.extend(
+            entry_keys.extend(
                 leaves
                     .iter()
                     .map(|leaf| EntryKey::new(*publisher, leaf.slug().clone())),
             );
         }
         self.modify_derived(|derived| derived.former = Arc::new(former));
-        self.reload(&subjects, None)
+        self.reload(&entry_keys, None)
     }
 
     /// Deletes the catalogs of former members after a year, or if space is short.

@@ -20,7 +20,7 @@ use super::state::{Step, Storage, respond, respond_or_stop};
 use super::verify::verify;
 use super::{ImportOutcome, ImportPart, PublishCommand, PublishedHead};
 use crate::Snapshot;
-use crate::derived::{Holding, Holdings, MembershipView};
+use crate::derived::{LocalRelease, LocalReleases, MembershipView};
 use kreisnetz_home::charter_file::Update;
 use kreisnetz_home::disk_space::SpaceLevel;
 use kreisnetz_home::store::storage_failure;
@@ -104,9 +104,9 @@ impl StorageHandle {
         }
         let verified = {
             let _permit = self.verifying.acquire().await.map_err(|_| StorageStopped)?;
-            let reader = self.snapshots.borrow().reader.clone();
+            let db = self.snapshots.borrow().db.clone();
             let charter = Arc::clone(&self.snapshots.borrow().membership.charter);
-            spawn_blocking(move || verify(&reader, &charter, *delta).map(Box::new)).await
+            spawn_blocking(move || verify(&db, &charter, *delta).map(Box::new)).await
         };
         match verified {
             Ok(Ok(checked)) => {
@@ -262,41 +262,50 @@ impl StorageHandle {
         .await
     }
 
-    /// See [`Holdings::add`].
-    pub async fn add_holding(&self, subject: EntryKey, holding: Holding) -> Result<(), Failure> {
-        self.change_holdings(move |holdings, _| {
-            holdings.add(&subject, &holding);
+    /// See [`LocalReleases::add`].
+    pub async fn add_local_release(
+        &self,
+        entry_key: EntryKey,
+        local_release: LocalRelease,
+    ) -> Result<(), Failure> {
+        self.change_local_releases(move |local_releases, _| {
+            local_releases.add(&entry_key, &local_release);
             Ok(())
         })
         .await
     }
 
-    /// See [`Holdings::adopt`].
-    pub async fn adopt_holding(&self, subject: EntryKey, holding: Holding) -> Result<(), Failure> {
-        self.change_holdings(move |holdings, _| {
-            holdings.adopt(&subject, &holding);
+    /// See [`LocalReleases::adopt`].
+    pub async fn adopt_local_release(
+        &self,
+        entry_key: EntryKey,
+        local_release: LocalRelease,
+    ) -> Result<(), Failure> {
+        self.change_local_releases(move |local_releases, _| {
+            local_releases.adopt(&entry_key, &local_release);
             Ok(())
         })
         .await
     }
 
-    /// See [`Holdings::resolve`].
+    /// See [`LocalReleases::resolve`].
     pub async fn resolve(
         &self,
-        selected: Vec<(EntryKey, Holding)>,
+        selected: Vec<(EntryKey, LocalRelease)>,
         resolution: Resolution,
     ) -> Result<(), Failure> {
-        self.change_holdings(move |holdings, snapshot| {
-            holdings.resolve(&selected, resolution, snapshot)
+        self.change_local_releases(move |local_releases, snapshot| {
+            local_releases.resolve(&selected, resolution, snapshot)
         })
         .await
     }
 
-    async fn change_holdings(
+    async fn change_local_releases(
         &self,
-        change: impl FnOnce(&mut Holdings, &Snapshot) -> Result<(), Failure> + Send + 'static,
+        change: impl FnOnce(&mut LocalReleases, &Snapshot) -> Result<(), Failure> + Send + 'static,
     ) -> Result<(), Failure> {
-        self.write(|storage| storage.change_holdings(change)).await
+        self.write(|storage| storage.change_local_releases(change))
+            .await
     }
 
     /// Runs the daily tasks, such as recounting adopters, if the date has changed.
@@ -392,14 +401,11 @@ mod tests {
     use super::*;
 
     fn snapshots(store: &Store) -> watch::Receiver<Snapshot> {
-        let reader = store.reader().clone();
-        let charter = Arc::new(kreisnetz_catalog::Chain::unfounded(
-            reader.network(),
-            "test",
-        ));
+        let db = store.reader().clone();
+        let charter = Arc::new(kreisnetz_catalog::Chain::unfounded(db.network(), "test"));
         let own = PublisherId::from_bytes([1; 32]);
         watch::channel(Snapshot::new(
-            reader,
+            db,
             Default::default(),
             own,
             charter,

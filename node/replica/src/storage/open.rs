@@ -63,10 +63,10 @@ pub fn open_with_lag(
     let signer = read_signer(home, store.reader())?;
     let own = signer.as_ref().map_or(NOBODY, Signer::publisher);
 
-    let reader = store.reader().clone();
-    let derived = derive_cached(&reader, home)?;
-    let snapshot = Snapshot::new(reader.clone(), derived, own, charter, policy)
-        .with_holdings(home, clock.now())?;
+    let db = store.reader().clone();
+    let derived = derive_cached(&db, home)?;
+    let snapshot = Snapshot::new(db.clone(), derived, own, charter, policy)
+        .with_local_releases(home, clock.now())?;
     let admission = AdmissionTracker::new(&snapshot.membership);
 
     // Restore any missing pins. A pin can be missing after a crash between signing and pinning, or
@@ -109,7 +109,7 @@ pub fn open_with_lag(
         erasure: ErasureState::new(home),
         charter_file: home.charter(),
         home: home.clone(),
-        saved_holdings: Arc::default(),
+        saved_local_releases: Arc::default(),
         files: OpenFiles::new([home.store()]),
     };
     storage.expire_losers()?;
@@ -117,7 +117,7 @@ pub fn open_with_lag(
     storage.warn_at_start()?;
 
     let store_view = StoreView {
-        reader,
+        db,
         blobs: home.blobs().into(),
         index,
         snapshots,
@@ -130,11 +130,11 @@ pub fn open_with_lag(
 }
 
 /// Returns the signer for our catalog, or `None` on a reader.
-fn read_signer(home: &Home, reader: &StoreReader) -> Result<Option<Signer>, Failure> {
+fn read_signer(home: &Home, db: &StoreReader) -> Result<Option<Signer>, Failure> {
     if home.is_reader() {
         return Ok(None);
     }
-    let identity = store::read_own_identity(reader)?;
+    let identity = store::read_own_identity(db)?;
     Ok(Some(home.read_signer(Arc::new(identity))?))
 }
 

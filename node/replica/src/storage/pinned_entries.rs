@@ -24,7 +24,11 @@ pub fn pinned_versions(derived: &Derived, own: PublisherId) -> BTreeSet<PinnedVe
 
 fn adopted_version(derived: &Derived, adoption: &Adoption) -> Option<PinnedVersion> {
     let EntryKey { publisher, slug } = adoption.target.clone();
-    Some((publisher, slug, derived.holdings.adopted_digest(adoption)?))
+    Some((
+        publisher,
+        slug,
+        derived.local_releases.adopted_digest(adoption)?,
+    ))
 }
 
 /// Returns the references in our reports.
@@ -38,20 +42,20 @@ fn version(to: &EntryRef) -> Option<PinnedVersion> {
     Some((to.publisher(), to.slug().clone(), to.pin()?.1))
 }
 
-/// Returns the versions of `subject` that we have adopted or reported on, as `(sequence number,
+/// Returns the versions of `entry_key` that we have adopted or reported on, as `(sequence number,
 /// digest)`. An unknown version is `None`.
 pub fn referenced_versions(
     derived: &Derived,
     own: PublisherId,
-    subject: &EntryKey,
+    entry_key: &EntryKey,
 ) -> Vec<Option<(u64, Digest)>> {
     let adopted = derived
         .adoptions_by(own)
-        .filter(|(_, adoption)| adoption.target == *subject)
-        .map(|(_, adoption)| derived.holdings.version_in_use(adoption).pin);
+        .filter(|(_, adoption)| adoption.target == *entry_key)
+        .map(|(_, adoption)| derived.local_releases.version_in_use(adoption).pin);
     let named = reported_on(derived, own);
     let named =
-        named.filter(|to| to.publisher() == subject.publisher && *to.slug() == subject.slug);
+        named.filter(|to| to.publisher() == entry_key.publisher && *to.slug() == entry_key.slug);
     adopted.chain(named.map(EntryRef::pin)).collect()
 }
 

@@ -18,7 +18,7 @@ use super::open_files::OpenFiles;
 use crate::Snapshot;
 use crate::derived::Silence;
 use crate::derived::update::{apply_update, update_entry};
-use crate::derived::{Derived, Holdings, KnownPublisher, MembershipView, NOBODY, Postdated};
+use crate::derived::{Derived, KnownPublisher, LocalReleases, MembershipView, NOBODY, Postdated};
 use crate::index::backlog::Backlog;
 use crate::index::indexer::Indexer;
 use kreisnetz_home::clock::Clock;
@@ -33,8 +33,8 @@ pub struct Storage {
     pub(crate) files: OpenFiles,
     pub(crate) charter_file: std::path::PathBuf,
     pub(crate) home: kreisnetz_home::Home,
-    /// The holdings as they were last written. They lag behind while the disk is full.
-    pub(crate) saved_holdings: Arc<Holdings>,
+    /// The local releases as they were last written. They lag behind while the disk is full.
+    pub(crate) saved_local_releases: Arc<LocalReleases>,
     /// The signer for our catalog, or `None` on a reader.
     pub(crate) signer: Option<Signer>,
     /// Notifies subscribers when the state of catalog forks changes.
@@ -122,22 +122,22 @@ impl Storage {
         Ok(())
     }
 
-    /// Reads `subjects` into the derived state again, after they were deleted, unloaded or restored.
+    /// Reads `entry_keys` into the derived state again, after they were deleted, unloaded or restored.
     /// `deleted` names a publisher whose whole catalog is gone.
     pub(super) fn reload(
         &mut self,
-        subjects: &[EntryKey],
+        entry_keys: &[EntryKey],
         deleted: Option<&PublisherId>,
     ) -> Result<(), Failure> {
         let mut derived = Derived::clone(&self.derived());
         let reader = self.store.reader();
         derived.omitted = Arc::new(reader.omitted_entries().map_err(store::read_failure)?);
-        for subject in subjects {
+        for entry_key in entry_keys {
             let leaf = reader
-                .leaf(&subject.publisher, &subject.slug)
+                .leaf(&entry_key.publisher, &entry_key.slug)
                 .map_err(store::read_failure)?;
             update_entry(
-                subject,
+                entry_key,
                 leaf.as_ref(),
                 &BTreeMap::new(),
                 &mut derived,
@@ -154,12 +154,12 @@ impl Storage {
         derived.relink();
 
         self.replace_snapshot(self.snapshot_with(derived))?;
-        let publishers: BTreeSet<_> = subjects
+        let publishers: BTreeSet<_> = entry_keys
             .iter()
             .map(|EntryKey { publisher, .. }| *publisher)
             .collect();
         self.admission.update(&publishers, &self.derived());
-        self.record_changes(1 + subjects.len());
+        self.record_changes(1 + entry_keys.len());
         self.forks.send_replace(());
         Ok(())
     }

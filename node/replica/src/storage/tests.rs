@@ -100,7 +100,7 @@ impl Node {
     }
 
     fn alarm(&self) -> u64 {
-        self.view.reader.foreign_heads().unwrap().count
+        self.view.db.foreign_heads().unwrap().count
     }
 }
 
@@ -239,7 +239,7 @@ async fn future_timestamp_is_clamped_to_arrival_time() {
         node.storage.put(delta).await,
         Ok(StoreOutcome::Stored(_))
     ));
-    let restarted = crate::derived::update::derive(&node.view.reader).unwrap();
+    let restarted = crate::derived::update::derive(&node.view.db).unwrap();
     for derived in [&*node.view.derived(), &restarted] {
         let known = derived.publisher(&coesfeld.signer.publisher()).unwrap();
         assert_eq!(known.updated_at(1, None), NOW);
@@ -265,7 +265,7 @@ async fn records_conflict_when_another_publisher_forks() {
         ));
     }
     assert!(changes.has_changed().unwrap());
-    let losers = node.view.reader.losers().unwrap();
+    let losers = node.view.db.losers().unwrap();
     let ranks: Vec<_> = losers.iter().map(Ranked::rank).collect();
     assert_eq!(ranks, [loser.rank()]);
 

@@ -21,7 +21,7 @@ pub(crate) struct VerifiedCatalog {
 
 /// Verifies a delta. On failure, returns the outcome to report.
 pub(crate) fn verify(
-    reader: &StoreReader,
+    db: &StoreReader,
     charter: &Chain,
     delta: Delta,
 ) -> Result<VerifiedCatalog, Box<StoreOutcome>> {
@@ -31,8 +31,8 @@ pub(crate) fn verify(
         tracing::error!(event = "integrity_failed", %publisher, %error, "failed to read the stored catalog for verification");
         Box::new(StoreOutcome::Failed)
     };
-    let stored = reader.catalog(&publisher).map_err(unreadable)?;
-    let blocked = reader.blocked_slugs(&publisher).map_err(unreadable)?;
+    let stored = db.catalog(&publisher).map_err(unreadable)?;
+    let blocked = db.blocked_slugs(&publisher).map_err(unreadable)?;
 
     // Only the entries of the stored catalog may be left out. If any stored entry would do, a
     // publisher could find out which of its old versions this node has pinned.
@@ -43,7 +43,7 @@ pub(crate) fn verify(
     // Treat an unreadable entry as missing, so that another source is tried.
     let stored_entry = |digest: &_| {
         if current.contains(digest) {
-            reader.entry(digest).ok().flatten()
+            db.entry(digest).ok().flatten()
         } else {
             None
         }

@@ -15,7 +15,7 @@ use crate::index::IndexView;
 /// Read access to the store and everything derived from it; cheap to clone.
 #[derive(Clone, Debug)]
 pub struct StoreView {
-    pub reader: StoreReader,
+    pub db: StoreReader,
     pub blobs: Arc<Path>,
     pub index: watch::Receiver<IndexView>,
     pub(super) snapshots: watch::Receiver<Snapshot>,

@@ -3,7 +3,7 @@
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_authoring::desk::{Action, Edit, Proposal};
+use kreisnetz_authoring::editing::{Action, Edit, Proposal};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::State;
 
@@ -28,10 +28,10 @@ pub(super) fn page(editor: &Editor<'_>, slug: &str) -> Result<Outcome, Failure> 
 
 /// Publishes the change, or leads to its preview if this user may not approve it.
 pub(super) fn close(editor: &Editor<'_>, slug: &str) -> Result<Outcome, Failure> {
-    let desk = editor.desk;
+    let service = editor.service;
     let Proposal { summary, base, .. } = start(editor, slug)?;
     let id = summary.id;
-    desk.save(&Edit {
+    service.save(&Edit {
         id: id.clone(),
         action: summary.action,
         kind: summary.kind,
@@ -40,10 +40,10 @@ pub(super) fn close(editor: &Editor<'_>, slug: &str) -> Result<Outcome, Failure>
         values: [("state".to_owned(), State::Closed.value().to_owned())].into(),
     })?;
 
-    let preview = desk.preview(&id)?;
+    let preview = service.preview(&id)?;
     let href = match preview.digest {
         Some(digest) if preview.may_approve => {
-            confirmation_href(editor.ui, Done::Published, &desk.approve(&id, &digest)?)
+            confirmation_href(editor.ui, Done::Published, &service.approve(&id, &digest)?)
         }
         // The preview says who can publish it, or why there is nothing to publish.
         _ => editor.preview_href(&id, false),
@@ -53,7 +53,7 @@ pub(super) fn close(editor: &Editor<'_>, slug: &str) -> Result<Outcome, Failure>
 
 fn start(editor: &Editor<'_>, slug: &str) -> Result<Proposal, Failure> {
     let slug = slug.to_owned();
-    let proposal = editor.desk.start(&Action::Change { slug })?;
+    let proposal = editor.service.start(&Action::Change { slug })?;
     if proposal.summary.kind != Kind::Request.name() {
         return Err(ErrorCode::NotFound.into());
     }

@@ -18,7 +18,7 @@ use super::layout::is_new_asset;
 use super::references;
 use super::tasks;
 use super::wording::Wording;
-use kreisnetz_authoring::desk::Proposal;
+use kreisnetz_authoring::editing::Proposal;
 use kreisnetz_authoring::form_values::{is_multiline, is_within, next_row, parts, rows};
 
 /// Name prefix of the radio buttons for picking a search result.
@@ -169,7 +169,7 @@ impl<'a> Builder<'a> {
     pub(super) fn hidden(&self, fields: &BTreeSet<String>) -> Vec<(String, String)> {
         let values = self.proposal.values.clone().into_iter();
         values
-            .filter(|(name, _)| fields.contains(kreisnetz_authoring::desk::field_of(name)))
+            .filter(|(name, _)| fields.contains(kreisnetz_authoring::editing::field_of(name)))
             .filter(|(name, _)| !self.shown.contains(name))
             .collect()
     }

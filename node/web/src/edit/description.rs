@@ -9,7 +9,7 @@ use kreisnetz_wording::text::join_nonempty;
 
 use super::references;
 use super::wording::Wording;
-use kreisnetz_authoring::desk::Values;
+use kreisnetz_authoring::editing::Values;
 use kreisnetz_authoring::form_values::{is_multiline, is_within, parts, rows};
 
 /// Number of unchanged words that are shown on either side of a change.

@@ -6,7 +6,7 @@ use super::wording;
 use crate::exchange::Response;
 use crate::links::{Link, encode_segments};
 use crate::ui::Ui;
-use kreisnetz_authoring::desk::{Action, Desk};
+use kreisnetz_authoring::editing::{Action, ProposalService};
 
 /// The response to a request below `/edit/`.
 #[derive(Clone, Debug)]
@@ -27,13 +27,13 @@ impl Outcome {
 
 pub(super) struct Editor<'a> {
     pub(super) ui: &'a Ui<'a>,
-    pub(super) desk: &'a dyn Desk,
+    pub(super) service: &'a dyn ProposalService,
     pub(super) origin: Option<&'a str>,
 }
 
 impl Editor<'_> {
     pub(super) fn user_name(&self) -> String {
-        wording::user(self.ui, &self.desk.user().name)
+        wording::user(self.ui, &self.service.user().name)
     }
 
     /// Whether the URL asks for a short form: a new version, or an answer.

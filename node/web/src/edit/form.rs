@@ -22,7 +22,7 @@ use super::tasks;
 use super::wording::{self, Wording};
 use crate::links::Link;
 use crate::ui::Ui;
-use kreisnetz_authoring::desk::{Action, Preview, Proposal, field_of};
+use kreisnetz_authoring::editing::{Action, Preview, Proposal, field_of};
 use kreisnetz_authoring::form_values::is_within;
 
 /// A message about one input, or about the whole form if `key` is empty.
@@ -65,7 +65,7 @@ pub(super) fn blank(
     is_short: bool,
 ) -> Result<Outcome, Failure> {
     let ui = editor.ui;
-    let mut proposal = editor.desk.start(action)?;
+    let mut proposal = editor.service.start(action)?;
     let kind = writable(&proposal.summary.kind);
     let is_short = is_short && matches!(kind, Some(Kind::Asset | Kind::Offer));
 
@@ -96,8 +96,8 @@ pub(super) fn blank(
 }
 
 pub(super) fn stored(editor: &Editor<'_>, id: &str) -> Result<Outcome, Failure> {
-    let proposal = editor.desk.load(id)?;
-    if !editor.desk.user().is_author_of(&proposal.summary) {
+    let proposal = editor.service.load(id)?;
+    if !editor.service.user().is_author_of(&proposal.summary) {
         return Ok(Outcome::SeeOther(
             editor.preview_href(id, editor.is_short()),
         ));
@@ -369,7 +369,7 @@ fn pointers(editor: &Editor<'_>, proposal: &Proposal, is_recalled: bool) -> Vec<
     }
 
     if editor.subject(action).is_some() {
-        let mut open = editor.desk.list().unwrap_or_default().into_iter();
+        let mut open = editor.service.list().unwrap_or_default().into_iter();
         if let Some(other) = open.find(|other| other.action == *action) {
             pointers.push(pointer(
                 Pointer::Open,

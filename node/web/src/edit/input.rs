@@ -15,7 +15,7 @@ use super::tasks;
 use super::uploads;
 use super::wording;
 use crate::ui::Ui;
-use kreisnetz_authoring::desk::{Action, Edit, Proposal, Submission, Summary, Values, field_of};
+use kreisnetz_authoring::editing::{Action, Edit, Proposal, Submission, Summary, Values, field_of};
 use kreisnetz_authoring::form_values::{is_within, next_row, renumber};
 
 /// Maximum length of an input name, in bytes.
@@ -74,12 +74,12 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
     let is_split = button.verb == "split";
     let is_prefilled = uploads::attach(editor, form, &mut edit, is_split, &mut mistakes);
     let was_closed = if is_saved {
-        editor.desk.load(id).is_err()
+        editor.service.load(id).is_err()
     } else {
         // Saving reports any failure, and keeps what was typed.
-        editor.desk.was_closed(id).unwrap_or(false)
+        editor.service.was_closed(id).unwrap_or(false)
     };
-    let proposal = match editor.desk.save(&edit) {
+    let proposal = match editor.service.save(&edit) {
         Ok(proposal) => proposal,
         Err(failure) => return unsaved(editor, edit, &failure),
     };

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use kreisnetz_authoring::desk::field_of;
+use kreisnetz_authoring::editing::field_of;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::Presence::{Optional, Required};
 use kreisnetz_entries::schema::{self, Field, Origin, Shape};
 use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
 
-use kreisnetz_authoring::desk::Action;
+use kreisnetz_authoring::editing::Action;
 use kreisnetz_authoring::form_values::{draft_fields, field};
 
 /// The parts of tables that forms ask for one by one.

@@ -16,7 +16,7 @@ use crate::done::Done;
 use crate::links::Link;
 use crate::table::{Cell, Row, Table};
 use crate::ui::Ui;
-use kreisnetz_authoring::desk::{Action, Summary};
+use kreisnetz_authoring::editing::{Action, Summary};
 
 /// What the start page offers most prominently.
 #[derive(Label)]
@@ -72,7 +72,7 @@ pub(super) fn start(editor: &Editor<'_>) -> Result<Outcome, Failure> {
             .filter_map(|entry| published_link(ui, &entry))
             .collect(),
         tasks: main_tasks(ui, class),
-        proposals: proposal_table(editor, &editor.desk.list()?),
+        proposals: proposal_table(editor, &editor.service.list()?),
         others: other_tasks(editor),
         kinds: other_kinds(ui, class),
     };

@@ -11,7 +11,7 @@ use kreisnetz_wording::text::format_list;
 use kreisnetz_wording::text::line;
 
 use crate::ui::Ui;
-use kreisnetz_authoring::desk::{Values, field_of};
+use kreisnetz_authoring::editing::{Values, field_of};
 
 const REQUEST_MONTHS: i64 = 3;
 

@@ -21,7 +21,7 @@ use crate::links::{Link, encode_segments};
 use crate::rich_text::{self, Token};
 use crate::table::Detail;
 use crate::ui::Ui;
-use kreisnetz_authoring::desk::{
+use kreisnetz_authoring::editing::{
     Action, EntryChange, LIFETIME_DAYS, Preview, Proposal, Submission, Values,
 };
 use kreisnetz_authoring::form_values::public_fields;
@@ -56,7 +56,7 @@ struct Page<'a> {
     /// The proposal's digest, if this user can approve it now.
     digest: Option<String>,
     approve: String,
-    handover: Option<Handover>,
+    approval_request: Option<ApprovalRequest>,
     /// The URL of the form, if this user is its author.
     form: Option<String>,
     /// The URL of the input that declines the words.
@@ -64,7 +64,7 @@ struct Page<'a> {
 }
 
 /// What an author who may not sign sends to somebody who may.
-struct Handover {
+struct ApprovalRequest {
     /// The absolute URL of the preview.
     address: String,
     /// A `mailto` link for a message with that URL.
@@ -108,7 +108,7 @@ pub(super) fn decide(editor: &Editor<'_>, id: &str, form: &Submission) -> Result
     let confirmation = match input::text(form, "_op") {
         "approve" => approve(editor, id, input::text(form, "digest")),
         "discard" => editor
-            .desk
+            .service
             .discard(id)
             .map(|()| confirmation_href(ui, Done::Discarded, &[])),
         _ => return Err(Failure::from(ErrorCode::Usage)),
@@ -125,7 +125,11 @@ pub(super) fn decide(editor: &Editor<'_>, id: &str, form: &Submission) -> Result
 
 /// Publishes a proposal. Returns the URL of the page that confirms it.
 fn approve(editor: &Editor<'_>, id: &str, digest: &str) -> Result<String, Failure> {
-    let done = match editor.desk.load(id).map(|proposal| proposal.summary.action) {
+    let done = match editor
+        .service
+        .load(id)
+        .map(|proposal| proposal.summary.action)
+    {
         Ok(Action::New { .. }) => Done::Created,
         Ok(Action::Change { .. }) if editor.is_short() => Done::Released,
         Ok(Action::Use { .. }) => Done::Reported,
@@ -133,7 +137,7 @@ fn approve(editor: &Editor<'_>, id: &str, digest: &str) -> Result<String, Failur
         Ok(Action::Withdraw { .. }) => Done::Withdrawn,
         _ => Done::Published,
     };
-    let entries = editor.desk.approve(id, digest)?;
+    let entries = editor.service.approve(id, digest)?;
     Ok(confirmation_href(editor.ui, done, &entries))
 }
 
@@ -178,10 +182,10 @@ pub(super) fn page(
     refusal: Option<Refusal>,
 ) -> Result<Outcome, Failure> {
     let ui = editor.ui;
-    let user = editor.desk.user();
+    let user = editor.service.user();
     let is_short = editor.is_short();
-    let proposal = editor.desk.load(id)?;
-    let preview = editor.desk.preview(id)?;
+    let proposal = editor.service.load(id)?;
+    let preview = editor.service.preview(id)?;
     let summary = &proposal.summary;
     let is_author = user.is_author_of(summary);
 
@@ -191,9 +195,9 @@ pub(super) fn page(
         return form::page(editor, &proposal, is_short, &mistakes, 200);
     }
 
-    let (digest, handover) = match &preview.digest {
+    let (digest, approval_request) = match &preview.digest {
         Some(digest) if !needs_revision && preview.may_approve => (Some(digest.clone()), None),
-        Some(_) if !needs_revision => (None, handover(editor, &proposal)),
+        Some(_) if !needs_revision => (None, approval_request(editor, &proposal)),
         _ => (None, None),
     };
     let lead = if !needs_revision {
@@ -253,7 +257,7 @@ pub(super) fn page(
         target: editor.preview_href(id, is_short),
         digest,
         approve: ui.say(approve_label),
-        handover,
+        approval_request,
         decline: editor.form_href(id, false, &[("at", "searchable")]),
         form: is_author.then(|| editor.form_href(id, is_short, &[])),
     };
@@ -273,7 +277,7 @@ fn next_step(preview: &Preview, is_approver: bool) -> Message {
     }
 }
 
-fn handover(editor: &Editor<'_>, proposal: &Proposal) -> Option<Handover> {
+fn approval_request(editor: &Editor<'_>, proposal: &Proposal) -> Option<ApprovalRequest> {
     let ui = editor.ui;
     let href = editor.preview_href(&proposal.summary.id, editor.is_short());
     let address = format!("{}{href}", editor.origin?);
@@ -283,7 +287,7 @@ fn handover(editor: &Editor<'_>, proposal: &Proposal) -> Option<Handover> {
         "{}\r\n\r\n{address}",
         ui.say(msg!("edit-send-body"))
     ));
-    Some(Handover {
+    Some(ApprovalRequest {
         address,
         mail: format!("mailto:?subject={subject}&body={body}"),
     })
@@ -299,7 +303,8 @@ fn warnings(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<String> 
         .iter()
         .filter(|problem| problem.level == ProblemLevel::Warning);
     for problem in problems {
-        let name = kreisnetz_authoring::desk::field_of(problem.key.as_deref().unwrap_or_default());
+        let name =
+            kreisnetz_authoring::editing::field_of(problem.key.as_deref().unwrap_or_default());
         let field = fields.iter().find(|field| field.name == name);
         let label = field.map(|field| Wording { ui, form: kind }.label(name, field));
         warnings.push(join_nonempty(
@@ -461,7 +466,7 @@ fn describe_change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Ch
 fn other_values(ui: &Ui<'_>, change: &EntryChange, fields: &[Field]) -> Vec<String> {
     let mut values = plan::values(ui.language, &change.planned);
     values.retain(|value| {
-        let name = kreisnetz_authoring::desk::field_of(&value.path);
+        let name = kreisnetz_authoring::editing::field_of(&value.path);
         fields.iter().all(|field| field.name != name)
     });
     values.into_iter().map(|value| value.text).collect()

@@ -1,6 +1,6 @@
 //! The tasks that a form offers: the chosen ones, suggestions, and the whole list.
 
-use kreisnetz_authoring::desk::Values;
+use kreisnetz_authoring::editing::Values;
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_query::suggest_task;
 

@@ -2,7 +2,7 @@
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::msg;
-use kreisnetz_authoring::desk::{Action, Edit, Submission, Values};
+use kreisnetz_authoring::editing::{Action, Edit, Submission, Values};
 use kreisnetz_authoring::form_values::{is_within, next_row, renumber, rows};
 use kreisnetz_entries::vocabulary::MAIN_ROLES;
 
@@ -70,7 +70,7 @@ pub(super) fn attach(
             let role = guess_role(name, has_main);
             add_file(&mut edit.values, name, role);
             if role == MAIN && is_new_asset(&edit.action) && !edit.values.contains_key("title.de") {
-                let typed = std::mem::replace(&mut edit.values, editor.desk.suggest(name));
+                let typed = std::mem::replace(&mut edit.values, editor.service.suggest(name));
                 edit.values.extend(typed);
                 is_prefilled = true;
             }
@@ -81,7 +81,7 @@ pub(super) fn attach(
 
 /// Lists the files that the proposal already has, if some are uploads and its form shows none of those.
 pub(super) fn keep_stored(editor: &Editor<'_>, edit: &mut Edit) {
-    let Ok(stored) = editor.desk.load(&edit.id) else {
+    let Ok(stored) = editor.service.load(&edit.id) else {
         return;
     };
     let uploads: Vec<_> = stored.files.iter().filter(|file| file.is_upload).collect();
@@ -108,7 +108,7 @@ fn remove_old_edition(editor: &Editor<'_>, edit: &mut Edit, names: &[&str]) {
         .get(&format!("{row}.path"))
         .map_or("", String::as_str);
     let files = editor
-        .desk
+        .service
         .load(&edit.id)
         .map(|proposal| proposal.files)
         .unwrap_or_default();
@@ -124,15 +124,15 @@ fn remove_old_edition(editor: &Editor<'_>, edit: &mut Edit, names: &[&str]) {
 }
 
 fn propose_alone(editor: &Editor<'_>, like: &Edit, name: &str) -> Result<(), Failure> {
-    let blank = editor.desk.start(&like.action)?;
-    let mut values = editor.desk.suggest(name);
+    let blank = editor.service.start(&like.action)?;
+    let mut values = editor.service.suggest(name);
     add_file(&mut values, name, MAIN);
     let edit = Edit {
         id: blank.summary.id,
         values,
         ..like.clone()
     };
-    editor.desk.save(&edit).map(drop)
+    editor.service.save(&edit).map(drop)
 }
 
 /// Returns the names of the rows with a main file, such as `files[0]`.

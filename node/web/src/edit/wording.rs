@@ -14,7 +14,7 @@ use kreisnetz_wording::labels;
 use kreisnetz_wording::text::capitalize;
 
 use crate::ui::Ui;
-use kreisnetz_authoring::desk::{Action, OWNER, Summary};
+use kreisnetz_authoring::editing::{Action, OWNER, Summary};
 use kreisnetz_authoring::form_values::is_multiline;
 
 /// Looks up the localised labels and hints for one form.

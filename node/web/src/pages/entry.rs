@@ -58,7 +58,7 @@ struct Page<'a> {
     meta: Vec<String>,
     writing_actions: Vec<Link>,
     /// Recalling and withdrawing, which stand apart from the other actions.
-    grave_actions: Vec<Link>,
+    destructive_actions: Vec<Link>,
     reading_actions: Vec<Link>,
     description: Vec<Token>,
     readme: Option<Readme>,
@@ -199,7 +199,7 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
     let steps = steps(ui, data, download, links.first());
     let actions::OwnActions {
         editing: writing_actions,
-        destructive: grave_actions,
+        destructive: destructive_actions,
     } = actions::own(ui, data);
 
     Response::html(&Page {
@@ -213,7 +213,7 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
             .map(|author| Link::new(full_name(author), ui.publisher_href(author))),
         meta: meta(ui, data, &response.warnings),
         writing_actions,
-        grave_actions,
+        destructive_actions,
         reading_actions: actions::reading(ui, data),
         description: data
             .description

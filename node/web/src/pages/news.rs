@@ -171,7 +171,7 @@ fn action(ui: &Ui<'_>, item: &InboxItem) -> Option<Link> {
             ui.href("/edit/answer", [("ref", item.reference.as_str())]),
         ));
     }
-    if let InboxEvent::HandedOver {
+    if let InboxEvent::Superseded {
         successor,
         is_new: true,
     } = &item.event
@@ -213,7 +213,7 @@ fn details(ui: &Ui<'_>, item: &InboxItem) -> Option<Vec<Detail>> {
             "web-command-adopt",
             value = item.reference
         ))]),
-        InboxKind::HandedOver if !ui.can_edit() => Some(vec![Detail::new(
+        InboxKind::Superseded if !ui.can_edit() => Some(vec![Detail::new(
             ui.say(msg!("web-news-command")),
             [item.next.to_string()],
         )]),

@@ -1,6 +1,6 @@
 //! The forms below `/edit/`, sent as a browser would send them.
 
-use kreisnetz_authoring::desk::{Edit, Submission, Values, field_of};
+use kreisnetz_authoring::editing::{Edit, Submission, Values, field_of};
 use kreisnetz_authoring::form_values::{to_draft, to_values};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::{self, Field, Origin, SetBy, Shape};
@@ -10,7 +10,7 @@ use kreisnetz_testworld::world::UELZEN;
 use serde_json::{Value, json};
 
 use super::attack::MARKUP;
-use super::desk::{FakeDesk, ID};
+use super::fake_proposals::{FakeProposals, ID};
 use super::html::Element;
 use super::invariants;
 use super::site::{LANGUAGES, Site};
@@ -107,7 +107,7 @@ fn post(site: &Site, address: &str, typed: &[(&str, &str)]) -> (Edit, Element) {
     }
     let target = page.all(".editing form")[0].attribute("action").unwrap();
     let response = site.send(target, "de", Some(&form));
-    let edit = site.desk.as_ref().unwrap().posted.lock().unwrap().take();
+    let edit = site.service.as_ref().unwrap().posted.lock().unwrap().take();
     (edit.unwrap(), invariants::check(&response))
 }
 
@@ -123,12 +123,12 @@ fn untouched_form_changes_nothing() {
             "{kind}"
         );
 
-        site.desk = Some(FakeDesk::new(kind.name(), values.clone()));
+        site.service = Some(FakeProposals::new(kind.name(), values.clone()));
         let (edit, page) = post(&site, CHANGE, &[]);
         values.retain(|name, _| edit.fields.contains(field_of(name)));
         assert!(values.len() > 20, "{kind}");
         assert_eq!(edit.values, values, "{kind}");
-        // The desk failed, so the input must still be in the form.
+        // Saving failed, so the input must still be in the form.
         let shown = untouched(&page).into_iter();
         let shown: Values = shown
             .map(|(name, text)| (name, text.replace('\r', "")))
@@ -150,7 +150,7 @@ fn proposal_diff_includes_every_field_of_the_draft() {
     for (kind, language) in writable_kinds().zip(LANGUAGES.into_iter().cycle()) {
         let draft = full_draft(kind);
         let fields = draft.as_object().unwrap().len();
-        site.desk = Some(FakeDesk::new(kind.name(), values_of(kind, draft)));
+        site.service = Some(FakeProposals::new(kind.name(), values_of(kind, draft)));
         let page = site.page(&format!("/edit/proposals/{ID}"), language);
         assert_eq!(page.all(".differences ins").len(), fields, "{kind}");
         site.page(&format!("/edit/proposals/{ID}/form"), language);
@@ -201,7 +201,7 @@ fn removing_a_form_row_preserves_other_rows() {
     let world = World::with_kuubu();
     let mut site = Site::new(&world, 0);
     let mut draft = full_draft(Kind::Asset);
-    site.desk = Some(FakeDesk::new(
+    site.service = Some(FakeProposals::new(
         "asset",
         values_of(Kind::Asset, draft.clone()),
     ));
@@ -231,7 +231,7 @@ fn forms_ask_at_most_eight_questions_and_require_four() {
     let world = World::with_kuubu();
     let mut site = Site::new(&world, 0);
     for kind in writable_kinds() {
-        site.desk = Some(FakeDesk::new(kind.name(), Values::new()));
+        site.service = Some(FakeProposals::new(kind.name(), Values::new()));
         let blank = match kind {
             Kind::Adoption => "/edit/use?ref=uelzen/kuubu".to_owned(),
             kind => format!("/edit/new/{kind}"),
@@ -278,7 +278,7 @@ fn asset_is_a_shared_service_only_if_it_was_one() {
     for (stored, is_offered) in [("guide", false), ("service", true)] {
         let mut site = Site::new(&world, 2);
         let values = values_of(Kind::Asset, json!({ "type": stored }));
-        site.desk = Some(FakeDesk::new("asset", values));
+        site.service = Some(FakeProposals::new("asset", values));
         let page = site.page(CHANGE, "de");
         let mut options = page.all("option").into_iter();
         assert_eq!(
@@ -313,7 +313,7 @@ fn chosen_product_is_shown_by_its_name() {
     world.publish(UELZEN, vec![product("TEVIS", "Kommunix", "terminvergabe")]);
     let mut site = Site::new(&world, 2);
     let draft = json!({ "about": ["uelzen/verzeichnis-tevis"] });
-    site.desk = Some(FakeDesk::new("report", values_of(Kind::Report, draft)));
+    site.service = Some(FakeProposals::new("report", values_of(Kind::Report, draft)));
     let page = site.page(CHANGE, "de");
     assert!(page.text.contains("TEVIS"), "{}", page.text);
     assert!(!page.text.contains("Dazu wurde nichts gefunden"));

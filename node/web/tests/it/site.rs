@@ -4,12 +4,12 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use kreisnetz_api::FetchData;
-use kreisnetz_authoring::desk::Submission;
+use kreisnetz_authoring::editing::Submission;
 use kreisnetz_web::{Outcome, Request, Response, Settings};
 use serde_json::json;
 
 use super::attack::MARKUP;
-use super::desk::FakeDesk;
+use super::fake_proposals::FakeProposals;
 use super::html::Element;
 use super::invariants;
 use kreisnetz_home::config::Config;
@@ -26,7 +26,7 @@ const DOCUMENT: &str = "# Start\n\n#### Schritte\n\n1. [Hilfe](https://a.example
 pub(super) struct Site {
     catalogs: QueryView,
     home: HomeView,
-    pub(super) desk: Option<FakeDesk>,
+    pub(super) service: Option<FakeProposals>,
 }
 
 impl Site {
@@ -35,14 +35,14 @@ impl Site {
         Self {
             catalogs: world.view(days),
             home: HomeView::new(&world.home(), &Config::default()),
-            desk: None,
+            service: None,
         }
     }
 
     /// Enables the editing forms, as for a signed-in user.
     pub(super) fn with_forms(self) -> Self {
         Self {
-            desk: Some(FakeDesk::default()),
+            service: Some(FakeProposals::default()),
             ..self
         }
     }
@@ -72,7 +72,7 @@ impl Site {
             origin: None,
         };
         let settings = Settings {
-            editing: self.desk.is_some(),
+            editing: self.service.is_some(),
             ..Settings::default()
         };
         if let Some((entry, name)) = path.split_once("/read/") {
@@ -88,11 +88,11 @@ impl Site {
             return kreisnetz_web::respond_with_files(&context, &settings, &request, Ok(list))
                 .unwrap();
         }
-        let desk = match self.desk.as_ref() {
-            Some(desk) if path.starts_with("/edit") => desk,
+        let service = match self.service.as_ref() {
+            Some(service) if path.starts_with("/edit") => service,
             _ => return kreisnetz_web::respond(&context, &settings, &request).unwrap(),
         };
-        match kreisnetz_web::edit(&context, desk, &settings, &request, form) {
+        match kreisnetz_web::edit(&context, service, &settings, &request, form) {
             Ok(Outcome::Page(page)) => page,
             other => panic!("{other:?}"),
         }

@@ -17,7 +17,7 @@ use axum::response::{IntoResponse, Redirect};
 use axum::routing::{any, get};
 use bytes::Bytes;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_authoring::desk::{Rejection, Submission, User};
+use kreisnetz_authoring::editing::{Rejection, Submission, User};
 use kreisnetz_files::conversion::{Role, convert, media_type};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_web::Outcome;

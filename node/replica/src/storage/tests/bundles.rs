@@ -77,7 +77,7 @@ fn import_admits_by_vouches_in_the_bundle() {
             node.view.snapshot(),
             (!is_check).then_some(&mut store_batch),
         );
-        let reader = Importer::open(&node.view.reader, bytes.as_slice()).unwrap();
+        let reader = Importer::open(&node.view.db, bytes.as_slice()).unwrap();
         let data = importer.run(reader).unwrap();
         assert_eq!((data.catalogs.stored, data.catalogs.refused), (2, 1));
         assert_eq!(data.refused[0].reason, "not_admitted");

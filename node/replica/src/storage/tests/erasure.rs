@@ -253,11 +253,7 @@ async fn limited_number_of_readmitted_catalogs_stays_loaded() {
 }
 
 fn live_slugs(node: &Running, machine: &County) -> Vec<String> {
-    let leaves = node
-        .view
-        .reader
-        .leaves(&machine.signer.publisher())
-        .unwrap();
+    let leaves = node.view.db.leaves(&machine.signer.publisher()).unwrap();
     let live = leaves.iter().filter(|leaf| leaf.entry().is_some());
     live.map(|leaf| leaf.slug().to_string()).collect()
 }
@@ -287,7 +283,7 @@ async fn erasure_does_not_reach_another_identity() {
         county.charter = charter;
         let node = county.start(Policy::default(), NOW);
         node.storage.sweep(true).await.unwrap();
-        let catalog = node.view.reader.delta(&old.publisher(), Since::Start);
+        let catalog = node.view.db.delta(&old.publisher(), Since::Start);
         assert!(catalog.unwrap().unwrap().is_complete());
         assert_eq!(live_slugs(&node, &old), ["kuubu", "rufbus"]);
         node.stop();

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use kreisnetz_api::i18n::Family;
-use kreisnetz_authoring::desk::Action;
+use kreisnetz_authoring::editing::Action;
 use kreisnetz_authoring::form_values::public_fields;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::{Field, Shape};

@@ -9,7 +9,7 @@ use bytes::Bytes;
 use futures::channel::mpsc::{UnboundedSender, unbounded};
 use futures::{FutureExt, StreamExt};
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_authoring::desk::{Rejection, Submission, Upload};
+use kreisnetz_authoring::editing::{Rejection, Submission, Upload};
 use kreisnetz_authoring::proposals::{ReceivedFile, safe_file_name};
 use kreisnetz_home::blocking::spawn_blocking;
 use multer::{Field, Multipart};

@@ -9,7 +9,7 @@ use axum::extract::{Request, State};
 use axum::http::HeaderMap;
 use axum::middleware::{self, Next};
 use kreisnetz_api::terminal;
-use kreisnetz_authoring::desk::{Rejection, User};
+use kreisnetz_authoring::editing::{Rejection, User};
 use kreisnetz_home::config::Web;
 use tokio_util::sync::CancellationToken;
 

@@ -16,7 +16,7 @@ use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Redirect};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{AnswerSource, ApiResponse, ApiResult, EditRequest, WebData, moment_of};
-use kreisnetz_authoring::desk::{OWNER, Rejection, User};
+use kreisnetz_authoring::editing::{OWNER, Rejection, User};
 use kreisnetz_home::entropy::token;
 use subtle::ConstantTimeEq;
 use tokio::net::TcpListener;

@@ -1,11 +1,12 @@
-//! A [`Desk`] with one entry and one proposal. It records posted forms and fails to store them.
+//! A [`ProposalService`] with one entry and one proposal. It records posted forms and fails to store them.
 
 use std::sync::Mutex;
 
 use kreisnetz_api::Operation;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_authoring::desk::{
-    Action, Desk, Edit, EntryChange, FileChange, Preview, Proposal, Summary, User, Values,
+use kreisnetz_authoring::editing::{
+    Action, Edit, EntryChange, FileChange, Preview, Proposal, ProposalService, Summary, User,
+    Values,
 };
 
 use super::attack::MARKUP;
@@ -13,22 +14,22 @@ use kreisnetz_testworld::world::at;
 
 pub(super) const ID: &str = "0123456789abcdef";
 
-pub(super) struct FakeDesk {
+pub(super) struct FakeProposals {
     user: User,
     kind: &'static str,
-    /// The form values that the fake desk returns for any published entry.
+    /// The form values that the fake returns for any published entry.
     values: Values,
 
     pub(super) posted: Mutex<Option<Edit>>,
 }
 
-impl Default for FakeDesk {
+impl Default for FakeProposals {
     fn default() -> Self {
         Self::new("asset", Values::new())
     }
 }
 
-impl FakeDesk {
+impl FakeProposals {
     pub(super) fn new(kind: &'static str, values: Values) -> Self {
         let user = User {
             name: MARKUP.to_owned(),
@@ -61,7 +62,7 @@ fn read_only<T>() -> Result<T, Failure> {
     Err(Failure::internal("no storage"))
 }
 
-impl Desk for FakeDesk {
+impl ProposalService for FakeProposals {
     fn user(&self) -> &User {
         &self.user
     }

@@ -15,7 +15,7 @@ use kreisnetz_identity::Digest;
 
 use super::store::Record;
 use super::target::{Target, values_of};
-use crate::desk::{Action, EntryChange, FileChange, Preview, Values, field_of};
+use crate::editing::{Action, EntryChange, FileChange, Preview, Values, field_of};
 use crate::plan::Plan;
 use crate::planner::{Planner, invalid};
 use crate::{Announce, Authoring, PlanSources, adopt, form_values, recall, withdraw};
@@ -67,7 +67,7 @@ pub(super) fn preview(
     folder: PathBuf,
     next: Position,
 ) -> Result<(Preview, Prepared), Failure> {
-    let make_plan = order(record, target, folder)?;
+    let make_plan = planner_for(record, target, folder)?;
     let mut plan = make_plan(sources, next).map_err(with_input)?;
     let changes = entry_changes(sources, &plan)?;
 
@@ -82,7 +82,7 @@ pub(super) fn preview(
         version_in_use: set
             .versions
             .first()
-            .and_then(|version| version.holding.release().version),
+            .and_then(|version| version.local_release.release().version),
         digest: is_ready.then(|| digest.to_string()),
         profile_contact: plan.profile_contact(sources),
         contact_details: plan.contact_details(),
@@ -110,7 +110,7 @@ fn entry_changes(sources: &PlanSources, plan: &Plan) -> Result<Vec<EntryChange>,
     let set = &plan.set;
     let values = |entry: &Option<Entry>| {
         entry.as_ref().map_or_else(Values::new, |entry| {
-            let mut values = values_of(&sources.store_view.reader, entry);
+            let mut values = values_of(&sources.store_view.db, entry);
             // A form lacks the number of an edition, but it becomes public too.
             if let Some(version) = entry.content_version() {
                 values.insert("version".to_owned(), version.to_owned());
@@ -139,7 +139,7 @@ fn entry_changes(sources: &PlanSources, plan: &Plan) -> Result<Vec<EntryChange>,
 }
 
 /// Plans a proposal whose uploads are in `folder`.
-fn order(record: &Record, target: &Target, folder: PathBuf) -> Result<MakePlan, Failure> {
+fn planner_for(record: &Record, target: &Target, folder: PathBuf) -> Result<MakePlan, Failure> {
     let values = &record.values;
 
     Ok(match &record.summary.action {
@@ -151,9 +151,9 @@ fn order(record: &Record, target: &Target, folder: PathBuf) -> Result<MakePlan, 
                 despite_recall: is_ticked(values, "despite_recall"),
                 ..AdoptRequest::default()
             };
-            order_adoption(request, edited(Kind::Adoption, record, target), folder)
+            adoption_planner(request, edited(Kind::Adoption, record, target), folder)
         }
-        Action::New { .. } | Action::Change { .. } => order_edit(record, target, folder)?,
+        Action::New { .. } | Action::Change { .. } => edit_planner(record, target, folder)?,
         Action::Recall { slug } => {
             let request = RecallRequest {
                 reason: Some(required(values, "reason")?),
@@ -180,7 +180,7 @@ fn order(record: &Record, target: &Target, folder: PathBuf) -> Result<MakePlan, 
 }
 
 /// Plans an adoption whose own files are in `folder`.
-fn order_adoption(request: AdoptRequest, values: Values, folder: PathBuf) -> MakePlan {
+fn adoption_planner(request: AdoptRequest, values: Values, folder: PathBuf) -> MakePlan {
     Box::new(move |sources, next| {
         let (mut plan, _) = adopt::plan(sources, &request, &values, Some(folder.clone()), next)?;
         // The pages do not record which release the staff have downloaded.
@@ -192,7 +192,7 @@ fn order_adoption(request: AdoptRequest, values: Values, folder: PathBuf) -> Mak
 }
 
 /// Plans a new or changed entry whose uploaded files are in `folder`.
-fn order_edit(record: &Record, target: &Target, folder: PathBuf) -> Result<MakePlan, Failure> {
+fn edit_planner(record: &Record, target: &Target, folder: PathBuf) -> Result<MakePlan, Failure> {
     let kind = target.kind.parse().map_err(Failure::internal)?;
     let values = edited(kind, record, target);
     let published_slug = target.entry.as_ref().map(|entry| entry.slug().clone());

@@ -24,7 +24,7 @@ pub fn field_of(name: &str) -> &str {
 ///
 /// Every method fails with `permission_denied` if the user's role does not allow it. Methods may
 /// block.
-pub trait Desk {
+pub trait ProposalService {
     fn user(&self) -> &User;
     /// Creates an unsaved proposal, prefilled from the published entry if there is one.
     fn start(&self, action: &Action) -> Result<Proposal, Failure>;

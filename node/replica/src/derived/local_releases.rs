@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Adoption, VersionInUse};
 
-/// Maximum number of holdings of one entry.
+/// Maximum number of local releases of one entry.
 pub const HOLDINGS_MAX: usize = 16;
 /// Maximum number of causes that a warning remembers. A publisher can sign recalls without end.
 const CAUSES_MAX: usize = 5;
@@ -49,7 +49,7 @@ impl Objection {
 /// A release that this home has saved or uses. The default is an unknown release.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default)]
-pub struct Holding {
+pub struct LocalRelease {
     /// Sequence number and digest of the entry when the release was saved or adopted.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pin: Option<(u64, Digest)>,
@@ -65,7 +65,7 @@ pub struct Holding {
     pub manifest: Option<Digest>,
     /// Whether a command has saved files of the release.
     pub has_files: bool,
-    /// Whether our adoption means this release. At most one holding of an entry has the mark.
+    /// Whether our adoption means this release. At most one local release of an entry has the mark.
     pub(super) is_adopted: bool,
 }
 
@@ -79,7 +79,7 @@ pub struct OpenWarning {
     pub(super) is_about_files: bool,
 }
 
-impl Holding {
+impl LocalRelease {
     pub fn new(release: Release, manifest: Option<Digest>, pin: Option<(u64, Digest)>) -> Self {
         Self {
             pin,
@@ -92,9 +92,9 @@ impl Holding {
 
     /// Describes an adopted version with the help of the pinned entry, if that is stored. An
     /// adopter may name an earlier version than that of the entry.
-    pub fn of_version(version: VersionInUse, reader: &StoreReader) -> Result<Self, Failure> {
+    pub fn of_version(version: VersionInUse, db: &StoreReader) -> Result<Self, Failure> {
         let VersionInUse { pin, name } = version;
-        let entry = pinned_entry(pin, reader)?;
+        let entry = pinned_entry(pin, db)?;
         if let Some(entry) = &entry
             && entry.content_version() == name.as_deref()
         {
@@ -181,20 +181,23 @@ impl Holding {
     }
 }
 
-/// The holdings of each entry, the oldest first. An entry is named by the identity that signed it.
+/// The local releases of each entry, the oldest first. An entry is named by the identity that signed it.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
-pub struct Holdings(pub(super) BTreeMap<EntryKey, Vec<Holding>>);
+pub struct LocalReleases(pub(super) BTreeMap<EntryKey, Vec<LocalRelease>>);
 
-impl Holdings {
-    pub fn iter(&self) -> impl Iterator<Item = (&EntryKey, &Holding)> {
+impl LocalReleases {
+    pub fn iter(&self) -> impl Iterator<Item = (&EntryKey, &LocalRelease)> {
         let entries = self.0.iter();
-        entries.flat_map(|(subject, all)| all.iter().map(move |holding| (subject, holding)))
+        entries.flat_map(|(entry_key, all)| {
+            all.iter()
+                .map(move |local_release| (entry_key, local_release))
+        })
     }
 
-    /// Returns the holding that `adoption` means, if that is known.
-    pub fn adopted(&self, adoption: &Adoption) -> Option<&Holding> {
+    /// Returns the local release that `adoption` means, if that is known.
+    pub fn adopted(&self, adoption: &Adoption) -> Option<&LocalRelease> {
         let all = self.0.get(&adoption.target)?;
-        all.iter().find(|holding| holding.is_adopted)
+        all.iter().find(|local_release| local_release.is_adopted)
     }
 
     /// Returns the files that `adoption` keeps, if they are known. Their entry may be gone.
@@ -222,9 +225,9 @@ impl Holdings {
         self.version_in_use(adoption).pin.map(|(_, digest)| digest)
     }
 
-    /// Adds a holding, unless it is recorded already.
-    pub fn add(&mut self, subject: &EntryKey, new: &Holding) {
-        let all = self.0.entry(subject.clone()).or_default();
+    /// Adds a local release, unless it is recorded already.
+    pub fn add(&mut self, entry_key: &EntryKey, new: &LocalRelease) {
+        let all = self.0.entry(entry_key.clone()).or_default();
         if let Some(known) = all.iter_mut().find(|known| known.has_same_content(new)) {
             known.has_files |= new.has_files;
             return;
@@ -242,16 +245,16 @@ impl Holdings {
         }
     }
 
-    /// Adds a holding as the one that our adoption means. The earlier one stays until the user says
+    /// Adds a local release as the one that our adoption means. The earlier one stays until the user says
     /// that it is gone.
-    pub fn adopt(&mut self, subject: &EntryKey, new: &Holding) {
-        self.add(subject, new);
-        let all = self.0.entry(subject.clone()).or_default();
+    pub fn adopt(&mut self, entry_key: &EntryKey, new: &LocalRelease) {
+        self.add(entry_key, new);
+        let all = self.0.entry(entry_key.clone()).or_default();
         let adopted = all.iter().position(|known| known.has_same_content(new));
-        for (index, holding) in all.iter_mut().enumerate() {
-            holding.is_adopted = Some(index) == adopted;
-            if holding.is_adopted {
-                holding.pin = new.pin;
+        for (index, local_release) in all.iter_mut().enumerate() {
+            local_release.is_adopted = Some(index) == adopted;
+            if local_release.is_adopted {
+                local_release.pin = new.pin;
             }
         }
     }
@@ -260,12 +263,12 @@ impl Holdings {
 /// Loads the version of an entry that `pin` names, if it is stored.
 pub fn pinned_entry(
     pin: Option<(u64, Digest)>,
-    reader: &StoreReader,
+    db: &StoreReader,
 ) -> Result<Option<Entry>, Failure> {
     let Some((_, digest)) = pin else {
         return Ok(None);
     };
-    let bytes = reader.entry(&digest).map_err(read_failure)?;
+    let bytes = db.entry(&digest).map_err(read_failure)?;
     Ok(bytes.and_then(|bytes| Entry::parse(&bytes).ok()))
 }
 

@@ -53,7 +53,7 @@ pub(super) fn lock_after_commands(home: &Home) -> Result<HomeLock, Failure> {
 /// shutdown.
 ///
 /// The caller must hold the home lock, which keeps new readers out.
-pub(super) fn open_after_readers<T>(
+pub(super) fn open_when_free<T>(
     home: &Home,
     stop: &CancellationToken,
     open: impl Fn() -> Result<T, Failure>,

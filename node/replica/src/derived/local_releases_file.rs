@@ -8,81 +8,84 @@ use kreisnetz_entries::EntryKey;
 use kreisnetz_home::{Home, SECRET_MODE, io_failure, is_absent, read_file, replace};
 use kreisnetz_identity::Timestamp;
 
-use super::{Holding, Holdings, in_use};
+use super::{LocalRelease, LocalReleases, in_use};
 use crate::Snapshot;
 
-/// Maximum size of the file. A holding takes about 250 bytes.
+/// Maximum size of the file. A local release takes about 250 bytes.
 const FILE_BYTES_MAX: usize = 64 << 20;
 
-impl Holdings {
-    /// Loads and reviews the holdings of `home`.
+impl LocalReleases {
+    /// Loads and reviews the local releases of `home`.
     ///
     /// A damaged file is set aside, so that the node still starts and receives recalls. `status`
     /// reports it.
     pub fn load(home: &Home, snapshot: &Snapshot, now: Timestamp) -> Result<Self, Failure> {
-        let mut holdings = match read(home)? {
-            Some(holdings) => holdings,
+        let mut local_releases = match read(home)? {
+            Some(local_releases) => local_releases,
             None => Self::from_adoptions(home, snapshot)?,
         };
-        holdings.review(snapshot, now)?;
-        Ok(holdings)
+        local_releases.review(snapshot, now)?;
+        Ok(local_releases)
     }
 
     /// Replaces the file atomically and durably.
     pub(crate) fn save(&self, home: &Home) -> Result<(), Failure> {
         let entries: Vec<_> = self.0.iter().collect();
         let bytes = kreisnetz_cbor::encode(&entries);
-        replace(&home.holdings(), SECRET_MODE, &bytes)
+        replace(&home.local_releases(), SECRET_MODE, &bytes)
     }
 
-    /// Works out the holdings of a home that has no record of them.
+    /// Works out the local releases of a home that has no record of them.
     fn from_adoptions(home: &Home, snapshot: &Snapshot) -> Result<Self, Failure> {
-        let mut holdings = Self::default();
-        if holdings.add_used(snapshot)?.is_empty() {
-            return Ok(holdings);
+        let mut local_releases = Self::default();
+        if local_releases.add_used(snapshot)?.is_empty() {
+            return Ok(local_releases);
         }
 
         // After an erasure or a restore, only the blob store knows which files were adopted.
         let kept = kreisnetz_blobs::read_all(&home.blobs()).unwrap_or_default();
         for kept in kept.into_values() {
-            let subject = EntryKey::new(kept.set.publisher, kept.set.slug);
+            let entry_key = EntryKey::new(kept.set.publisher, kept.set.slug);
             if kept.retention.purpose == Purpose::Adopted
-                && let Some([holding]) = holdings.0.get_mut(&subject).map(Vec::as_mut_slice)
+                && let Some([local_release]) =
+                    local_releases.0.get_mut(&entry_key).map(Vec::as_mut_slice)
             {
-                holding.manifest.get_or_insert(kept.set.manifest);
-                holding.is_adopted = true;
+                local_release.manifest.get_or_insert(kept.set.manifest);
+                local_release.is_adopted = true;
             }
         }
 
         // Whether files were saved is not recorded, so assume it of every adoption that may have some.
         let derived = &snapshot.derived;
-        for (subject, all) in &mut holdings.0 {
+        for (entry_key, all) in &mut local_releases.0 {
             let adoption = in_use(
                 derived,
                 snapshot.membership.own,
-                &derived.resolve_subject(subject),
+                &derived.current_key(entry_key),
             );
-            for holding in all {
-                let may_have_files = holding.manifest.is_some() || holding.pin.is_none();
-                holding.has_files = adoption.is_some() && may_have_files;
+            for local_release in all {
+                let may_have_files =
+                    local_release.manifest.is_some() || local_release.pin.is_none();
+                local_release.has_files = adoption.is_some() && may_have_files;
             }
         }
-        Ok(holdings)
+        Ok(local_releases)
     }
 }
 
 /// Returns `None` if the file is missing, or was damaged and has been set aside.
-fn read(home: &Home) -> Result<Option<Holdings>, Failure> {
-    let path = &home.holdings();
+fn read(home: &Home) -> Result<Option<LocalReleases>, Failure> {
+    let path = &home.local_releases();
     let bytes = match read_file(path, FILE_BYTES_MAX as u64) {
         Err(error) if is_absent(path, &error) => return Ok(None),
         read => read.map_err(|error| io_failure(path, &error))?,
     };
-    match kreisnetz_cbor::decode::<Vec<(EntryKey, Vec<Holding>)>>(&bytes, FILE_BYTES_MAX) {
-        Ok(list) => Ok(Some(Holdings(list.into_iter().collect()))),
+    match kreisnetz_cbor::decode::<Vec<(EntryKey, Vec<LocalRelease>)>>(&bytes, FILE_BYTES_MAX) {
+        Ok(list) => Ok(Some(LocalReleases(list.into_iter().collect()))),
         Err(error) => {
             tracing::warn!(event = "holdings_damaged", path = %path.display(), %error, "the record of the saved releases is damaged");
-            fs::rename(path, home.damaged_holdings()).map_err(|error| io_failure(path, &error))?;
+            fs::rename(path, home.damaged_local_releases())
+                .map_err(|error| io_failure(path, &error))?;
             Ok(None)
         }
     }

@@ -1,0 +1,58 @@
+//! Keeps the local releases in step with the catalogs, and writes them to disk.
+
+use std::sync::Arc;
+
+use kreisnetz_api::failure::Failure;
+
+use super::Storage;
+use crate::Snapshot;
+use crate::derived::LocalReleases;
+
+impl Storage {
+    /// Makes `next` visible together with the warnings that it raises.
+    pub(super) fn replace_snapshot(&mut self, mut next: Snapshot) -> Result<(), Failure> {
+        let mut local_releases = LocalReleases::clone(&next.derived.local_releases);
+        local_releases.review(&next, self.clock.now())?;
+
+        // A full disk must not stop the node, and shows in `status`. The next sweep tries again.
+        let local_releases = Arc::new(local_releases);
+        self.save_local_releases_if_possible(&local_releases)?;
+        if local_releases != next.derived.local_releases {
+            Arc::make_mut(&mut next.derived).local_releases = local_releases;
+        }
+        self.snapshot.send_replace(next);
+        Ok(())
+    }
+
+    /// Applies a user's `change`, and makes it durable.
+    pub(super) fn change_local_releases(
+        &mut self,
+        change: impl FnOnce(&mut LocalReleases, &Snapshot) -> Result<(), Failure>,
+    ) -> Result<(), Failure> {
+        let snapshot = self.snapshot.borrow().clone();
+        let mut local_releases = LocalReleases::clone(&snapshot.derived.local_releases);
+        change(&mut local_releases, &snapshot)?;
+        local_releases.review(&snapshot, self.clock.now())?;
+
+        let local_releases = Arc::new(local_releases);
+        self.save_local_releases(&local_releases)?;
+        self.modify_derived(|derived| derived.local_releases = local_releases);
+        self.unpin_unreferenced()
+    }
+
+    pub(super) fn save_local_releases_if_possible(
+        &mut self,
+        local_releases: &Arc<LocalReleases>,
+    ) -> Result<(), Failure> {
+        if *local_releases != self.saved_local_releases && self.disk_space.can_write() {
+            self.save_local_releases(local_releases)?;
+        }
+        Ok(())
+    }
+
+    fn save_local_releases(&mut self, local_releases: &Arc<LocalReleases>) -> Result<(), Failure> {
+        local_releases.save(&self.home)?;
+        self.saved_local_releases = Arc::clone(local_releases);
+        Ok(())
+    }
+}
