@@ -17,5 +17,6 @@ mod snapshot;
 pub mod storage;
 
 pub use snapshot::{
-    EntryState, LiveEntry, ResolveError, Resolved, Scope, Snapshot, naming_failure,
+    EntryState, LiveEntry, ResolveError, Resolved, Scope, Snapshot, Solution, SolutionId,
+    Solutions, Use, naming_failure,
 };

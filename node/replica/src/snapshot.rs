@@ -1,11 +1,17 @@
 //! What a node knows at one moment.
 
 mod entry;
+mod local_releases_file;
+mod objections;
 mod releases;
 mod resolve;
+mod review;
+mod solution;
+mod suggestions;
 
 pub use entry::{EntryState, LiveEntry};
 pub use resolve::{ResolveError, Resolved, Scope, naming_failure};
+pub use solution::{Solution, SolutionId, Solutions, Use};
 
 use std::sync::Arc;
 

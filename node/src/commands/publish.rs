@@ -2,13 +2,12 @@
 //!
 //! Signed entries are public, so every writing command shows its changes and asks first.
 
-use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use kreisnetz_api::ApiResult;
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{ApiResponse, ProblemLevel, PublishData, PublishRequest, terminal};
+use kreisnetz_api::{ApiResponse, ProblemLevel, PublishData, PublishRequest};
 use kreisnetz_authoring::share::Share;
 use kreisnetz_entries::path::{SafePath, SafePathError};
 use kreisnetz_home::Home;
@@ -17,11 +16,10 @@ use self::input::Input;
 use self::questions::Answers;
 use crate::args::parse_number;
 use crate::connect::Node;
-use crate::handover::{self, Handover};
+use crate::handover::{self};
 use crate::progress::waiting;
-use crate::render::layout::{hanging, marked_line, message_line, next_hint, undo};
-use crate::render::preview;
-use crate::render::screen::{Mark, Screen};
+use crate::render::layout::{message_line, next_hint};
+use crate::render::screen::Screen;
 use crate::session::Session;
 use crate::signing::{Dialogue, Outcome, confirm_changes, sign};
 

@@ -10,7 +10,8 @@ use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task::Task;
 use kreisnetz_entries::vocabulary::{AssetType, Stage};
-use kreisnetz_replica::derived::{Key, Row, Solution, SolutionId, Solutions, Use};
+use kreisnetz_replica::derived::{Key, Row};
+use kreisnetz_replica::{Solution, SolutionId, Solutions, Use};
 use kreisnetz_search::{Match, SearchResults, Tier};
 
 use crate::QueryView;

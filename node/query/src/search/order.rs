@@ -8,7 +8,8 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::{PublisherId, Timestamp};
-use kreisnetz_replica::derived::{KnownPublisher, Row, SolutionId};
+use kreisnetz_replica::SolutionId;
+use kreisnetz_replica::derived::{KnownPublisher, Row};
 use kreisnetz_search::Tier;
 
 use super::candidates::{Candidate, UNFINISHED_FACTOR};

@@ -10,12 +10,12 @@ use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_replica::EntryState;
 use kreisnetz_replica::LiveEntry;
 use kreisnetz_replica::Scope;
+use kreisnetz_replica::{Solution, Use};
 
 use crate::solutions::costs;
 use crate::solutions::item::best_text;
 use crate::solutions::similar::distance;
 use crate::{Context, Query, QueryView};
-use kreisnetz_replica::derived::{Solution, Use};
 
 impl QueryView {
     /// Lists the adopters of an entry.

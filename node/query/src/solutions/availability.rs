@@ -2,7 +2,8 @@
 
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::{AssetType, Availability, State};
-use kreisnetz_replica::derived::{Row, Solution, Solutions};
+use kreisnetz_replica::derived::Row;
+use kreisnetz_replica::{Solution, Solutions};
 
 /// Returns `None` if `row` describes no solution.
 pub(crate) fn of_row(row: &Row) -> Option<Availability> {

@@ -20,7 +20,7 @@ use kreisnetz_entries::vocabulary::{ASSET_TYPE, Vocabulary};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_replica::LiveEntry;
 use kreisnetz_replica::Scope;
-use kreisnetz_replica::derived::Use;
+use kreisnetz_replica::Use;
 
 use crate::QueryView;
 use crate::solutions::similar::{distance, profile};

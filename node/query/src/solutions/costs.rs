@@ -4,7 +4,8 @@ use kreisnetz_api::{Costs, Figure, Price, PriceRange};
 use kreisnetz_entries::county::County;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::similarity::{Distance, Profile};
-use kreisnetz_replica::derived::{Amounts, KnownPublisher, Use};
+use kreisnetz_replica::Use;
+use kreisnetz_replica::derived::{Amounts, KnownPublisher};
 
 use crate::solutions::item::best_text;
 use crate::solutions::similar::profile;

@@ -10,12 +10,13 @@ use kreisnetz_entries::language::LangMap;
 use kreisnetz_entries::vocabulary::{AssetType, MAIN_ROLES, Stage, State};
 use kreisnetz_identity::Timestamp;
 use kreisnetz_replica::LiveEntry;
+use kreisnetz_replica::Solution;
 
 use crate::QueryView;
 use crate::solutions::availability;
 use kreisnetz_home::clock::day_of;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{Adoption, Solution};
+use kreisnetz_replica::derived::Adoption;
 
 /// Default language for titles.
 const LANGUAGE: &str = "en";

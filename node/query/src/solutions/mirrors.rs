@@ -7,7 +7,8 @@ use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_replica::LiveEntry;
 use kreisnetz_replica::Resolved;
-use kreisnetz_replica::derived::{Row, Solution};
+use kreisnetz_replica::Solution;
+use kreisnetz_replica::derived::Row;
 
 use crate::QueryView;
 

@@ -8,7 +8,8 @@ use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::{AssetType, PAPER_ROLES};
 use kreisnetz_replica::LiveEntry;
-use kreisnetz_replica::derived::{Key, Row, Solution};
+use kreisnetz_replica::Solution;
+use kreisnetz_replica::derived::{Key, Row};
 
 use crate::QueryView;
 use crate::solutions::fair_share::Shares;

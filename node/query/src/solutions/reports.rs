@@ -10,7 +10,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{ReportInfo, moment_of};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_replica::LiveEntry;
-use kreisnetz_replica::derived::Solution;
+use kreisnetz_replica::Solution;
 
 use crate::QueryView;
 use crate::solutions::fair_share;

@@ -16,7 +16,8 @@ use kreisnetz_entries::similarity::{Distance, Profile};
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::vocabulary::{AssetType, Availability, Stage, State};
 use kreisnetz_identity::{Ags, PublisherId};
-use kreisnetz_replica::derived::{Key, KnownPublisher, Row, Solution, Solutions, Use};
+use kreisnetz_replica::derived::{Key, KnownPublisher, Row};
+use kreisnetz_replica::{Solution, Solutions, Use};
 
 use crate::solutions::availability;
 use crate::solutions::fair_share::Shares;

@@ -13,7 +13,8 @@ use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::vocabulary::{AssetType, Stage, State};
 use kreisnetz_replica::LiveEntry;
-use kreisnetz_replica::derived::{Key, KnownPublisher, Row, Solution};
+use kreisnetz_replica::Solution;
+use kreisnetz_replica::derived::{Key, KnownPublisher, Row};
 use kreisnetz_search::Classifier;
 
 use crate::QueryView;

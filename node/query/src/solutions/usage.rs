@@ -8,7 +8,7 @@ use kreisnetz_entries::entry::{AssetView, Entry};
 use kreisnetz_entries::schema::licence::{self, Family};
 use kreisnetz_entries::vocabulary::{AssetType, Stage};
 use kreisnetz_replica::LiveEntry;
-use kreisnetz_replica::derived::Use;
+use kreisnetz_replica::Use;
 
 use crate::QueryView;
 use crate::solutions::costs::{price, stated};

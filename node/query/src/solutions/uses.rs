@@ -7,7 +7,8 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{UsedSolution, Uses};
 use kreisnetz_entries::vocabulary::{Availability, Stage};
 use kreisnetz_identity::PublisherId;
-use kreisnetz_replica::derived::{Row, Solution, Use};
+use kreisnetz_replica::derived::Row;
+use kreisnetz_replica::{Solution, Use};
 
 use crate::QueryView;
 use crate::solutions::availability;

@@ -54,11 +54,11 @@ pub struct LocalRelease {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pin: Option<(u64, Digest)>,
     /// The objections at the last review. Only others raise a warning.
-    pub(super) seen: BTreeSet<Objection>,
+    pub(crate) seen: BTreeSet<Objection>,
     #[serde(skip_serializing_if = "Option::is_none")]
     digest: Option<Digest>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(super) version: Option<String>,
+    pub(crate) version: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub warning: Option<OpenWarning>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -66,7 +66,7 @@ pub struct LocalRelease {
     /// Whether a command has saved files of the release.
     pub has_files: bool,
     /// Whether our adoption means this release. At most one local release of an entry has the mark.
-    pub(super) is_adopted: bool,
+    pub(crate) is_adopted: bool,
 }
 
 /// A warning that the user has not resolved yet.
@@ -76,7 +76,7 @@ pub struct OpenWarning {
     /// The objections that raised it, the latest last. They may no longer be in force.
     pub causes: Vec<Objection>,
     /// Whether a recall has meant the files, which are then refused under any name.
-    pub(super) is_about_files: bool,
+    pub(crate) is_about_files: bool,
 }
 
 impl LocalRelease {
@@ -130,12 +130,12 @@ impl LocalRelease {
         is_same_release || (warning.is_about_files && has_same_files)
     }
 
-    pub(super) fn has_same_content(&self, other: &Self) -> bool {
+    pub(crate) fn has_same_content(&self, other: &Self) -> bool {
         self.release() == other.release() && self.manifest == other.manifest
     }
 
     /// Raises a warning for each of the `objections` that is new.
-    pub(super) fn notice(&mut self, objections: BTreeSet<Objection>, now: Timestamp) {
+    pub(crate) fn notice(&mut self, objections: BTreeSet<Objection>, now: Timestamp) {
         for objection in &objections - &self.seen {
             let is_alarming = match objection {
                 // The administrator knows what she has hidden.
@@ -183,7 +183,7 @@ impl LocalRelease {
 
 /// The local releases of each entry, the oldest first. An entry is named by the identity that signed it.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
-pub struct LocalReleases(pub(super) BTreeMap<EntryKey, Vec<LocalRelease>>);
+pub struct LocalReleases(pub(crate) BTreeMap<EntryKey, Vec<LocalRelease>>);
 
 impl LocalReleases {
     pub fn iter(&self) -> impl Iterator<Item = (&EntryKey, &LocalRelease)> {

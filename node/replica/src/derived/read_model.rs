@@ -79,29 +79,29 @@ impl ReadModel {
         }
     }
 
-    pub(super) fn redirected_targets(&self, row: &Row) -> Option<&[EntryKey]> {
+    pub(crate) fn redirected_targets(&self, row: &Row) -> Option<&[EntryKey]> {
         self.redirected.get(&row.entry_key).map(AsRef::as_ref)
     }
 
-    pub(super) fn referring_to(&self, target: &EntryKey) -> RowList<'_> {
+    pub(crate) fn referring_to(&self, target: &EntryKey) -> RowList<'_> {
         self.by_target.get(target)
     }
 
-    pub(super) fn about_product(&self, key: &ProductKey) -> RowList<'_> {
+    pub(crate) fn about_product(&self, key: &ProductKey) -> RowList<'_> {
         self.by_product.get(key)
     }
 
-    pub(super) fn mirrors_of(&self, key: &ProductKey) -> RowList<'_> {
+    pub(crate) fn mirrors_of(&self, key: &ProductKey) -> RowList<'_> {
         self.mirrors.get(key)
     }
 
     /// Returns the products that have a mirror, sorted by name and vendor.
-    pub(super) fn products(&self) -> impl Iterator<Item = &ProductKey> {
+    pub(crate) fn products(&self) -> impl Iterator<Item = &ProductKey> {
         self.mirrors.0.keys().map(Arc::as_ref)
     }
 
     /// Adds `row`, whose references lead to `targets`. An earlier row must have been removed.
-    pub(super) fn insert(&mut self, mut row: Row, targets: Vec<EntryKey>) {
+    pub(crate) fn insert(&mut self, mut row: Row, targets: Vec<EntryKey>) {
         if let Some(product) = &mut row.product
             && let Some((shared, _)) = self.by_product.0.get_key_value(&product.0)
         {
@@ -122,7 +122,7 @@ impl ReadModel {
         self.rows.insert(row.entry_key.clone(), row);
     }
 
-    pub(super) fn remove(&mut self, entry_key: &EntryKey) {
+    pub(crate) fn remove(&mut self, entry_key: &EntryKey) {
         let Some(row) = self.rows.remove(entry_key) else {
             return;
         };
@@ -139,7 +139,7 @@ impl ReadModel {
     }
 
     /// Moves the rows whose references `resolve` now leads to other entries.
-    pub(super) fn redirect(&mut self, resolve: impl Fn(&EntryRef) -> EntryKey) {
+    pub(crate) fn redirect(&mut self, resolve: impl Fn(&EntryRef) -> EntryKey) {
         let mut moved = Vec::new();
         for row in self.rows.values().inspect(|_| touch(1)) {
             if row.about.is_empty() {
@@ -198,14 +198,14 @@ fn mirrored_key(row: &Row) -> Option<&Arc<ProductKey>> {
 
 /// Rows sorted by publisher and slug.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct RowList<'a>(&'a [Arc<Row>]);
+pub(crate) struct RowList<'a>(&'a [Arc<Row>]);
 
 impl<'a> RowList<'a> {
-    pub(super) const fn len(self) -> usize {
+    pub(crate) const fn len(self) -> usize {
         self.0.len()
     }
 
-    pub(super) fn iter(self) -> impl Iterator<Item = &'a Row> {
+    pub(crate) fn iter(self) -> impl Iterator<Item = &'a Row> {
         self.0.iter().map(Arc::as_ref).inspect(|_| touch(1))
     }
 }

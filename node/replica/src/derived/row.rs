@@ -48,7 +48,7 @@ pub struct Row {
     /// The entries that this one adopts, runs on or is about, as it names them.
     pub about: Box<[EntryRef]>,
     /// The outside product that this adoption or mirror names.
-    pub(super) product: Option<SharedKey>,
+    pub(crate) product: Option<SharedKey>,
     pub adoption: Option<Box<Adoption>>,
     pub mirror: Option<Box<Mirrored>>,
     funding: Box<[EntryKey]>,
@@ -58,7 +58,7 @@ pub struct Row {
 
 /// The key of a product. All its rows share one copy.
 #[derive(Debug, Deserialize, Eq, PartialEq, Serialize)]
-pub(super) struct SharedKey(#[serde(with = "super::cache::shared")] pub(super) Arc<ProductKey>);
+pub(crate) struct SharedKey(#[serde(with = "super::cache::shared")] pub(super) Arc<ProductKey>);
 
 /// What is known about an entry that was copied from a directory.
 #[derive(Debug, Deserialize, Eq, PartialEq, Serialize)]

@@ -6,7 +6,7 @@ use kreisnetz_api::{
 use kreisnetz_entries::vocabulary::Stage;
 
 use super::{county, screen, wrap_response};
-use crate::commands::{adopt, publish};
+use crate::commands::adopt;
 use crate::render::screen::Screen;
 use crate::signing;
 

@@ -10,8 +10,8 @@ use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::text::slugify;
 use kreisnetz_identity::PublisherId;
 
-use super::NamingError;
-use crate::Snapshot;
+use super::Snapshot;
+use crate::derived::NamingError;
 
 const SUGGESTIONS_MAX: usize = 5;
 /// Maximum number of fuzzy comparisons per lookup. After that, only exact matches are found.

@@ -6,9 +6,9 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::release::Release;
 
-use super::Objection;
-use super::erasure::is_erased;
-use crate::Snapshot;
+use super::Snapshot;
+use crate::derived::Objection;
+use crate::derived::erasure::is_erased;
 
 impl Snapshot {
     /// Returns all objections to `release` of the entry `entry_key`, recalls first.

@@ -8,8 +8,8 @@ use kreisnetz_entries::EntryKey;
 use kreisnetz_home::{Home, SECRET_MODE, io_failure, is_absent, read_file, replace};
 use kreisnetz_identity::Timestamp;
 
-use super::{LocalRelease, LocalReleases, in_use};
-use crate::Snapshot;
+use super::Snapshot;
+use crate::derived::{LocalRelease, LocalReleases, in_use};
 
 /// Maximum size of the file. A local release takes about 250 bytes.
 const FILE_BYTES_MAX: usize = 64 << 20;

@@ -14,9 +14,9 @@ use kreisnetz_entries::schema;
 use kreisnetz_entries::task::Task;
 use kreisnetz_entries::vocabulary::{ReportType, Stage};
 
-use super::read_model::RowList;
-use super::{Adoption, Amounts, Key, KnownPublisher, Row};
-use crate::Snapshot;
+use super::Snapshot;
+use crate::derived::read_model::RowList;
+use crate::derived::{Adoption, Amounts, Key, KnownPublisher, Row};
 
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum SolutionId<'a> {

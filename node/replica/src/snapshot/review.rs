@@ -9,8 +9,8 @@ use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::Timestamp;
 use kreisnetz_store::StoreReader;
 
-use super::{Adoption, Derived, LocalRelease, LocalReleases, Objection, pinned_entry};
-use crate::Snapshot;
+use super::Snapshot;
+use crate::derived::{Adoption, Derived, LocalRelease, LocalReleases, Objection, pinned_entry};
 
 impl LocalReleases {
     /// Returns the local releases of `entry_key` under all identities of its publisher.
