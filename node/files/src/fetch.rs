@@ -344,6 +344,13 @@ impl Assets {
             // An earlier release has supplied all files, so no arriving byte will evict anything.
             store.fit(&id).map_err(|error| room_failure(&error))?;
         }
+
+        // Peers must no longer be told that there is no room.
+        if cause.purpose().is_copy() {
+            self.lacking.send_modify(|lacking| {
+                lacking.entry(id).and_modify(|set| set.has_no_room = false);
+            });
+        }
         Ok((missing, bytes))
     }
 
@@ -362,15 +369,7 @@ impl Assets {
             Some(_) if bytes == 0 => Ok(()),
             _ => self.store.check_room(purpose, bytes),
         };
-        admitted.map_err(|error| room_failure(&error))?;
-
-        // Peers must no longer be told that there is no room.
-        if purpose.is_copy() {
-            self.lacking.send_modify(|lacking| {
-                lacking.entry(id).and_modify(|set| set.has_no_room = false);
-            });
-        }
-        Ok(())
+        admitted.map_err(|error| room_failure(&error))
     }
 
     /// Gives the holders their turns until no byte is missing. Returns those that sent valid data.
