@@ -90,10 +90,12 @@ impl Client {
         request: &impl Endpoint,
         spent: Duration,
     ) -> Result<ChunkReader, Failure> {
-        let mut expiry = Box::pin(
-            self.expiry(spent)
-                .map(|limit| unfinished(&FetchProgress::default(), limit)),
-        );
+        let mut expiry = Box::pin(self.expiry(spent).map(|limit| {
+            Failure::new(
+                ErrorCode::Timeout,
+                msg!("error-timeout-saving", seconds = %limit.as_secs()),
+            )
+        }));
         let body = tokio::select! {
             body = self.open_stream(request) => body?,
             failure = &mut expiry => return Err(failure),

@@ -305,6 +305,7 @@ error-timeout-held_by = Der Stand ist signiert und gespeichert; bisher haben ihn
 error-timeout-invitation = Kein Knoten aus der Einladung war erreichbar; nichts wurde gespeichert
 error-timeout-leave = Kein anderes Mitglied hat bestätigt, dass ihm Ihr letzter Katalog samt Dateien vorliegt. Die Schlüssel wurden deshalb nicht vernichtet
 error-timeout-private = Kein anderer Knoten hat geantwortet. Private Adressen wie { $address } werden nur angewählt, wenn network.private_ranges sie erlaubt; nichts wurde geändert
+error-timeout-saving = Die Dateien sind angekommen, aber das Speichern war nach { $seconds } s nicht abgeschlossen
 error-timeout-seconds = Keine Antwort nach { $seconds } s
 error-timeout-stuck = Der Knoten kommt nicht mehr voran
 error-timeout-sync = Kein anderer Knoten war erreichbar

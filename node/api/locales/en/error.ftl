@@ -305,6 +305,7 @@ error-timeout-held_by = it is published: the head is signed and kept; { $held_by
 error-timeout-invitation = no node of the invitation was reached; nothing was stored
 error-timeout-leave = no other member has confirmed that it holds your last catalog and its files, so the keys were kept
 error-timeout-private = no other node answered, and private addresses such as { $address } are dialled only if network.private_ranges allows them; nothing was changed
+error-timeout-saving = the files have arrived, but saving them did not finish within { $seconds } s
 error-timeout-seconds = no answer within { $seconds } s
 error-timeout-stuck = the node has stopped making progress
 error-timeout-sync = no other node could be reached
