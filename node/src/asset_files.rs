@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 
 use kreisnetz_api::endpoint::Cbor;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::i18n::{Message, Value, msg};
 use kreisnetz_api::{
     ContentRequest, FetchData, FetchProgress, FetchRequest, File, FileOrigin, ManifestRequest,
     Warning,
@@ -83,6 +83,23 @@ async fn show_download(
     };
     bar.finish(&mut session.output, fetched.is_ok());
     fetched
+}
+
+/// Says what a fetch would transfer, and from whom.
+pub(crate) fn planned_fetch(
+    files: &[File],
+    total_bytes: u64,
+    missing_bytes: u64,
+    holders: &[kreisnetz_api::Publisher],
+) -> Message {
+    let count = files.len();
+    let size = Value::size(total_bytes);
+    if missing_bytes == 0 {
+        return msg!("adopt-would-held", count, size);
+    }
+    let missing = Value::size(missing_bytes);
+    let holders = Value::list(holders.iter().map(|holder| &holder.slug));
+    msg!("adopt-would-fetch", count, size, missing, holders)
 }
 
 /// Returns what the user must know about the fetched files.

@@ -21,7 +21,8 @@ use kreisnetz_entries::entry::{Entry, EntryRef, ManifestSummary};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::reference::Pin;
-use kreisnetz_entries::vocabulary::{AssetType, STAGE, Stage};
+use kreisnetz_entries::schema::FieldName;
+use kreisnetz_entries::vocabulary::{STAGE, Stage};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::EntryState;
 use kreisnetz_replica::LiveEntry;
@@ -29,6 +30,7 @@ use kreisnetz_replica::Resolved;
 use kreisnetz_replica::Scope;
 use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::derived::{self, KnownPublisher, LocalRelease, successor_chain};
+use kreisnetz_replica::load_revision;
 use kreisnetz_store::StoreReader;
 use toml::Table;
 
@@ -77,7 +79,6 @@ pub(crate) struct AdoptionTarget {
     /// Why the version must not be taken.
     refusal: Option<Failure>,
     discontinued: bool,
-    is_document: bool,
 }
 
 /// A version of an entry, as far as it is known.
@@ -91,6 +92,7 @@ pub(crate) struct PlannedAdoption {
     earlier: Vec<HeldRelease>,
     slug: Slug,
     adoption: Entry,
+    is_document: bool,
     entry: Option<(EntryName, AdoptionTarget)>,
 }
 
@@ -133,7 +135,7 @@ impl PlannedAdoption {
             offered: None,
             digest: String::new(),
             stage,
-            is_document: false,
+            is_document: self.is_document,
             adoption_ref,
             files: Vec::new(),
             total_bytes: 0,
@@ -149,7 +151,7 @@ impl PlannedAdoption {
         };
         if let Some((reference, target)) = self.entry {
             data.reference = reference;
-            data.is_document = target.is_document;
+
             target.describe(&mut data);
         }
         data
@@ -160,6 +162,7 @@ impl AdoptionTarget {
     /// Returns what the store knows about `version`.
     fn load(
         sources: &PlanSources,
+        snapshot: &Snapshot,
         version: AdoptedVersion,
         is_public: bool,
     ) -> Result<Self, Failure> {
@@ -176,9 +179,7 @@ impl AdoptionTarget {
             name: name.clone(),
         };
         let local_release = LocalRelease::of_version(in_use, &sources.store_view.db)?;
-        let refusal = sources
-            .snapshot()
-            .refusal(&entry_key_of(&about), &local_release)?;
+        let refusal = snapshot.refusal(&entry_key_of(&about), &local_release)?;
 
         Ok(Self {
             about,
@@ -193,7 +194,6 @@ impl AdoptionTarget {
             local_release,
             refusal,
             discontinued: false,
-            is_document: false,
         })
     }
 
@@ -205,7 +205,6 @@ impl AdoptionTarget {
             self.offered_files = current.manifest();
         }
         if let Some(asset) = current.asset() {
-            self.is_document = asset.asset_type().is_some_and(AssetType::is_document);
             self.licence = asset.licence().map(str::to_owned);
             self.needs = asset
                 .requirements()
@@ -390,7 +389,7 @@ fn add(
         ));
 
         if request.update {
-            let snapshot = sources.snapshot();
+            let snapshot = &planner.snapshot;
             let mut others = snapshot.local_releases_named(name);
             others
                 .retain(|(_, held)| held.release().name() != target.local_release.release().name());
@@ -407,6 +406,7 @@ fn add(
     }
 
     Ok(PlannedAdoption {
+        is_document: planner.snapshot.adopts_document(&adoption),
         earlier,
         slug,
         adoption,
@@ -489,12 +489,7 @@ pub(crate) fn select(
     let mut defaults = Values::new();
     if before.is_none() {
         // A document needs no introduction.
-        let asset_type = snapshot
-            .derived
-            .model
-            .row(&entry_key)
-            .and_then(|row| row.asset_type);
-        let stage = if asset_type.is_some_and(AssetType::is_document) {
+        let stage = if snapshot.solutions().of_entry(&entry_key).is_document() {
             Stage::Operation
         } else {
             Stage::Interest
@@ -536,7 +531,9 @@ fn adoption_of_predecessor(
     values: &Values,
 ) -> Result<Option<Entry>, Failure> {
     let derived = &planner.snapshot.derived;
-    let wanted = values.get("stage").and_then(|label| parse_stage(label));
+    let wanted = values
+        .get(FieldName::Stage.as_str())
+        .and_then(|label| parse_stage(label));
     for (entry_key, adoption) in derived.adoptions_by(planner.snapshot.own_id()) {
         let has_other_stage = wanted.is_some_and(|stage| stage != adoption.stage);
         if adoption.names_product() || adoption.stage == Stage::Ended || has_other_stage {
@@ -639,13 +636,13 @@ fn select_version(
 
     let state = snapshot.stored_entry(&resolved.key)?;
     // An existing adoption can still be changed or ended.
-    if !matches!(state, EntryState::Live(_))
+    if !matches!(state, EntryState::Live(_) | EntryState::Damaged)
         && let Some(mut version) = existing
     {
         if let Some(pin) = reference.pin() {
             version.name = Some(pin.version().to_owned());
         }
-        return AdoptionTarget::load(sources, version, is_public);
+        return AdoptionTarget::load(sources, snapshot, version, is_public);
     }
 
     let LiveEntry { leaf, entry, .. } = snapshot.require_live(resolved, state)?;
@@ -689,7 +686,7 @@ fn select_version(
         },
     };
 
-    let mut target = AdoptionTarget::load(sources, version, is_public)?;
+    let mut target = AdoptionTarget::load(sources, snapshot, version, is_public)?;
     target.add_offer(&entry, request.lang.map(Language::tag).unwrap_or(LANGUAGE));
     Ok(target)
 }
@@ -781,5 +778,5 @@ fn load_entry(sources: &PlanSources, about: &EntryRef) -> Result<Option<Entry>, 
     let Some((_, digest)) = about.pin() else {
         return Ok(None);
     };
-    sources.snapshot().revision(&digest).map_err(read_failure)
+    load_revision(&sources.store_view.db, &digest).map_err(read_failure)
 }

@@ -18,6 +18,7 @@ use kreisnetz_entries::schema::ValidationContext;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::derived::Adoption;
+use kreisnetz_replica::load_revision;
 use kreisnetz_replica::naming_failure;
 use kreisnetz_store::StoreReader;
 
@@ -261,8 +262,7 @@ impl Copier<'_> {
         let Some((digest, _)) = leaf.entry() else {
             return Ok(None);
         };
-        let bytes = self.db.entry(&digest).map_err(read_failure)?;
-        let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
+        let entry = load_revision(self.db, &digest).map_err(read_failure)?;
         let reference = EntryRef::new(id, slug.clone(), leaf.rev(), digest);
         Ok(entry.map(|entry| (reference.with_ags(publisher.identity.ags()), entry)))
     }

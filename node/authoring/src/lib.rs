@@ -56,6 +56,7 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_query::QueryView;
 use kreisnetz_replica::Snapshot;
+use kreisnetz_replica::load_revision;
 use tokio::sync::{Mutex, watch};
 
 use kreisnetz_home::clock::Clock;
@@ -162,8 +163,7 @@ impl PlanSources {
         let Some((digest, _)) = self.leaf(slug)?.as_ref().and_then(Leaf::entry) else {
             return Ok(None);
         };
-        let bytes = self.store_view.db.entry(&digest).map_err(read_failure)?;
-        Ok(bytes.and_then(|bytes| Entry::parse(&bytes).ok()))
+        load_revision(&self.store_view.db, &digest).map_err(read_failure)
     }
 
     /// Returns our published entries of `kind`.

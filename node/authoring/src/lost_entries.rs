@@ -12,6 +12,7 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_home::{io_failure, is_absent};
 use kreisnetz_identity::Digest;
 use kreisnetz_replica::files::AssetFiles;
+use kreisnetz_replica::load_revision;
 use kreisnetz_store::StoreReader;
 
 use kreisnetz_home::store::read_failure;
@@ -36,9 +37,8 @@ pub fn save_all(home: &Home, db: &StoreReader) -> Result<Vec<Leaf>, Failure> {
         let Some((digest, _)) = leaf.entry() else {
             continue;
         };
-        let bytes = db.entry(&digest).map_err(read_failure)?;
-        let entry = bytes
-            .and_then(|bytes| Entry::parse(&bytes).ok())
+        let entry = load_revision(db, &digest)
+            .map_err(read_failure)?
             .ok_or_else(|| {
                 Failure::new(
                     ErrorCode::StoreDamaged,

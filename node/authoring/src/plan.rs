@@ -211,6 +211,10 @@ impl Plan {
                     })
                     .collect(),
                 files_held_by: None,
+                adopts_document: change
+                    .after
+                    .as_ref()
+                    .is_some_and(|after| self.snapshot.adopts_document(after)),
             }
         });
         Ok(changes.collect())

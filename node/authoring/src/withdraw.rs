@@ -8,6 +8,7 @@ use kreisnetz_api::{ApiResponse, PublishData, Warning, WithdrawRequest, choice};
 use kreisnetz_catalog::{Content, Leaf, Position, is_erasure};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::Scope;
@@ -90,11 +91,15 @@ fn select(
         }
 
         // A pattern is no reference, but may begin with our county.
-        let prefix = format!("{}/", snapshot.own()?.slug());
-        let pattern = name.strip_prefix(&prefix).unwrap_or(name);
-        let found = matching_content(&leaves, pattern);
-        if found.is_empty() {
-            let message = msg!("error-not_found-ref", ref = format!("{prefix}{pattern}"));
+        let parts = Reference::split(name);
+        let is_own = |county| {
+            snapshot
+                .resolve_publisher(county, Scope::Exact)
+                .is_ok_and(|known| known.identity.publisher() == snapshot.own_id())
+        };
+        let found = matching_content(&leaves, parts.slug);
+        if found.is_empty() || parts.version.is_some() || !parts.publisher.is_none_or(is_own) {
+            let message = msg!("error-not_found-ref", ref = name);
             return Err(Failure::new(ErrorCode::NotFound, message));
         }
         selected.extend(found);

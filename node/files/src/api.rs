@@ -130,15 +130,21 @@ impl Assets {
         })
     }
 
-    /// Lists an asset's files with their download progress. Empty if the manifest is not stored.
+    /// Lists an asset's files with their download progress. Empty if the manifest is not stored, and
+    /// `None` if it has a false checksum.
     pub async fn known_files(
         &self,
         asset: NamedAsset,
-    ) -> Result<Vec<kreisnetz_api::File>, Failure> {
-        match self.stored_manifest(&asset).await {
-            Ok((id, manifest)) => self.describe_files(id, &manifest).await,
-            Err(failure) if failure.code() == ErrorCode::FilesIncomplete => Ok(Vec::new()),
-            Err(failure) => Err(failure),
+    ) -> Result<Option<Vec<kreisnetz_api::File>>, Failure> {
+        let Some(id) = asset.files.as_ref().map(AssetFiles::id) else {
+            return Ok(Some(Vec::new()));
+        };
+        if self.store.is_valid(&id) == Some(false) {
+            return Ok(None);
+        }
+        match self.read_manifest(id).await? {
+            Some(manifest) => self.describe_files(id, &manifest).await.map(Some),
+            None => Ok(Some(Vec::new())),
         }
     }
 
@@ -206,19 +212,22 @@ impl Assets {
                 msg!("error-not_found-ref", ref = %asset.reference),
             )
         };
-        let store = self.store.clone();
         let id = asset.files.as_ref().ok_or_else(missing)?.id();
-        if store.is_valid(&id) == Some(false) {
+        if self.store.is_valid(&id) == Some(false) {
             return Err(checksum_mismatch());
         }
 
-        let manifests = self.manifests.clone();
-        let read = spawn_blocking(move || manifests.get(&store, id))
-            .await
-            .map_err(Failure::internal)?;
-        let stored = read.map_err(|error| write_failure(&error))?;
-        let manifest = stored.ok_or_else(not_stored)?;
-        Ok((id, manifest))
+        Ok((id, self.read_manifest(id).await?.ok_or_else(not_stored)?))
+    }
+
+    async fn read_manifest(&self, id: Digest) -> Result<Option<Arc<Manifest>>, Failure> {
+        self.run_blocking(move |assets| {
+            assets
+                .manifests
+                .get(&assets.store, id)
+                .map_err(|error| write_failure(&error))
+        })
+        .await
     }
 
     async fn describe_files(

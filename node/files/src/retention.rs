@@ -28,7 +28,7 @@ use kreisnetz_catalog::Leaf;
 use kreisnetz_catalog::{Rank, Ranked};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::Slug;
-use kreisnetz_entries::entry::{Entry, SanitisedEntry, Status};
+use kreisnetz_entries::entry::{SanitisedEntry, Status};
 use kreisnetz_entries::schema::{self, Schema};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_home::blocking::spawn_blocking;
@@ -37,6 +37,7 @@ use kreisnetz_identity::{Digest, PublisherId, Timestamp};
 use kreisnetz_query::FilesStatus;
 use kreisnetz_replica::derived::Derived;
 use kreisnetz_replica::files::AssetFiles;
+use kreisnetz_replica::load_revision;
 use kreisnetz_replica::storage::throttle;
 use tokio::time::{Instant, sleep};
 
@@ -528,9 +529,7 @@ impl Assets {
     }
 
     fn is_erased(&self, set: &FileSet) -> bool {
-        let membership = self.store_view.membership();
-        membership.charter.blocks_entry(&set.publisher, &set.slug)
-            || self.leaf_of(set).is_some_and(|leaf| leaf.is_erased())
+        self.store_view.snapshot().is_removed_everywhere(&set.key())
     }
 
     /// Whether the signed catalog still has the set's entry, even if it is blocked.
@@ -552,7 +551,7 @@ impl Assets {
     }
 
     fn files_of(&self, publisher: PublisherId, entry: &Digest) -> Option<AssetFiles> {
-        let entry = Entry::parse(&self.store_view.db.entry(entry).ok()??).ok()?;
+        let entry = load_revision(&self.store_view.db, entry).ok()??;
         AssetFiles::from_entry(publisher, &entry)
     }
 
@@ -615,7 +614,7 @@ impl Assets {
             .iter()
             .filter(|leaf| may_have_files(leaf.kind()))
             .filter_map(|leaf| {
-                let entry = Entry::parse(&db.entry(&leaf.entry()?.0).ok()??).ok()?;
+                let entry = load_revision(db, &leaf.entry()?.0).ok()??;
                 // Validation costs more than parsing, and few entries have files.
                 entry.manifest()?;
                 let SanitisedEntry { entry, status } = entry.read(&writer);

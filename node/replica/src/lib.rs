@@ -13,9 +13,11 @@ pub mod derived;
 pub mod files;
 pub mod index;
 pub mod network_view;
+mod revision;
 mod snapshot;
 pub mod storage;
 
+pub use revision::load_revision;
 pub use snapshot::{
     EntryState, LiveEntry, ResolveError, Resolved, Scope, Snapshot, Solution, SolutionId,
     Solutions, Use, naming_failure,

@@ -7,16 +7,14 @@ use kreisnetz_api::Update;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Value, msg, shell_quote, size};
 use kreisnetz_api::{
-    AdoptData, AdoptRequest, ApiResponse, FetchData, FetchRequest, HeldRelease, Resolution,
-    ResolveRequest, terminal,
+    AdoptData, AdoptRequest, ApiResponse, FetchData, HeldRelease, Resolution, ResolveRequest,
+    terminal,
 };
-use kreisnetz_entries::schema::FieldName;
-use kreisnetz_entries::vocabulary::{OPERATING_MODEL, STAGE, Stage};
-use kreisnetz_wording::adopters;
+use kreisnetz_entries::vocabulary::{OPERATING_MODEL, STAGE};
 use kreisnetz_wording::recalls::version_name;
 
 use crate::args::{Choice, parse_bool, parse_number};
-use crate::asset_files::{export, fetch, warnings};
+use crate::asset_files::{export, fetch, planned_fetch, warnings};
 use crate::client::Client;
 use crate::connect::Node;
 use crate::prompts::is_yes;
@@ -86,7 +84,12 @@ pub(super) async fn run(session: &mut Session<'_>, mut args: AdoptArgs) -> Resul
     sign(session, async |session, node| {
         // Afterwards, the earlier version is no longer known.
         let update = if request.update {
-            update::load(session, node, &request.reference).await
+            let preview = AdoptRequest {
+                dry_run: true,
+                ..request.clone()
+            };
+            let name = node.call(&preview).await?.data.reference;
+            update::load(session, node, &name).await
         } else {
             None
         };
@@ -103,19 +106,6 @@ struct Adoption {
 }
 
 impl Dialogue<AdoptRequest> for Adoption {
-    async fn plan(
-        &mut self,
-        _: &mut Session<'_>,
-        node: &Node,
-        request: &mut AdoptRequest,
-    ) -> ApiResult<AdoptData> {
-        let without_files = AdoptRequest {
-            no_files: true,
-            ..request.clone()
-        };
-        node.call(&without_files).await
-    }
-
     fn confirm(
         &self,
         session: &mut Session<'_>,
@@ -259,13 +249,7 @@ async fn fetch_files(
         return Ok(None);
     }
 
-    let request = FetchRequest {
-        reference: plan.reference.to_string(),
-        entry: Some(plan.digest),
-        despite_recall: adoption.despite_recall,
-        path: None,
-        dry_run: adoption.dry_run,
-    };
+    let request = plan.fetch_request(adoption);
     let fetched = fetch(session, client, &request)
         .await
         .map_err(explain_unsigned)?;
@@ -355,7 +339,7 @@ pub(super) fn render(
     {
         out += &marked_line(screen, Mark::Success, msg!("adopt-recorded", version));
     } else {
-        out += &render_publication(data, has_values, screen);
+        out += &preview::render(&data.publication, has_values, screen);
     }
 
     // With `--yes`, no preview has said so.
@@ -388,10 +372,18 @@ pub(super) fn render(
 
 /// Renders the adoption that would be signed.
 fn render_plan(data: &AdoptData, screen: &Screen) -> String {
-    let mut text = render_publication(data, true, screen);
+    let mut text = preview::render(&data.publication, true, screen);
     let is_fetched = !data.files.is_empty();
     if is_fetched {
-        text.push_str(&render_planned_files(data, screen));
+        text.push_str(&message_line(
+            screen,
+            planned_fetch(
+                &data.files,
+                data.total_bytes,
+                data.fetched_bytes,
+                &data.holders,
+            ),
+        ));
     }
 
     let mut rows = Vec::new();
@@ -432,36 +424,4 @@ fn licence_fact(data: &AdoptData, screen: &Screen) -> Option<Fact> {
         None => return None,
     };
     Some(Fact::new(screen, msg!("adopt-licence"), text))
-}
-
-fn render_planned_files(data: &AdoptData, screen: &Screen) -> String {
-    let count = data.files.len();
-    let size = Value::size(data.total_bytes);
-    if data.fetched_bytes == 0 {
-        return message_line(screen, msg!("adopt-would-held", count, size));
-    }
-
-    let missing = Value::size(data.fetched_bytes);
-    let holders = Value::list(data.holders.iter().map(|holder| &holder.slug));
-    message_line(
-        screen,
-        msg!("adopt-would-fetch", count, size, missing, holders),
-    )
-}
-
-/// Renders the change to the catalog.
-fn render_publication(data: &AdoptData, has_values: bool, screen: &Screen) -> String {
-    let mut publication = data.publication.clone();
-    let fields = publication
-        .changes
-        .iter_mut()
-        .flat_map(|change| &mut change.fields);
-    for stage in fields.filter(|field| field.field == FieldName::Stage.as_str()) {
-        for value in stage.before.iter_mut().chain(&mut stage.after) {
-            if let Some(stage) = value.as_str().and_then(Stage::from_value) {
-                *value = adopters::stage(screen.language, stage, data.is_document, None).into();
-            }
-        }
-    }
-    preview::render(&publication, has_values, screen)
 }

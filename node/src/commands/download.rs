@@ -10,10 +10,9 @@ use kreisnetz_api::{
 };
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::text::slugify;
-use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_wording::text::{join_nonempty, line};
 
-use crate::asset_files::{export, fetch, is_verified, readme, warnings};
+use crate::asset_files::{export, fetch, is_verified, planned_fetch, readme, warnings};
 use crate::client::Client;
 use crate::handover::connect_synced;
 use crate::render::layout::{command, marked_line, message_line};
@@ -84,11 +83,9 @@ struct Context {
 impl Context {
     async fn load(session: &Session<'_>, node: &Client, saved: &FetchData) -> Self {
         let adoptions = node.call(&AdoptionsRequest::default()).await;
-        let mut adoptions = adoptions
-            .into_iter()
-            .flat_map(|response| response.data.items);
-        let ours =
-            adoptions.find(|item| item.reference == saved.reference && item.stage != Stage::Ended);
+        let ours = adoptions
+            .ok()
+            .and_then(|response| response.data.into_active(&saved.reference));
 
         let mut request = ShowRequest {
             reference: saved.reference.to_string(),
@@ -141,15 +138,12 @@ fn slug_in(reference: &str) -> String {
 }
 
 fn render_plan(data: &FetchData, screen: &Screen) -> String {
-    let count = data.files.len();
-    let size = Value::size(data.total_bytes);
-    let plan = if data.fetched_bytes == 0 {
-        msg!("adopt-would-held", count, size)
-    } else {
-        let missing = Value::size(data.fetched_bytes);
-        let holders = Value::list(data.holders.iter().map(|holder| &holder.slug));
-        msg!("adopt-would-fetch", count, size, missing, holders)
-    };
+    let plan = planned_fetch(
+        &data.files,
+        data.total_bytes,
+        data.fetched_bytes,
+        &data.holders,
+    );
     message_line(screen, plan) + &message_line(screen, msg!("nothing-written"))
 }
 

@@ -16,7 +16,7 @@ use kreisnetz_api::{
 };
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::task;
-use kreisnetz_entries::vocabulary::{Stage, TOPIC};
+use kreisnetz_entries::vocabulary::TOPIC;
 use kreisnetz_wording::{self as wording, difference};
 
 pub use self::entry::render;
@@ -116,17 +116,24 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
 
     // An own entry wins, so that no publisher can take over a name by joining.
     let response = match backend.call(&request).await {
-        Err(failure) if args.all && failure.code() == ErrorCode::Withdrawn => {
-            return users::print_withdrawn(session, &backend, name, failure).await;
-        }
-        Err(failure) if is_bare => {
+        Err(failure) => {
+            if args.all
+                && !args.diff
+                && Reference::split(name).version.is_none()
+                && users::print_withdrawn(session, &backend, name, &failure).await?
+            {
+                return Ok(0);
+            }
+            if !is_bare {
+                return Err(failure);
+            }
             return show_other(session, backend, name, &args, failure).await;
         }
         Ok(found) if is_bare && is_namesake(&found.data, name) => {
             note_also_entry(session, name, &shell_quote(&found.data.entry.reference));
             return show_other(session, backend, name, &args, ErrorCode::NotFound.into()).await;
         }
-        result => result?,
+        Ok(found) => found,
     };
 
     if is_bare && let Ok(found) = county::find(&backend, name).await {
@@ -159,8 +166,9 @@ async fn show_entry(
     mut response: ApiResponse<ShowData>,
     args: &ShowArgs,
 ) -> Result<u8, Failure> {
-    let ours = if args.versions {
-        own_adoption(&backend, &response.data.entry.reference).await?
+    let ours = if args.versions && !session.output.is_reader {
+        let adoptions = backend.call(&AdoptionsRequest::default()).await?.data;
+        adoptions.into_active(&response.data.entry.reference)
     } else {
         None
     };
@@ -388,23 +396,6 @@ fn file_lines(data: &ShowData, screen: &Screen) -> String {
         text.push_str(&detail_line(screen, &[&file.sha256, &bytes, &path]));
     }
     text
-}
-
-/// Returns our active adoption of the entry `reference`, if any.
-async fn own_adoption(backend: &Backend, reference: &str) -> Result<Option<AdoptionItem>, Failure> {
-    let request = AdoptionsRequest {
-        newer: false,
-        stage: None,
-    };
-    let items = match backend.call(&request).await {
-        Ok(response) => response.data.items,
-        // A reader has no adoptions.
-        Err(failure) if failure.code() == ErrorCode::NotInitialised => Vec::new(),
-        Err(failure) => return Err(failure),
-    };
-    Ok(items
-        .into_iter()
-        .find(|item| item.reference == reference && item.stage != Stage::Ended))
 }
 
 fn detail_line(screen: &Screen, cells: &[&str]) -> String {

@@ -5,6 +5,7 @@ use kreisnetz_api::{Change, Difference, Operation};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::path::WHOLE_FOLDER;
 use kreisnetz_entries::schema::FieldName;
+use kreisnetz_entries::vocabulary::Stage;
 
 use crate::difference;
 
@@ -62,6 +63,12 @@ fn shown_fields(change: &Change, language: Language) -> Vec<Difference> {
             continue;
         }
         for value in field.before.iter_mut().chain(&mut field.after) {
+            if field.field == FieldName::Stage.as_str()
+                && let Some(stage) = value.as_str().and_then(Stage::from_value)
+            {
+                *value =
+                    crate::adopters::stage(language, stage, change.adopts_document, None).into();
+            }
             if is_path && *value == WHOLE_FOLDER {
                 *value = language.say(msg!("publish-whole-folder")).into();
             }
@@ -69,7 +76,10 @@ fn shown_fields(change: &Change, language: Language) -> Vec<Difference> {
         fields.push(field);
     }
 
-    for (name, value) in [("version", &change.version), ("licence", &change.licence)] {
+    for (name, value) in [
+        ("version", &change.version),
+        (FieldName::Licence.as_str(), &change.licence),
+    ] {
         if is_own_asset(change) && fields.iter().all(|field| field.field != name) {
             let value = value
                 .clone()

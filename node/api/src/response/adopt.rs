@@ -61,6 +61,17 @@ pub struct AdoptData {
 }
 
 impl AdoptData {
+    /// Returns the request for the files of the version that `adoption` has planned.
+    pub fn fetch_request(&self, adoption: &crate::AdoptRequest) -> crate::FetchRequest {
+        crate::FetchRequest {
+            reference: self.reference.to_string(),
+            entry: Some(self.digest.clone()),
+            despite_recall: adoption.despite_recall,
+            path: None,
+            dry_run: adoption.dry_run,
+        }
+    }
+
     /// Copies the file list and the download statistics from `fetched`, unless that is only our copy
     /// of files that are no longer on offer.
     pub fn merge_fetch(&mut self, fetched: FetchData) {

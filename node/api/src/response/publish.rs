@@ -67,6 +67,9 @@ pub struct Change {
     /// Kind of the entry, such as `asset`.
     pub kind: EntryKind,
 
+    /// Whether the new entry is the adoption of a document.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub adopts_document: bool,
     /// Combined size of the entry and its files.
     pub bytes: u64,
     /// SHA-256 of the new entry; `null` for a withdrawal.

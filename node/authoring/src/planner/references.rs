@@ -8,6 +8,7 @@ use kreisnetz_entries::reference::{Pin, Reference};
 use kreisnetz_identity::{Ags, PublisherId};
 use kreisnetz_replica::Scope;
 use kreisnetz_replica::derived::NamingError;
+use kreisnetz_replica::load_revision;
 use kreisnetz_replica::storage::referenced_versions;
 use kreisnetz_store::StoreReader;
 
@@ -46,7 +47,7 @@ impl Planner<'_> {
         let entry_key = EntryKey::new(*publisher, reference.slug().clone());
         let named = referenced_versions(&self.snapshot.derived, self.snapshot.own_id(), &entry_key);
         let (seq, digest) = named.into_iter().flatten().find(|(seq, digest)| {
-            let entry = self.snapshot.revision(digest).ok().flatten();
+            let entry = load_revision(&self.snapshot.db, digest).ok().flatten();
             entry.is_some_and(|entry| matches_pin(&entry, *seq, *seq, pin))
         })?;
         Some(
@@ -68,7 +69,7 @@ impl Planner<'_> {
             .map_err(|_| RefError::NotFound)?
             .ok_or(RefError::NotFound)?;
         let (digest, _) = leaf.entry().ok_or(RefError::Withdrawn)?;
-        let entry = self.snapshot.revision(&digest).ok().flatten();
+        let entry = load_revision(&self.snapshot.db, &digest).ok().flatten();
         Ok((leaf.rev(), entry.ok_or(RefError::NotFound)?))
     }
 

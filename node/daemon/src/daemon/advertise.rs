@@ -14,6 +14,7 @@ use kreisnetz_net::dial_rules::DialRules;
 use kreisnetz_net::handle::{Link, NetworkStopped};
 use kreisnetz_net::translate::{Carrier, Direction, carrier};
 use kreisnetz_replica::address_book::NODE_SLUG;
+use kreisnetz_replica::load_revision;
 use kreisnetz_replica::storage::StoreView;
 use libp2p::Multiaddr;
 use libp2p::multiaddr::Protocol;
@@ -81,7 +82,7 @@ impl OwnAddresses {
         let own = store_view.membership().own;
         let published = || {
             let leaf = db.leaf(&own, &NODE_SLUG.parse().ok()?).ok()??;
-            Entry::parse(&db.entry(&leaf.entry()?.0).ok()??).ok()
+            load_revision(db, &leaf.entry()?.0).ok()?
         };
         let entry = published();
         let view = entry.as_ref().and_then(Entry::node);

@@ -2,8 +2,8 @@
 
 use kreisnetz_api::{
     AcknowledgeData, AcknowledgeRequest, AdoptData, AdoptRequest, ApiResult, AssetDrafts,
-    AssetDraftsRequest, FetchRequest, PublishData, PublishRequest, RecallRequest, VouchData,
-    VouchRequest, WithdrawRequest,
+    AssetDraftsRequest, PublishData, PublishRequest, RecallRequest, VouchData, VouchRequest,
+    WithdrawRequest,
 };
 use kreisnetz_api::{DraftRequest, DraftText, UndoRequest};
 use kreisnetz_catalog::CATALOG_BYTES_MAX;
@@ -88,13 +88,7 @@ impl Handler for AdoptRequest {
         // An adoption claims that the files are stored here. Sign it only after they are fully on
         // disk, and only for the version that was fetched.
         let despite_recall = self.despite_recall;
-        let files = FetchRequest {
-            reference: plan.reference.to_string(),
-            entry: Some(plan.digest),
-            despite_recall,
-            path: None,
-            dry_run: false,
-        };
+        let files = plan.fetch_request(&self);
         let fetched = node
             .fetch(
                 files,

@@ -71,7 +71,7 @@ impl RunningNode for NodeState {
             .map_err(stopping)
     }
 
-    fn files(&self, asset: NamedAsset) -> Result<Vec<kreisnetz_api::File>, Failure> {
+    fn files(&self, asset: NamedAsset) -> Result<Option<Vec<kreisnetz_api::File>>, Failure> {
         Handle::current().block_on(self.assets.known_files(asset))
     }
 }

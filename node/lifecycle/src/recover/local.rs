@@ -12,9 +12,9 @@ use kreisnetz_api::i18n::msg;
 use kreisnetz_bundle::Bundle;
 use kreisnetz_catalog::{Chain, Head, Leaf};
 use kreisnetz_entries::Slug;
-use kreisnetz_entries::entry::Entry;
 use kreisnetz_identity::{Identity, PublicKey, PublisherId, Verified};
 use kreisnetz_net::memory::NetworkMemory;
+use kreisnetz_replica::load_revision;
 use kreisnetz_store::{OpenError, StoreReader};
 
 use super::selection::NODE_SLUG;
@@ -189,8 +189,7 @@ fn published_contact(
     let Some((digest, _)) = leaf.as_ref().and_then(Leaf::entry) else {
         return Ok(None);
     };
-    let bytes = db.entry(&digest).map_err(read_failure)?;
-    let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
+    let entry = load_revision(db, &digest).map_err(read_failure)?;
     let node = entry
         .as_ref()
         .and_then(|entry| entry.node()?.nodes().next());

@@ -11,7 +11,6 @@ use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::release::Release;
 use kreisnetz_entries::vocabulary::{STAGE, Stage};
 use kreisnetz_replica::LiveEntry;
-use kreisnetz_replica::Scope;
 
 use crate::solutions::item::best_text;
 use crate::{Context, Query, QueryView};
@@ -130,7 +129,7 @@ impl QueryView {
             operating_model: operating_model.map(str::to_owned),
             adoption_ref: self.name(&adoption.key()),
             publisher,
-            is_document: self.adopts_document(&adoption.key()),
+            is_document: own_entry.is_some_and(|entry| self.adopts_document(entry)),
             stage: adoption.stage,
             since: adoption.since.map(Day::from),
             newer,
@@ -221,13 +220,27 @@ impl Query for AdoptionsRequest {
             return Ok(response);
         };
 
-        let items = response.data.items.iter_mut();
-        for item in items.filter(|item| item.total_bytes > 0) {
+        let view = context.catalogs;
+        let adopted: std::collections::BTreeMap<_, _> = view
+            .derived
+            .adoptions_by(view.own_id())
+            .map(|(key, adoption)| (&adoption.slug, key))
+            .collect();
+        for item in response
+            .data
+            .items
+            .iter_mut()
+            .filter(|item| item.total_bytes > 0)
+        {
+            let key = adopted[item.adoption_ref.slug()].clone();
             // Keep the adoption in the list even if the asset is no longer available.
-            if let Ok(resolved) = context.catalogs.resolve_text(&item.reference, Scope::Exact)
-                && let Ok(asset) = context.catalogs.asset(&resolved, None)
-            {
-                item.held_bytes = node.files(asset)?.iter().map(|file| file.held_bytes).sum();
+            if let Ok(asset) = view.asset(&view.resolved(key), None) {
+                item.held_bytes = node
+                    .files(asset)?
+                    .iter()
+                    .flatten()
+                    .map(|file| file.held_bytes)
+                    .sum();
             }
         }
         Ok(response)

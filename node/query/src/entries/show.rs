@@ -1,6 +1,6 @@
 //! The `show` query: a complete entry and the head that signs it.
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
@@ -177,20 +177,13 @@ impl Context<'_> {
             return Ok(response);
         };
 
-        let files = self
-            .catalogs
-            .asset(resolved, None)
-            .and_then(|asset| node.files(asset));
-        match files {
-            Ok(files) => data.files = files,
-            Err(failure) => {
-                return match failure.code() {
-                    ErrorCode::HashMismatch => Ok(response.warn(msg!("warning-false_checksum"))),
-                    ErrorCode::Internal | ErrorCode::StoreDamaged => Err(failure),
-                    // The response already shows why the files are unavailable.
-                    _ => Ok(response),
-                };
-            }
+        // The response already shows why the files are unavailable.
+        let Ok(asset) = self.catalogs.asset(resolved, None) else {
+            return Ok(response);
+        };
+        match node.files(asset)? {
+            Some(files) => data.files = files,
+            None => return Ok(response.warn(msg!("warning-false_checksum"))),
         }
 
         if data.files.is_empty()

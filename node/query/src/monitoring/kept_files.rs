@@ -182,14 +182,9 @@ impl QueryView {
 
     /// Whether the set is erased or blocked. The record of a stopped node may not say so yet.
     fn is_removed(&self, Kept { set, retention, .. }: &Kept) -> bool {
-        let leaf = self.db.leaf(&set.publisher, &set.slug).ok().flatten();
         retention.is_erased
-            || leaf.is_some_and(|leaf| leaf.is_erased())
+            || self.is_removed_everywhere(&set.key())
             || self.membership.blocks_catalog(&set.publisher)
-            || self
-                .membership
-                .charter
-                .blocks_entry(&set.publisher, &set.slug)
     }
 
     /// Whether the current version of its entry names the set.

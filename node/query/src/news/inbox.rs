@@ -25,6 +25,7 @@ use kreisnetz_entries::task;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::Digest;
 use kreisnetz_replica::LiveEntry;
+use kreisnetz_replica::Scope;
 
 use crate::solutions::fair_share;
 use crate::solutions::item::{best_text, title};
@@ -166,11 +167,12 @@ impl QueryView {
 
     /// Adds what is too expensive to look up for every page: `about_title`, `contact` and `charter`.
     pub fn add_details(&self, items: &mut [InboxItem], lang: &str) -> Result<(), Failure> {
+        let find = |name: &str| self.find(&self.resolve_text(name, Scope::Exact)?);
         for item in items {
             let about = item
                 .about
                 .as_deref()
-                .and_then(|reference| self.find_text(reference).ok());
+                .and_then(|reference| find(reference).ok());
             item.about_title = about.as_ref().map(|found| self.title(found, lang));
             if let InboxEvent::Charter {
                 charter_version,
@@ -180,7 +182,7 @@ impl QueryView {
                 *charter = self.charter_notice(*charter_version);
             } else if item.what() != InboxKind::Questions
                 && let InboxRef::Entry(name) = &item.reference
-                && let Ok(found) = self.find_text(name)
+                && let Ok(found) = find(name)
                 && found.key().publisher != self.membership.own
             {
                 item.contact = self.contact(&found, lang)?;

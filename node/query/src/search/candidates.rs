@@ -227,7 +227,7 @@ impl<'a> Lineage<'a> {
     /// Returns what an adoption or a report is about, or the software of a service or of material.
     fn parent_of(&mut self, row: &'a Row) -> Option<Solution<'a>> {
         if row.is_product_use() {
-            return Some(self.solutions.entry_key_of(row));
+            return Some(self.solutions.described_by(row));
         }
         if row.mirror.is_some() || is_software(row) {
             return None;

@@ -105,7 +105,7 @@ impl QueryView {
             adoption_ref: found.reference(),
             updated: moment_of(known.row_updated_at(one.row)),
             stage: one.stage(),
-            is_document: self.adopts_document(&found.key()),
+            is_document: self.adopts_document(&found.entry),
             since: None,
             recalled: false,
             version: None,

@@ -11,6 +11,7 @@ use kreisnetz_entries::vocabulary::{AssetType, MAIN_ROLES, Stage, State};
 use kreisnetz_identity::Timestamp;
 use kreisnetz_replica::LiveEntry;
 use kreisnetz_replica::Solution;
+use kreisnetz_replica::load_revision;
 
 use crate::QueryView;
 use crate::solutions::availability;
@@ -144,7 +145,7 @@ impl QueryView {
             publisher: self.membership.publisher(found.known),
             state: self.current_state(found),
             stage: entry.adoption().map(|adoption| adoption.stage()),
-            adopts_document: self.adopts_document(&found.key()),
+            adopts_document: self.adopts_document(&found.entry),
             freshness: self.freshness(found, updated),
             silent_since: self.silent_since(found).map(moment_of),
             recalled: self.is_recalled(found),
@@ -270,8 +271,7 @@ impl QueryView {
         let Some((_, digest)) = adoption.pin() else {
             return Ok(None);
         };
-        let bytes = self.db.entry(&digest).map_err(read_failure)?;
-        let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
+        let entry = load_revision(&self.db, &digest).map_err(read_failure)?;
         Ok(entry.and_then(|entry| entry.content_version().map(UntrustedText::from)))
     }
 }

@@ -28,7 +28,7 @@ impl QueryView {
             .model
             .row(entry_key)
             .filter(|row| row.is_product_use())?;
-        self.solutions().entry_key_of(row).description_for(row)
+        self.solutions().described_by(row).description_for(row)
     }
 
     /// Like [`Self::find`], but an adoption of a shown mirror, or an equal copy, leads to that mirror.

@@ -334,7 +334,7 @@ impl QueryView {
                 && row.state != Some(State::Discontinued);
             if is_offered || row.adoption.is_some() {
                 let solution = availability::host(solutions, row)
-                    .unwrap_or_else(|| solutions.entry_key_of(row));
+                    .unwrap_or_else(|| solutions.described_by(row));
                 let id = solution.id.clone();
                 listed.entry(id).or_insert((solution, *row.publisher()));
             }
@@ -500,7 +500,7 @@ impl QueryView {
                 // A user that names no task has the solution for what its entry says.
                 let mut tasks = &row.tasks[..];
                 if tasks.is_empty() && row.adoption.is_some() {
-                    let solution = solutions.entry_key_of(row);
+                    let solution = solutions.described_by(row);
                     let stated = stated_tasks.entry(solution.id.clone());
                     tasks = stated.or_insert_with(|| solution.tasks());
                 }

@@ -61,7 +61,7 @@ impl QueryView {
         let mut alternatives = BTreeMap::new();
         let mut planners = BTreeSet::new();
         for row in solutions.rows_with(&Key::Task(task.id())) {
-            let other = solutions.entry_key_of(row);
+            let other = solutions.described_by(row);
             if other.id == shown.id {
                 continue;
             }

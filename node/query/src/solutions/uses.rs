@@ -53,7 +53,7 @@ impl QueryView {
             } else if let Some(target) = self.derived.adopted_by(row) {
                 let is_latest = adopted.insert(target);
                 if is_latest && statement.stage() != Stage::Ended {
-                    let shown = adoptable_entry(&solutions.entry_key_of(row), row).unwrap_or(row);
+                    let shown = adoptable_entry(&solutions.described_by(row), row).unwrap_or(row);
                     uses.push(PublisherUse { statement, shown });
                 }
             }

@@ -30,7 +30,8 @@ pub trait RunningNode: fmt::Debug + Sync {
     /// Returns the arrival times of a publisher's catalog updates since startup.
     fn head_arrivals(&self, publisher: PublisherId) -> Result<Vec<(Position, Duration)>, Failure>;
     /// Returns an asset's files and how much of each is stored locally.
-    fn files(&self, asset: NamedAsset) -> Result<Vec<File>, Failure>;
+    /// Returns `None` if the manifest has a false checksum.
+    fn files(&self, asset: NamedAsset) -> Result<Option<Vec<File>>, Failure>;
 }
 
 /// Describes a file of which this node has stored `held_bytes`.

@@ -17,6 +17,7 @@ use kreisnetz_store::StoreReader;
 use serde::{Deserialize, Serialize};
 
 use super::{Adoption, VersionInUse};
+use crate::load_revision;
 
 /// Maximum number of local releases of one entry.
 pub const HOLDINGS_MAX: usize = 16;
@@ -268,8 +269,7 @@ pub fn pinned_entry(
     let Some((_, digest)) = pin else {
         return Ok(None);
     };
-    let bytes = db.entry(&digest).map_err(read_failure)?;
-    Ok(bytes.and_then(|bytes| Entry::parse(&bytes).ok()))
+    load_revision(db, &digest).map_err(read_failure)
 }
 
 #[cfg(test)]

@@ -9,11 +9,12 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::reference::Pin;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_identity::{Digest, Verified};
+use kreisnetz_identity::Verified;
 use kreisnetz_store::ReadError;
 
 use super::Snapshot;
 use crate::derived::KnownPublisher;
+use crate::load_revision;
 
 /// What this node knows of an entry.
 #[derive(Debug)]
@@ -32,7 +33,7 @@ pub enum EntryState<'a> {
     Unblocked,
     NotMember,
     Missing,
-    /// The stored bytes are not those that were signed, or are no entry.
+    /// The stored bytes are not those that were signed.
     Damaged,
 }
 
@@ -123,7 +124,7 @@ impl Snapshot {
             }
             Content::Withdrawn { reason } => return Ok(EntryState::Withdrawn { reason }),
         };
-        match self.revision(&digest) {
+        match load_revision(&self.db, &digest) {
             Ok(Some(entry)) => {
                 let SanitisedEntry { entry, status } = entry.read(&known.writer());
                 Ok(EntryState::Live(Box::new(LiveEntry {
@@ -134,7 +135,7 @@ impl Snapshot {
                     status,
                 })))
             }
-            // The entry was replaced between the two reads.
+            // The entry was replaced between the two reads, or cannot be parsed.
             Ok(None) => Ok(EntryState::Missing),
             Err(ReadError::Corrupt(why)) => {
                 tracing::error!(event = "integrity_failed", %digest, why, "a stored entry is damaged");
@@ -142,16 +143,6 @@ impl Snapshot {
             }
             Err(error) => Err(read_failure(error)),
         }
-    }
-
-    /// Loads a revision of an entry as it was signed, if it is stored.
-    pub fn revision(&self, digest: &Digest) -> Result<Option<Entry>, ReadError> {
-        let Some(bytes) = self.db.entry(digest)? else {
-            return Ok(None);
-        };
-        Entry::parse(&bytes)
-            .map(Some)
-            .map_err(|error| ReadError::Corrupt(error.to_string()))
     }
 
     pub fn live_entry(&self, key: &EntryKey) -> Result<Option<LiveEntry<'_>>, Failure> {
@@ -170,14 +161,27 @@ impl Snapshot {
         EntryName::new(&self.derived.slug_of(&key.publisher), &key.slug)
     }
 
-    /// Whether the entry `key` is the adoption of a document.
-    pub fn adopts_document(&self, key: &EntryKey) -> bool {
-        let adopted = self
-            .derived
-            .model
-            .row(key)
-            .and_then(|row| self.derived.adopted_by(row));
-        adopted.is_some_and(|adopted| self.solutions().of_entry(adopted).is_document())
+    /// Whether `entry` is the adoption of a document.
+    pub fn adopts_document(&self, entry: &Entry) -> bool {
+        let Some(adoption) = entry.adoption() else {
+            return false;
+        };
+        let solutions = self.solutions();
+        match adoption.about() {
+            Some(about) => solutions
+                .of_entry(&self.derived.resolve(about))
+                .is_document(),
+            None => entry
+                .product()
+                .is_some_and(|product| solutions.product(&product.key()).is_document()),
+        }
+    }
+
+    /// Whether no node may pass the entry on, because it is erased or the charter blocks it.
+    pub fn is_removed_everywhere(&self, key: &EntryKey) -> bool {
+        // Other users of the store report read errors.
+        self.membership.charter.blocked_entries.contains(key)
+            || crate::derived::erasure::is_erased(&self.db, key).unwrap_or(false)
     }
 
     /// Fails if the entry is blocked, and says by whom.

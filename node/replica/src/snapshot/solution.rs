@@ -154,7 +154,7 @@ impl<'a> Solutions<'a> {
     }
 
     /// Returns what `row` is a statement about: what an adoption adopts, or else [`Self::of_row`].
-    pub fn entry_key_of(self, row: &'a Row) -> Solution<'a> {
+    pub fn described_by(self, row: &'a Row) -> Solution<'a> {
         if let Some(key) = row.product_key() {
             return self.product(key);
         }
@@ -165,7 +165,7 @@ impl<'a> Solutions<'a> {
         adopted.unwrap_or_else(|| self.of_row(row))
     }
 
-    fn product(self, key: &'a ProductKey) -> Solution<'a> {
+    pub(super) fn product(self, key: &'a ProductKey) -> Solution<'a> {
         let rows = self.snapshot.derived.model.about_product(key);
         self.solution(SolutionId::Product(key), rows)
     }

@@ -12,16 +12,16 @@ use crate::render::layout::paragraphs;
 use crate::render::screen::Screen;
 use crate::session::Session;
 
-/// Lists the users of a withdrawn entry, so that its publisher can still contact them.
+/// Prints the adopters of an entry that is `withdrawn`. Returns whether it has any.
 pub(super) async fn print_withdrawn(
     session: &mut Session<'_>,
     backend: &Backend,
     reference: &str,
-    withdrawn: Failure,
-) -> Result<u8, Failure> {
+    withdrawn: &Failure,
+) -> Result<bool, Failure> {
     let response = match query(session, backend, reference).await {
         Ok(response) if !response.data.items.is_empty() => response,
-        _ => return Err(withdrawn),
+        _ => return Ok(false),
     };
     session.print(&response, |response, screen| {
         let mut text = paragraphs(screen, &screen.say(withdrawn.message()));
@@ -30,7 +30,7 @@ pub(super) async fn print_withdrawn(
         }
         text
     })?;
-    Ok(0)
+    Ok(true)
 }
 
 async fn query(

@@ -17,6 +17,7 @@ fn plan() -> ApiResponse<PublishData> {
             .collect()
     };
     let change = |op, slug: &str, kind: &str, before: Option<&str>, after: &str, bytes| Change {
+        adopts_document: false,
         op,
         reference: format!("uelzen/{slug}").parse().unwrap(),
         kind: kind.into(),
@@ -249,7 +250,7 @@ fn adopted_document_is_reused_rather_than_in_operation() {
     }];
 
     for (is_document, stage) in [(false, ": in operation\n"), (true, ": reused\n")] {
-        data.is_document = is_document;
+        data.publication.changes[0].adopts_document = is_document;
         let text = adopt::render(&data, true, false, &screen(Language::English));
         assert!(text.contains(stage), "{text}");
     }

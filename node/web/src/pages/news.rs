@@ -202,8 +202,8 @@ fn details(ui: &Ui<'_>, item: &InboxItem) -> Option<Vec<Detail>> {
 
     match item.what() {
         InboxKind::Recall | InboxKind::FilesChanged => {
-            let contact = ui.show(&item.reference).ok()?.data.contact?;
-            Some(vec![Detail::contact(ui.say(msg!("web-ask")), &contact)])
+            let contact = item.contact.as_ref()?;
+            Some(vec![Detail::contact(ui.say(msg!("web-ask")), contact)])
         }
         InboxKind::NewVersion => Some(vec![
             version_changes(ui, &item.reference)?,

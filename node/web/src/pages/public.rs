@@ -69,10 +69,8 @@ struct OpenSearch<'a> {
 }
 
 pub(crate) fn join(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, Failure> {
-    let invitation = match source.invitation() {
-        Err(failure) if failure.code() == ErrorCode::NotFound => None,
-        invitation => Some(invitation?),
-    };
+    // There is none while no member has an address.
+    let invitation = source.invitation().ok();
     Response::html(&Join {
         ui,
         invitation,
