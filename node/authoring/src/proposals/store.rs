@@ -41,9 +41,38 @@ pub(super) struct Record {
     pub(super) slug: Option<String>,
     /// The entries that the proposal concerns, unless they were already erased or blocked when it
     /// was saved.
+    #[serde(with = "hex_keys")]
     pub(super) entry_keys: BTreeSet<EntryKey>,
     /// Set while the proposal is being signed.
     pub(super) signing: Option<Signing>,
+}
+
+/// Writes the publishers of keys in hex, because JSON has no byte strings.
+mod hex_keys {
+    use std::collections::BTreeSet;
+
+    use kreisnetz_entries::{EntryKey, Slug};
+    use serde::de::Error;
+    use serde::{Deserialize, Deserializer, Serializer};
+
+    pub(super) fn serialize<S: Serializer>(
+        keys: &BTreeSet<EntryKey>,
+        serializer: S,
+    ) -> Result<S::Ok, S::Error> {
+        serializer.collect_seq(
+            keys.iter()
+                .map(|key| (key.publisher.to_string(), &key.slug)),
+        )
+    }
+
+    pub(super) fn deserialize<'de, D: Deserializer<'de>>(
+        deserializer: D,
+    ) -> Result<BTreeSet<EntryKey>, D::Error> {
+        let pairs = Vec::<(String, Slug)>::deserialize(deserializer)?.into_iter();
+        pairs
+            .map(|(id, slug)| Ok(EntryKey::new(id.parse().map_err(Error::custom)?, slug)))
+            .collect()
+    }
 }
 
 /// What is needed to find out after a crash whether a proposal was signed.
