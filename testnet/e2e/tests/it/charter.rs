@@ -377,7 +377,7 @@ fn old_peer_id_loses_membership_after_recovery() {
     });
     town.nodes[1].start();
     wait_for("the new epoch", || {
-        owner(&town.nodes[0]) == Some(Value::Null)
+        owner(&town.nodes[0]).is_none_or(|owner| owner.is_null())
     });
 }
 
