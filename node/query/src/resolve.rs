@@ -50,7 +50,7 @@ impl QueryView {
         }
     }
 
-    /// Resolves `text`, and then does what [`Self::find`] does.
+    /// Returns the live entry that `text` names, or says what has become of it.
     pub fn find_text(&self, text: &str) -> Result<LiveEntry<'_>, Failure> {
         self.find(&self.resolve_text(text, Scope::Browse)?)
     }

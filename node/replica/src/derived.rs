@@ -5,7 +5,7 @@
 //! [`MembershipView`] determines which publishers are members.
 //!
 //! Each valid entry yields a [`Row`]. The [`ReadModel`] lists the rows by what they are about, and
-//! [`Solutions`] shows them to one reader as [`Solution`]s.
+//! [`Solutions`](crate::Solutions) shows them to one reader as [`Solution`](crate::Solution)s.
 
 mod admission;
 mod adoptions;
