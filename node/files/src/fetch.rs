@@ -11,6 +11,7 @@ use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_identity::Digest;
 use kreisnetz_identity::PublisherId;
+use kreisnetz_net::handle::Link;
 use libp2p::PeerId;
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
@@ -192,8 +193,13 @@ impl Assets {
             if !has_no_holder || Instant::now() >= deadline || search.is_refused() {
                 return result;
             }
-            // Without a connection, there is no keeper to wait for.
-            if self.connected_nodes().await.is_empty() {
+            // Without a connection, there is no keeper to wait for. Any peer counts, because the
+            // catalog that names it as a member's node may still be on its way.
+            let peers = self.net.peers().await.unwrap_or_default();
+            if !peers
+                .iter()
+                .any(|peer| matches!(peer.link, Link::Connected { .. }))
+            {
                 return result;
             }
 

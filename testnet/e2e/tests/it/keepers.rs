@@ -4,6 +4,7 @@ use std::fs;
 use std::thread;
 
 use kreisnetz_blobs::read_all;
+use kreisnetz_daemon::daemon::Timing;
 
 use crate::charter::start;
 use crate::compromised_keys::{publish_asset, wait_version};
@@ -40,6 +41,8 @@ fn try_download(node: &Node, flags: &[&str]) -> CommandOutput {
 #[test]
 fn partner_passes_files_between_counties() {
     let mut town = town(2, &[]);
+    // The head that admits the partner may also bring the asset, so the download waits as in production.
+    town.nodes[1].timing.spread_time = Timing::DEFAULT.spread_time;
     let mut hub = town.visitor("rechenzentrum");
     let charter = town.nodes[0].home.join("charter.cbor");
     let line = format!(
