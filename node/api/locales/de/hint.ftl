@@ -174,7 +174,7 @@ hint-network_mismatch-invitation =
     für einen Wechsel ein Mitglied jenes Netzes um eine Einladung bitten, dann: { $kreisnetz } verbinden EINLADUNG
     um beide Netze zu lesen, mit --home einen anderen Datenordner wählen
 hint-no_holder = später wiederholen, wenn mehr Knoten erreichbar sind
-hint-no_holder-no_room = bei { $names } fehlt der Platz für diese Dateien; bitten Sie die dortige IT, assets.total zu erhöhen (ein Herausgeber erhält davon ein Viertel) oder Speicherplatz freizugeben
+hint-no_holder-no_room = bei { $names } fehlt der Platz für diese Dateien; bitten Sie die dortige IT, assets.total zu erhöhen (ein Herausgeber erhält davon ein Viertel und kann ebenso viel am Tag übertragen) oder Speicherplatz freizugeben
 hint-no_holder-site = später wiederholen oder die Dateien von der Seite des Eintrags laden: { $url }
 hint-node_busy = in einigen Sekunden wiederholen
 
