@@ -176,11 +176,9 @@ async fn failing_checks(node: &Backend) -> Result<Vec<Check>, Failure> {
 /// Returns the dialable addresses of known peers. Connected peers come first.
 fn peer_addresses(mut peers: Vec<PeerItem>) -> Result<Vec<Target>, Failure> {
     peers.sort_by_key(|peer| peer.state != PeerState::Connected);
-    let addresses = peers.into_iter().filter_map(|peer| {
-        let address = peer.address?;
-        let is_listening = peer.state != PeerState::Connected || peer.outbound;
-        is_listening.then(|| format!("{address}/p2p/{}", peer.peer_id))
-    });
+    let addresses = peers
+        .into_iter()
+        .filter_map(|peer| Some(format!("{}/p2p/{}", peer.listens_at?, peer.peer_id)));
     addresses
         .map(|address| Target::from_argument(&address))
         .collect::<Result<Vec<_>, _>>()

@@ -31,6 +31,9 @@ pub struct PeerItem {
     pub transport: Option<PeerTransport>,
     /// The address in use, or the last one tried.
     pub address: Option<String>,
+    /// An address at which the peer accepts connections, if one is known.
+    #[serde(default)]
+    pub listens_at: Option<String>,
     /// Whether this node opened the connection.
     pub outbound: bool,
     /// Time of the last state change.

@@ -66,6 +66,10 @@ fn item(report: &PeerReport, owners: &BTreeMap<String, Publisher>) -> PeerItem {
         Some(connection) => Some(connection.address),
         None => report.addresses.first(),
     };
+    let listens_at = match &connection {
+        Some(connection) if connection.is_outbound => Some(connection.address),
+        _ => report.addresses.first(),
+    };
 
     PeerItem {
         publisher: owners.get(&peer_id).cloned(),
@@ -77,6 +81,7 @@ fn item(report: &PeerReport, owners: &BTreeMap<String, Publisher>) -> PeerItem {
             .as_ref()
             .map(|connection| transport(connection.carrier)),
         address: address.map(ToString::to_string),
+        listens_at: listens_at.map(ToString::to_string),
         outbound: connection
             .as_ref()
             .is_some_and(|connection| connection.is_outbound),

@@ -112,7 +112,8 @@ fn outcome(node: &Node, command: &str, reference: &str, slug: &str) -> String {
 fn all_spellings_name_the_same_entry() {
     let port = free_port();
     let town = town(port);
-    let (owner, other) = (&town.nodes[0], &town.nodes[1]);
+    let owner = &town.nodes[0];
+    let other = &town.nodes[1];
     let mut wrong = Vec::new();
     let mut expect = |node: &Node, command: &str, reference: &str, slug: &str, expected: &str| {
         let found = outcome(node, command, reference, slug);
