@@ -3,8 +3,7 @@
 //! The CLI downloads the files from the node, verifies their SHA-256 and writes them itself, so the
 //! node needs no access to the folder.
 
-use std::io::ErrorKind;
-use std::io::Read;
+use std::io::{ErrorKind, Read};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -146,7 +145,6 @@ pub(crate) async fn export(
     let client = client.as_owner();
     let request = ManifestRequest {
         reference: fetched.reference.to_string(),
-        entry: fetched.entry.clone(),
         manifest: fetched.manifest.clone(),
         despite_recall: fetched.recalled,
     };
@@ -163,7 +161,6 @@ pub(crate) async fn export(
 
     let content = ContentRequest {
         reference: fetched.reference.to_string(),
-        entry: fetched.entry.clone(),
         manifest: fetched.manifest.clone(),
         despite_recall: fetched.recalled,
     };

@@ -7,8 +7,8 @@ use std::time::{Duration, Instant};
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{
-    ApiResponse, ApiResult, Document, HandoverAsset, HandoverData, HandoverRequest, PublishData,
-    Publisher, SyncData, Warning, terminal,
+    ApiResponse, ApiResult, Document, HandoverAsset, HandoverData, HandoverRequest, PeerState,
+    PeersRequest, PublishData, Publisher, SyncData, Warning, terminal,
 };
 use kreisnetz_home::{EmbeddedMark, Home, reader};
 use serde::Serialize;
@@ -54,6 +54,27 @@ pub(crate) async fn connect_synced(session: &mut Session<'_>) -> Result<Node, Fa
         let started = Instant::now();
         catch_up(session, &node).await;
         session.time_spent = started.elapsed();
+    }
+    Ok(node)
+}
+
+/// Like [`connect_synced`], for a command that saves files. It also notes if a running node has no
+/// peers, because a recall of those files cannot have arrived then.
+pub(crate) async fn connect_for_files(session: &mut Session<'_>) -> Result<Node, Failure> {
+    let node = connect_synced(session).await?;
+    if node.is_embedded() {
+        return Ok(node);
+    }
+
+    if let Ok(peers) = node.call(&PeersRequest {}).await
+        && peers
+            .data
+            .items
+            .iter()
+            .all(|peer| peer.state != PeerState::Connected)
+    {
+        let no_answer = Failure::new(ErrorCode::Timeout, msg!("error-timeout-sync"));
+        note_not_compared(session, &no_answer);
     }
     Ok(node)
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{FetchRequest, File, FileChange, Operation, ShowRequest, Update, terminal};
-use kreisnetz_entries::path::PICTURE_COPIES;
+use kreisnetz_wording::text::capitalize;
 
 use crate::asset_files::fetch;
 use crate::client::Client;
@@ -36,10 +36,10 @@ pub(crate) async fn add_files(
     reference: &str,
     update: &mut Update,
 ) {
-    let mut list = async |entry| {
+    let mut list = async |manifest| {
         let request = FetchRequest {
             reference: reference.to_owned(),
-            entry,
+            manifest,
             // Only the list is fetched, and the adopted version may well be recalled.
             despite_recall: true,
             path: None,
@@ -81,7 +81,6 @@ fn changes(before: &[File], after: &[File]) -> Vec<FileChange> {
         .map(|file| (Operation::Withdraw, file));
     removed
         .chain(changes)
-        .filter(|(_, file)| !file.path.as_untrusted().starts_with(PICTURE_COPIES))
         .map(|(op, file)| FileChange {
             op,
             path: file.path.clone(),
@@ -124,10 +123,11 @@ pub(crate) fn render(update: &Update, screen: &Screen) -> String {
 pub(crate) fn render_notes(update: &Update, screen: &Screen) -> String {
     let mut text = String::new();
     for release in &update.releases {
+        let version = capitalize(&screen.say(release.label.name()));
         let message = if release.notes.is_some() {
-            msg!("update-release", version = release.version)
+            msg!("update-release", version)
         } else {
-            msg!("update-release-bare", version = release.version)
+            msg!("update-release-bare", version)
         };
         text += &message_line(screen, message);
         for line in release
@@ -137,9 +137,6 @@ pub(crate) fn render_notes(update: &Update, screen: &Screen) -> String {
         {
             text += &hanging(screen, "  ", 2, &terminal::line(line), None);
         }
-    }
-    if update.has_gap {
-        text += &message_line(screen, msg!("update-gap"));
     }
     text
 }

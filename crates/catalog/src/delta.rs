@@ -149,8 +149,8 @@ impl Delta {
     ) -> Result<VerifiedUpdate, CatalogError> {
         let absent = LazyCell::new(|| self.absent_slugs());
         let is_lost = |leaf: &&Leaf| {
-            ever_blocked.contains(leaf.slug())
-                && !blocked.contains(leaf.slug())
+            leaf.slug().is_covered_by(ever_blocked)
+                && !leaf.slug().is_covered_by(blocked)
                 && absent.contains(leaf.slug())
                 && leaf
                     .entry()
@@ -318,7 +318,7 @@ fn check_entries(
         let Some((digest, length)) = leaf.entry() else {
             continue;
         };
-        if blocked.contains(leaf.slug()) {
+        if leaf.slug().is_covered_by(blocked) {
             dropped.push(digest);
             continue;
         }

@@ -10,36 +10,29 @@ mod exclude;
 mod files;
 mod lower;
 mod order;
-mod releases;
 mod source;
 
 use std::collections::BTreeMap;
 
 pub use content::Content;
-pub use context::{Context, RefError};
+pub use context::{Context, ListedFile, RefError};
 pub use exclude::{assigns_password, is_excluded, is_secret_name, secret_line};
-pub use files::ListedFile;
+pub(crate) use files::is_picture;
 use jiff::civil::Date;
+use lower::{Lowered, Lowering};
 pub use order::order;
 use source::{Source, SourcePosition};
 
-use crate::entry::EntryRef;
+use crate::entry::{Entry, EntryRef};
+use crate::kind::{Kind, KindError};
+use crate::manifest::Manifest;
+use crate::reference::Reference;
+use crate::schema::{self, Issue, Level, Path, Schema, ValidationContext, slug};
+use crate::tree::{Tree, TreeMap};
 use crate::vocabulary::{ASSET_TYPE, AssetType};
-use crate::{
-    ENTRY_BYTES_MAX, LocalNode, Slug,
-    entry::Entry,
-    kind::{Kind, KindError},
-    manifest::Manifest,
-    reference::Reference,
-    schema::{self, Issue, Level, Path, Schema, ValidationContext, slug},
-    tree::{Tree, TreeMap},
-};
-use lower::{Lowered, Lowering};
+use crate::{ENTRY_BYTES_MAX, LocalNode, Slug};
 
 pub const DRAFT_BYTES_MAX: usize = 256 * 1024;
-
-/// Entry kinds whose references can reveal which software version the author runs.
-const STATES_USE: [Kind; 3] = [Kind::Adoption, Kind::Service, Kind::Report];
 
 /// A diagnostic for a draft, with its location and message arguments.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -70,7 +63,7 @@ pub struct Draft {
 #[derive(Clone, Debug)]
 pub struct Resolved {
     entry: Entry,
-    manifest: Option<Manifest>,
+    manifests: files::Manifests,
     changed: bool,
     warnings: Vec<Problem>,
 }
@@ -82,7 +75,12 @@ impl Resolved {
 
     /// Returns the manifest, if the entry has files.
     pub const fn manifest(&self) -> Option<&Manifest> {
-        self.manifest.as_ref()
+        self.manifests.files.as_ref()
+    }
+
+    /// Returns the manifest of an asset's logo and screenshots.
+    pub const fn pictures(&self) -> Option<&Manifest> {
+        self.manifests.pictures.as_ref()
     }
 
     /// Returns whether the entry is new or differs from its previous version.
@@ -99,7 +97,7 @@ impl Resolved {
 /// A checked draft: its problems and the partially built entry.
 struct Checked {
     root: TreeMap,
-    manifest: Option<Manifest>,
+    manifests: files::Manifests,
     problems: Vec<Problem>,
 }
 
@@ -221,7 +219,7 @@ impl Draft {
 
         Ok(Resolved {
             entry,
-            manifest: checked.manifest,
+            manifests: checked.manifests,
             changed,
             warnings: checked.problems,
         })
@@ -243,13 +241,13 @@ impl Draft {
             Err(issue) => return Checked::from_problem(self.source.problem(&issue)),
         };
         let schema = schema::of(kind);
+        let previous = context.previous(&self.slug);
         let Lowered {
             mut root,
             mut issues,
             failed,
-        } = self.lower(kind, context);
+        } = self.lower(kind, context, previous.as_ref());
 
-        let previous = context.previous(&self.slug);
         set_envelope(
             &mut root,
             kind,
@@ -262,9 +260,12 @@ impl Draft {
         {
             issues.extend(add_local_node(&mut root, node));
         }
-        let manifest = files::add_manifest(&mut root, &self.slug, context, &mut issues);
-        if kind == Kind::Asset {
-            releases::record(&mut root, manifest.as_ref(), previous.as_ref(), context);
+        let manifests = files::add_manifests(&mut root, kind, &self.slug, context, &mut issues);
+        if kind == Kind::Asset
+            && let Some(commit) = context.commit()
+            && let Some(Tree::Map(body)) = root.get_mut("body")
+        {
+            body.insert("commit", Tree::from(commit));
         }
 
         issues.extend(check_schema(schema, &root, context, &failed));
@@ -277,115 +278,21 @@ impl Draft {
 
         Checked {
             root,
-            manifest,
+            manifests,
             problems: self.source.sorted_problems(&issues),
         }
     }
 
-    /// Converts the draft's values and resolves its references. Warns about each value that reveals
-    /// which version the author runs.
-    fn lower(&self, kind: Kind, context: &dyn Context) -> Lowered {
-        let mut resolver = Resolver::new(self, kind, context);
-        let mut resolve = |path: &Path, reference: &Reference, kinds: &[&str]| {
-            resolver.resolve(path, reference, kinds)
+    /// Converts the draft's values and resolves its references.
+    fn lower(&self, kind: Kind, context: &dyn Context, previous: Option<&Entry>) -> Lowered {
+        let published = previous.map(Entry::about).unwrap_or_default();
+        let mut resolve = |_: &Path, reference: &Reference, kinds: &[&str]| {
+            Ok(with_published_product(
+                context.resolve_ref(reference, kinds)?,
+                &published,
+            ))
         };
-        let mut lowered = Lowering::new(&mut resolve).entry(&self.source, schema::of(kind));
-
-        if let Some(version) = resolver.older_version
-            && let Some(Tree::Map(body)) = lowered.root.get_mut("body")
-        {
-            body.insert("version", version);
-        }
-
-        let mut disclosures = resolver.disclosures;
-        if kind == Kind::Adoption && resolver.stated_version.is_some() {
-            disclosures.push(Path::from_key("version"));
-        }
-        for path in disclosures {
-            lowered
-                .issues
-                .push(Issue::new(path, slug::VERSION_PUBLIC, []));
-        }
-        lowered
-    }
-}
-
-/// Resolves the references of one draft, and records what they say about the author's version.
-struct Resolver<'a> {
-    context: &'a dyn Context,
-    kind: Kind,
-    /// The draft's `version` field.
-    stated_version: Option<&'a str>,
-    /// The references in `about` of the entry's previous version.
-    published: Vec<EntryRef>,
-    /// The adopted version, if it is no longer offered.
-    older_version: Option<Tree>,
-    /// The references that reveal which version the author runs.
-    disclosures: Vec<Path>,
-}
-
-impl<'a> Resolver<'a> {
-    fn new(draft: &'a Draft, kind: Kind, context: &'a dyn Context) -> Self {
-        let published = context
-            .previous(&draft.slug)
-            .map(|previous| previous.about())
-            .unwrap_or_default();
-        Self {
-            context,
-            kind,
-            stated_version: draft.source.text("version"),
-            published,
-            older_version: None,
-            disclosures: Vec::new(),
-        }
-    }
-
-    fn resolve(
-        &mut self,
-        path: &Path,
-        reference: &Reference,
-        kinds: &[&str],
-    ) -> Result<EntryRef, RefError> {
-        if reference.pin().is_some() && STATES_USE.contains(&self.kind) {
-            self.disclosures.push(path.clone());
-        }
-
-        let error = match self.context.resolve_ref(reference, kinds) {
-            Ok(found) => return Ok(with_published_product(found, &self.published)),
-            Err(error) => error,
-        };
-
-        // A county may run a version that is no longer offered. The `version` field then names it,
-        // and the reference is not pinned.
-        if error == RefError::Version
-            && let Some(version) = self.adopted_version(path, reference)
-        {
-            self.older_version = Some(Tree::from(version));
-            return self.resolve_unpinned(reference, kinds);
-        }
-
-        Err(error)
-    }
-
-    /// Returns the version that an adoption names in `about`, unless its `version` field differs.
-    fn adopted_version<'r>(&self, path: &Path, reference: &'r Reference) -> Option<&'r str> {
-        let pin = reference.pin()?;
-        let is_adopted = self.kind == Kind::Adoption && *path == Path::from_key("about");
-        let is_name = pin.seq().is_none();
-        let agrees = self
-            .stated_version
-            .is_none_or(|stated| stated == pin.version());
-        (is_adopted && is_name && agrees).then_some(pin.version())
-    }
-
-    fn resolve_unpinned(
-        &self,
-        reference: &Reference,
-        kinds: &[&str],
-    ) -> Result<EntryRef, RefError> {
-        let publisher = reference.publisher().map(str::to_owned);
-        let current = Reference::new(publisher, reference.slug().clone());
-        Ok(self.context.resolve_ref(&current, kinds)?.with_pin(None))
+        Lowering::new(&mut resolve).entry(&self.source, schema::of(kind))
     }
 }
 
@@ -393,7 +300,7 @@ impl Checked {
     fn from_problem(problem: Problem) -> Self {
         Self {
             root: TreeMap::default(),
-            manifest: None,
+            manifests: files::Manifests::default(),
             problems: vec![problem],
         }
     }
@@ -486,7 +393,7 @@ fn add_local_node(root: &mut TreeMap, node: &LocalNode) -> Option<Issue> {
 }
 
 /// Returns whether `root` equals the previous version, ignoring `issued` and `modified`.
-fn is_unchanged(root: &TreeMap, previous: &Entry) -> bool {
+pub(crate) fn is_unchanged(root: &TreeMap, previous: &Entry) -> bool {
     let mut root = root.clone();
     for key in ["issued", "modified"] {
         if let Some(before) = previous.root().get(key) {

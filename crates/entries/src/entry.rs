@@ -15,39 +15,33 @@ mod reading;
 mod recall;
 mod views;
 
+use std::collections::BTreeSet;
+
 use jiff::civil::Date;
 use kreisnetz_cbor::DecodeError;
 use kreisnetz_identity::Digest;
 pub use reading::{SanitisedEntry, Status};
 pub use recall::RecallView;
-use std::collections::BTreeSet;
 pub use views::{
     AdoptionView, AssetView, Contact, CostsView, CountyView, FileView, Link, ManifestSummary,
-    MirrorView, NodeView, OfferView, PeerView, Product, ProgrammeView, ReportView,
+    MirrorView, NodeView, OfferView, PeerView, Product, ProgrammeView, ReleaseView, ReportView,
 };
 
-pub use crate::{
-    entry_ref::EntryRef,
-    version::{VERSION_CHARS_MAX, Version, VersionError},
-    writer::Writer,
-};
-
-use crate::task;
+pub use crate::entry_ref::EntryRef;
+use crate::kind::Kind;
+use crate::language::LangMap;
+use crate::schema::{self, Issue, Level, Schema, ValidationContext};
+use crate::tree::{Tree, TreeMap};
+pub use crate::version::{VERSION_CHARS_MAX, Version, VersionError};
 use crate::vocabulary::State;
-use crate::{
-    ENTRY_BYTES_MAX, Slug,
-    kind::Kind,
-    language::LangMap,
-    scalar,
-    schema::{self, Issue, Level, Schema, ValidationContext},
-    tree::{Tree, TreeMap},
-};
+pub use crate::writer::Writer;
+use crate::{ENTRY_BYTES_MAX, Slug, scalar, task};
 
 /// A parsed entry together with its original bytes.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Entry {
     bytes: Vec<u8>,
-    root: TreeMap,
+    pub(crate) root: TreeMap,
     version: u64,
     kind: String,
     slug: Slug,
@@ -108,6 +102,11 @@ impl Entry {
             slug,
             root,
         })
+    }
+
+    /// Encodes `root` as an entry.
+    pub fn from_root(root: TreeMap) -> Result<Self, EntryParseError> {
+        Self::parse(&Tree::Map(root).encode())
     }
 
     /// Returns the original encoding.
@@ -268,26 +267,6 @@ impl Entry {
         }
     }
 
-    /// Returns the versions of an asset's last releases with their notes, the current one first.
-    pub fn releases(&self) -> Vec<(&str, Option<LangMap<'_>>)> {
-        let Some(body) = self.body() else {
-            return Vec::new();
-        };
-        let current = self
-            .content_version()
-            .map(|version| (version, body.get("release_notes")));
-        let earlier = body
-            .items("earlier_releases")
-            .iter()
-            .filter_map(Tree::as_map)
-            .filter_map(|release| Some((release.text("version")?, release.get("notes"))));
-        current
-            .into_iter()
-            .chain(earlier)
-            .map(|(version, notes)| (version, notes.and_then(LangMap::from_tree)))
-            .collect()
-    }
-
     /// Returns the git commit that the publisher names as the source of the files.
     pub fn commit(&self) -> Option<&str> {
         self.body()?.text("commit")
@@ -359,6 +338,19 @@ impl Entry {
     /// entry's kind or format version is unknown.
     pub fn manifest(&self) -> Option<ManifestSummary> {
         ManifestSummary::from_body(self.body()?)
+    }
+
+    /// Like [`Self::manifest`], for the logo and the screenshots of an asset.
+    pub fn pictures(&self) -> Option<ManifestSummary> {
+        ManifestSummary::from_map(self.body()?.map("pictures")?)
+    }
+
+    /// Returns the licence of an asset or a release, an SPDX expression.
+    pub fn licence(&self) -> Option<&str> {
+        match self.release() {
+            Some(release) => release.licence(),
+            None => self.asset()?.licence(),
+        }
     }
 
     pub fn contact(&self) -> Option<Contact<'_>> {
@@ -438,6 +430,11 @@ impl Entry {
     /// Returns a typed view if this is a recall.
     pub fn recall(&self) -> Option<RecallView<'_>> {
         self.body_of(Kind::Recall).map(RecallView)
+    }
+
+    /// Returns a typed view if this is a release.
+    pub fn release(&self) -> Option<ReleaseView<'_>> {
+        self.body_of(Kind::Release).map(ReleaseView)
     }
 
     /// Returns a typed view if this is a report.

@@ -1,49 +1,30 @@
-//! A resolved reference to an entry: its publisher and slug, and optionally one of its versions.
+//! A resolved reference to an entry: its publisher and slug.
 
-use kreisnetz_identity::{Ags, Digest, PublisherId};
+use kreisnetz_identity::{Ags, PublisherId};
 use serde::{Deserialize, Serialize};
 
-use crate::ProductKey;
-use crate::Slug;
 use crate::tree::{Tree, TreeMap};
+use crate::{ProductKey, Slug};
 
-/// A reference to an entry, encoded as `{publisher, ags?, slug, seq?, digest?, product?}`.
+/// A reference to an entry, encoded as `{publisher, ags?, slug, product?}`.
 ///
-/// The optional `seq` and `digest` pin one version of the entry. They are included only if the
-/// author explicitly asks for a version, because they can reveal which version the author runs.
+/// It never names a release, because that would reveal which one the author runs.
 #[derive(Clone, Debug, Deserialize, Eq, Hash, Ord, PartialEq, PartialOrd, Serialize)]
 pub struct EntryRef {
     publisher: PublisherId,
     ags: Option<Ags>,
     slug: Slug,
-    pin: Option<(u64, Digest)>,
     product: Option<ProductKey>,
 }
 
 impl EntryRef {
-    pub const fn new(publisher: PublisherId, slug: Slug, seq: u64, digest: Digest) -> Self {
+    pub const fn new(publisher: PublisherId, slug: Slug) -> Self {
         Self {
             publisher,
             ags: None,
             slug,
-            pin: Some((seq, digest)),
             product: None,
         }
-    }
-
-    /// Creates a reference that does not select a particular version.
-    pub const fn any_version(publisher: PublisherId, slug: Slug) -> Self {
-        Self {
-            publisher,
-            ags: None,
-            slug,
-            pin: None,
-            product: None,
-        }
-    }
-
-    pub fn with_pin(self, pin: Option<(u64, Digest)>) -> Self {
-        Self { pin, ..self }
     }
 
     pub fn with_product(self, product: Option<ProductKey>) -> Self {
@@ -75,26 +56,12 @@ impl EntryRef {
         &self.slug
     }
 
-    /// Returns the sequence number and digest of the selected version, if any.
-    pub const fn pin(&self) -> Option<(u64, Digest)> {
-        self.pin
-    }
-
     /// Parses a reference, returning `None` if the map is malformed.
     pub fn from_map(map: &TreeMap) -> Option<Self> {
-        let pin = match (map.get("seq"), map.get("digest")) {
-            (None, None) => None,
-            (_, digest) => Some((
-                map.uint("seq").filter(|seq| *seq > 0)?,
-                Digest::from_bytes(digest?.as_bytes32()?),
-            )),
-        };
-
         Some(Self {
             publisher: PublisherId::from_bytes(map.get("publisher")?.as_bytes32()?),
             ags: map.text("ags").and_then(|ags| ags.parse().ok()),
             slug: map.text("slug")?.parse().ok()?,
-            pin,
             product: map.text("product").and_then(ProductKey::from_address),
         })
     }
@@ -108,10 +75,6 @@ impl EntryRef {
         .into_iter()
         .collect();
 
-        if let Some((seq, digest)) = self.pin {
-            map.insert("seq", Tree::Uint(seq));
-            map.insert("digest", Tree::Bytes(digest.as_bytes().to_vec()));
-        }
         if let Some(ags) = self.ags {
             map.insert("ags", Tree::from(ags.to_string()));
         }
@@ -129,39 +92,12 @@ mod tests {
 
     #[test]
     fn reference_survives_encoding_and_parsing() {
-        let reference = EntryRef::new(
-            PublisherId::from_bytes([1; 32]),
-            "kuubu".parse().unwrap(),
-            17,
-            Digest::from_bytes([2; 32]),
-        );
-        for reference in [
-            reference.clone(),
-            reference.clone().with_pin(None),
-            reference.with_ags("03360".parse().ok()),
-        ] {
+        let reference = EntryRef::new(PublisherId::from_bytes([1; 32]), "kuubu".parse().unwrap());
+        for reference in [reference.clone(), reference.with_ags("03360".parse().ok())] {
             assert_eq!(
                 EntryRef::from_map(reference.to_tree().as_map().unwrap()),
                 Some(reference)
             );
         }
-    }
-
-    #[test]
-    fn rejects_invalid_digest_or_sequence_number() {
-        let reference = EntryRef::new(
-            PublisherId::from_bytes([1; 32]),
-            "kuubu".parse().unwrap(),
-            1,
-            Digest::from_bytes([2; 32]),
-        );
-        let Tree::Map(mut map) = reference.to_tree() else {
-            unreachable!()
-        };
-        map.insert("seq", Tree::Uint(0));
-        assert_eq!(EntryRef::from_map(&map), None);
-        map.insert("seq", Tree::Uint(1));
-        map.insert("digest", Tree::Bytes(vec![2; 31]));
-        assert_eq!(EntryRef::from_map(&map), None);
     }
 }

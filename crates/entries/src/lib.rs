@@ -29,6 +29,7 @@ pub mod product;
 pub mod readme;
 pub mod reference;
 pub mod release;
+mod release_id;
 pub mod scalar;
 pub mod schema;
 pub mod similarity;

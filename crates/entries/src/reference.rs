@@ -1,4 +1,4 @@
-//! User-written references of the form `[county/]slug[@version or @seq]`.
+//! User-written references of the form `[county/]slug[@version or @ID]`.
 //!
 //! A [`Reference`] is only parsed text. Resolving it to an [`EntryRef`](crate::entry::EntryRef)
 //! requires access to the catalogs.
@@ -127,24 +127,13 @@ pub struct Parts<'a> {
     pub version: Option<&'a str>,
 }
 
-/// The version name or sequence number after the `@` in a reference.
+/// The version or the ID of a release, after the `@` in a reference.
 #[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct Pin(Version);
 
 impl Pin {
     pub fn version(&self) -> &str {
         self.0.as_str()
-    }
-
-    /// Parses the pin as a sequence number, which must be a positive integer. Try `version` first,
-    /// because version names can be numeric too.
-    pub fn seq(&self) -> Option<u64> {
-        let digits = self.0.as_str();
-        if digits.bytes().all(|b| b.is_ascii_digit()) {
-            digits.parse().ok().filter(|seq| *seq > 0)
-        } else {
-            None
-        }
     }
 }
 
@@ -155,7 +144,7 @@ pub enum ReferenceError {
     Publisher,
     #[error("slug must be 1 to 64 characters: a-z, 0-9 and single inner hyphens")]
     Slug,
-    /// The text after `@` is neither a version nor a number.
+    /// The text after `@` is neither a version nor an ID.
     #[error("invalid version after `@`")]
     Pin,
 }
@@ -204,7 +193,7 @@ impl Reference {
         &self.slug
     }
 
-    /// Returns the version name or sequence number that follows the `@`, if any.
+    /// Returns the version or the ID that follows the `@`, if any.
     pub const fn pin(&self) -> Option<&Pin> {
         self.pin.as_ref()
     }
@@ -298,16 +287,7 @@ mod tests {
         }
         let reference: Reference = "uelzen/kuubu@2.1.0".parse().unwrap();
         assert_eq!(reference.publisher(), Some("uelzen"));
-        assert_eq!(reference.pin().unwrap().seq(), None);
-        assert_eq!(
-            "kuubu@17"
-                .parse::<Reference>()
-                .unwrap()
-                .pin()
-                .unwrap()
-                .seq(),
-            Some(17)
-        );
+        assert_eq!(reference.pin().unwrap().version(), "2.1.0");
     }
 
     #[test]

@@ -1,351 +1,311 @@
-//! Releases of an asset: their names, the digest of their main files, and their order.
+//! Releases: the sets of files that an asset offers.
+//!
+//! A release is signed as an entry of its own, with the slug `ASSET--ID`. Authors and readers see it as
+//! part of its asset: [`Entry::split`] separates the two, and [`Entry::with_release`] joins them.
 
-use std::collections::BTreeSet;
-
+use jiff::civil::Date;
 use kreisnetz_identity::Digest;
+use serde::{Deserialize, Serialize};
 
+use crate::draft::is_picture;
 use crate::entry::{Entry, EntryParseError};
 use crate::kind::Kind;
-use crate::manifest::{FileMode, ManifestFile};
-use crate::path::{SafePath, WHOLE_FOLDER};
-use crate::schema::asset::EARLIER_RELEASES_MAX;
+pub use crate::release_id::{ReleaseId, ReleaseIdError};
+use crate::schema::FieldName;
+pub use crate::schema::recall::RECALLED_MAX;
+use crate::schema::release::NUMBER_MAX;
 use crate::tree::{Tree, TreeMap};
-use crate::vocabulary::MAIN_ROLES;
 
-pub use crate::schema::asset::DIGEST_FIELD;
-pub use crate::schema::recall::{DIGESTS_FIELD, DIGESTS_MAX};
+/// The fields that an asset leaves to its release. The two share `files`.
+const FIELDS: [&str; 7] = [
+    "licence",
+    "version",
+    "released",
+    "release_notes",
+    "commit",
+    "manifest",
+    "pages",
+];
 
-/// The name of files that were published without a version.
-pub const FIRST_EDITION: &str = "0";
-/// The reason of the recalls that a recovery signs. They are recognised by it, so it must not change.
-pub const THEFT_REASON: &str = "Diese Fassung wurde mit einem entwendeten Schlüssel veröffentlicht und stammt nicht von uns. Bitte verwenden Sie ihre Dateien nicht.";
-
-pub(crate) const HISTORY_FIELD: &str = "earlier_releases";
-/// The size from which earlier releases lose their notes, which leaves most of an entry to its author.
-const HISTORY_BYTES_MAX: usize = 8 * 1024;
-/// A higher number is a year or a date, which must not be counted up.
-const EDITION_MAX: u16 = 999;
-
-/// What an asset offered at one time.
-#[derive(Clone, Debug, Default, Eq, PartialEq)]
+/// What identifies, names and orders a release.
+#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Release {
-    /// The digest of the main files, as their publisher states it. `None` if there are none.
-    pub digest: Option<Digest>,
+    /// The stated date, such as that of the commit, or else the day of its first publication.
+    pub date: Date,
+    pub number: u64,
+    #[serde(with = "as_list")]
     pub version: Option<String>,
+    /// The digest of the manifest.
+    pub manifest: Digest,
 }
 
 impl Release {
-    pub const UNKNOWN: Self = Self {
-        digest: None,
-        version: None,
-    };
+    /// Returns `None` unless `entry` is a release whose ID matches its manifest.
+    pub fn from_entry(entry: &Entry) -> Option<Self> {
+        let view = entry.release()?;
+        let release = Self {
+            date: view.released().or(entry.issued())?,
+            number: view.number()?,
+            version: view.version().map(str::to_owned),
+            manifest: entry.manifest()?.digest(),
+        };
+        (entry.slug().release_id() == Some(release.id())).then_some(release)
+    }
 
-    /// Returns a release of which at most the version is known.
-    pub fn named(version: Option<&str>) -> Self {
-        Self {
-            digest: None,
-            version: version.map(str::to_owned),
+    pub fn id(&self) -> ReleaseId {
+        ReleaseId::of(&self.manifest)
+    }
+
+    /// Returns the sort key. Two machines of one publisher can give out the same number.
+    pub fn order(&self) -> (u64, ReleaseId) {
+        (self.number, self.id())
+    }
+
+    /// Returns the number with which the files of `manifest` come last, if `newest` does so now.
+    pub fn next_number(newest: Option<&Self>, manifest: &Digest) -> u64 {
+        match newest {
+            Some(newest) if newest.manifest == *manifest => newest.number,
+            Some(newest) => NUMBER_MAX.min(newest.number + 1),
+            None => 1,
         }
     }
 
-    /// Returns the name by which recalls know this release, or `None` if nothing tells it from
-    /// the entry's other releases.
-    pub fn name(&self) -> Option<&str> {
-        match (&self.version, self.digest) {
-            (Some(version), _) => Some(version),
-            (None, Some(_)) => Some(FIRST_EDITION),
-            (None, None) => None,
+    /// Returns those of `releases` that `name` can mean: one by its ID, or else all with that version.
+    pub fn named<'a>(releases: &'a [Self], name: &str) -> Vec<&'a Self> {
+        let id = name.parse().ok();
+        // Otherwise a release could take the ID of another as its version.
+        if let Some(release) = releases.iter().find(|release| Some(release.id()) == id) {
+            return vec![release];
         }
+        releases
+            .iter()
+            .filter(|release| release.version.as_deref() == Some(name))
+            .collect()
+    }
+}
+
+/// Serialises an `Option` as a list. Our CBOR has no null, and postcard cannot omit a field.
+mod as_list {
+    use serde::{Deserialize, Deserializer, Serializer};
+
+    pub(super) fn serialize<S: Serializer>(
+        value: &Option<String>,
+        serializer: S,
+    ) -> Result<S::Ok, S::Error> {
+        serializer.collect_seq(value)
     }
 
-    fn from_map(map: &TreeMap) -> Self {
-        let digest = map.get(DIGEST_FIELD).and_then(Tree::as_bytes32);
-        Self {
-            digest: digest.map(Digest::from_bytes),
-            version: map.text("version").map(str::to_owned),
-        }
+    pub(super) fn deserialize<'de, D: Deserializer<'de>>(
+        deserializer: D,
+    ) -> Result<Option<String>, D::Error> {
+        Ok(Vec::deserialize(deserializer)?.pop())
     }
+}
 
-    /// Returns this as an item of the history, unless it is unknown.
-    pub(crate) fn to_item(&self) -> Option<TreeMap> {
-        let mut item = TreeMap::default();
-        item.insert("version", Tree::from(self.name()?));
-        if let Some(digest) = self.digest {
-            item.insert(DIGEST_FIELD, Tree::from(digest));
-        }
-        Some(item)
+/// Compares the leading digits and dots of two versions. Returns `false` if one has none.
+pub fn is_lower(version: &str, than: &str) -> bool {
+    leading_numbers(version)
+        .zip(leading_numbers(than))
+        .is_some_and(|(version, than)| version < than)
+}
+
+fn leading_numbers(version: &str) -> Option<Vec<u128>> {
+    let start = version
+        .split(|c: char| !c.is_ascii_digit() && c != '.')
+        .next()?;
+    let mut numbers: Vec<u128> = start
+        .split('.')
+        .map_while(|digits| digits.parse().ok())
+        .collect();
+    if numbers.is_empty() {
+        return None;
     }
+    // 1.0 is no lower than 1.0.0.
+    while numbers.last() == Some(&0) {
+        numbers.pop();
+    }
+    Some(numbers)
 }
 
 impl Entry {
-    /// Returns the release on offer. Only an asset has a known one.
-    pub fn release(&self) -> Release {
-        match self.body() {
-            Some(body) if self.kind() == Some(Kind::Asset) => Release::from_map(body),
-            _ => Release::UNKNOWN,
+    /// Returns this asset with the files and fields of `release`. Its bytes and its digest stay those
+    /// that were signed. Other kinds of entry are returned as they are.
+    pub fn with_release(mut self, release: Option<&Self>) -> Self {
+        if self.kind() != Some(Kind::Asset) {
+            return self;
         }
-    }
+        let mut body = self.body().cloned().unwrap_or_default();
+        // An asset that named files itself could pass them off as fine.
+        body.remove("manifest");
+        let mut files = body.items("files").to_vec();
+        files.retain(is_picture);
 
-    /// Returns the digest of those `files` that this entry lists as its main files.
-    pub fn main_digest(&self, files: &[ManifestFile]) -> Option<Digest> {
-        main_digest(self.body()?, files)
-    }
-
-    /// Returns the current release, and then the earlier ones from the newest to the oldest. A
-    /// release to which the publisher has returned occurs twice.
-    pub fn known_releases(&self) -> Vec<Release> {
-        let items = self.history().iter().take(EARLIER_RELEASES_MAX);
-        let earlier = items.filter_map(Tree::as_map).map(Release::from_map);
-        std::iter::once(self.release()).chain(earlier).collect()
-    }
-
-    /// Whether the release `name` first appeared before `than`, or has a lower number.
-    pub fn is_older(&self, name: &str, than: &str) -> bool {
-        let known = self.known_releases();
-        let age = |name| known.iter().rposition(|known| known.name() == Some(name));
-        let came_earlier = age(name)
-            .zip(age(than))
-            .is_some_and(|(age, other)| age > other);
-        came_earlier || has_lower_number(name, than)
-    }
-
-    /// Whether there may have been releases before the known ones.
-    pub fn is_history_full(&self) -> bool {
-        self.history().len() >= EARLIER_RELEASES_MAX
-    }
-
-    /// Whether the program numbers this asset's releases, because its author has named none.
-    pub fn counts_editions(&self) -> bool {
-        if self.kind() != Some(Kind::Asset) || self.mirror().is_some() {
-            return false;
+        if let Some(release) = release {
+            let mut own = release.body().cloned().unwrap_or_default();
+            move_fields(&mut own, &mut body);
+            files.splice(..0, own.items("files").iter().cloned());
+            if let Some(modified) = release.modified().max(self.modified()) {
+                self.root
+                    .insert("modified", Tree::from(modified.to_string()));
+            }
         }
-        let Some(version) = self.content_version() else {
-            return true;
+        set_files(&mut body, files);
+        self.root.insert("body", Tree::Map(body));
+        self
+    }
+
+    /// Separates a drafted asset into the asset to sign, and the release that follows `newest`. Returns
+    /// no release for an asset without files, or another kind of entry.
+    pub fn split(&self, newest: Option<&Release>) -> Result<(Self, Option<Self>), EntryParseError> {
+        let (Some(Kind::Asset), Some(manifest)) = (self.kind(), self.manifest()) else {
+            return Ok((self.clone(), None));
         };
-        let began_unnamed = self
-            .history()
-            .iter()
-            .any(|item| name_of(item) == Some(FIRST_EDITION));
-        edition(version).is_some() && (began_unnamed || self.is_history_full())
+        let manifest = manifest.digest();
+
+        let mut body = self.body().cloned().unwrap_or_default();
+        let mut own = TreeMap::default();
+        move_fields(&mut body, &mut own);
+        let (pictures, files) = body.items("files").iter().cloned().partition(is_picture);
+        set_files(&mut body, pictures);
+        set_files(&mut own, files);
+        own.insert(
+            "number",
+            Tree::Uint(Release::next_number(newest, &manifest)),
+        );
+
+        let mut asset = self.root.clone();
+        asset.insert("body", Tree::Map(body));
+        let today = Tree::from(self.root.text("modified").unwrap_or_default());
+        let slug = self.slug().of_release(ReleaseId::of(&manifest));
+        let release = TreeMap::from_iter([
+            ("v", Tree::Uint(self.version())),
+            ("kind", Tree::from(Kind::Release.name())),
+            ("slug", Tree::from(slug.as_str())),
+            ("issued", today.clone()),
+            ("modified", today),
+            ("body", Tree::Map(own)),
+        ]);
+        Ok((Self::from_root(asset)?, Some(Self::from_root(release)?)))
     }
 
-    /// Returns the number of the next edition. It skips those that a thief has used up.
-    pub(crate) fn next_edition(&self, is_recalled: impl Fn(&str) -> bool) -> String {
-        let known = self.known_releases();
-        let editions = known.iter().filter_map(|release| edition(release.name()?));
-        let next = editions.max().unwrap_or(0) + 1;
-        let mut names = (next..=EDITION_MAX).map(|number| number.to_string());
-        names
-            .find(|name| !is_recalled(name))
-            .unwrap_or_else(|| next.to_string())
+    /// Returns `previous` if only the dates differ, and otherwise this with the earlier `issued`.
+    pub fn replacing(mut self, previous: Option<&Self>) -> Result<Self, EntryParseError> {
+        let Some(previous) = previous else {
+            return Ok(self);
+        };
+        if crate::draft::is_unchanged(&self.root, previous) {
+            return Ok(previous.clone());
+        }
+        if let Some(issued) = self.issued().min(previous.issued()) {
+            self.root.insert("issued", Tree::from(issued.to_string()));
+        }
+        Self::from_root(self.root)
     }
 
-    /// Returns this entry as it takes the place of its successor `undone` again. Others may have
-    /// saved that release, so it stays in the history.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the entry becomes too large.
-    pub fn restored_after(&self, undone: &Self) -> Result<Self, EntryParseError> {
-        let releases = [self.release(), undone.release()];
-        if releases[0].name() == releases[1].name() || self.mirror().is_some() {
-            return Ok(self.clone());
-        }
-
-        let mut history = self.history().to_vec();
-        for item in releases.iter().filter_map(Release::to_item) {
-            remember(&mut history, item);
-        }
-        let mut root = self.root().clone();
-        if let Some(Tree::Map(body)) = root.get_mut("body") {
-            body.insert(HISTORY_FIELD, Tree::List(history));
-        }
-        Self::parse(&Tree::Map(root).encode())
-    }
-
-    pub(crate) fn history(&self) -> &[Tree] {
-        self.body().map_or(&[], |body| body.items(HISTORY_FIELD))
+    /// Returns this entry without the field `name` of its body, or `None` if it has no such field.
+    pub fn without(&self, name: FieldName) -> Option<Self> {
+        let mut body = self.body()?.clone();
+        body.remove(name.as_str())?;
+        let mut root = self.root.clone();
+        root.insert("body", Tree::Map(body));
+        Self::from_root(root).ok()
     }
 }
 
-/// Returns the name of an item of the history.
-pub(crate) fn name_of(item: &Tree) -> Option<&str> {
-    item.as_map()?.text("version")
-}
-
-/// Adds `item` to `history`. A release that is listed already keeps its place, which tells its age.
-pub(crate) fn remember(history: &mut Vec<Tree>, item: TreeMap) {
-    let item = Tree::Map(item);
-    match history
-        .iter_mut()
-        .find(|listed| name_of(listed) == name_of(&item))
-    {
-        Some(listed) => *listed = item,
-        None => history.insert(0, item),
-    }
-    history.truncate(EARLIER_RELEASES_MAX);
-
-    // Recalls need the names and digests, so only notes make room.
-    let mut bytes = 0;
-    for item in history {
-        bytes += item.encode().len();
-        if bytes > HISTORY_BYTES_MAX
-            && let Tree::Map(item) = item
-        {
-            item.remove("notes");
+/// Replaces all [`FIELDS`] of `to` with those of `from`.
+fn move_fields(from: &mut TreeMap, to: &mut TreeMap) {
+    for name in FIELDS {
+        to.remove(name);
+        if let Some(value) = from.remove(name) {
+            to.insert(name, value);
         }
     }
 }
 
-/// Returns the digest of those `files` that `body` lists as main files, or `None` if there are none.
-///
-/// Paths count from the listed one, because a renamed archive or folder is no other release.
-pub(crate) fn main_digest(body: &TreeMap, files: &[ManifestFile]) -> Option<Digest> {
-    let listing = |file: &TreeMap| {
-        let path = SafePath::parse_listed(file.text("path")?).ok()?;
-        Some((
-            path,
-            file.text("role")
-                .is_some_and(|role| MAIN_ROLES.contains(&role)),
-        ))
-    };
-    let listed: Vec<_> = body
-        .items("files")
-        .iter()
-        .filter_map(Tree::as_map)
-        .filter_map(listing)
-        .collect();
-
-    let mut records = BTreeSet::new();
-    for file in files {
-        // An attachment can lie inside a main folder, so the closest listing decides.
-        let closest = listed
-            .iter()
-            .filter(|(path, _)| file.path().is_within(path))
-            .max_by_key(|(path, is_main)| (depth(path), *is_main));
-        if let Some((path, true)) = closest {
-            let below: Vec<&str> = file.path().parts().skip(depth(path)).collect();
-            let mode = match file.mode() {
-                FileMode::Regular => 0,
-                FileMode::Executable => 1,
-                FileMode::Link(_) => 2,
-            };
-            records.insert((below.join("/"), file.sha256(), mode));
-        }
+fn set_files(body: &mut TreeMap, files: Vec<Tree>) {
+    body.remove("files");
+    if !files.is_empty() {
+        body.insert("files", Tree::List(files));
     }
-    if records.is_empty() {
-        return None;
-    }
-
-    let records = records.into_iter().map(|(path, sha256, mode)| {
-        Tree::List(vec![
-            Tree::from(path),
-            Tree::Bytes(sha256.to_vec()),
-            Tree::Uint(mode),
-        ])
-    });
-    Some(Digest::of(&Tree::List(records.collect()).encode()))
-}
-
-fn depth(listed: &SafePath) -> usize {
-    if listed.as_str() == WHOLE_FOLDER {
-        0
-    } else {
-        listed.parts().count()
-    }
-}
-
-fn edition(name: &str) -> Option<u16> {
-    name.parse().ok().filter(|number| *number <= EDITION_MAX)
-}
-
-/// Whether both names begin with a digit, and the first number that differs is lower in `name`.
-fn has_lower_number(name: &str, than: &str) -> bool {
-    let is_numeric = |name: &str| name.starts_with(|c: char| c.is_ascii_digit());
-    let differing = numbers(name)
-        .zip(numbers(than))
-        .find(|(number, other)| number != other);
-    is_numeric(name) && is_numeric(than) && differing.is_some_and(|(number, other)| number < other)
-}
-
-fn numbers(name: &str) -> impl Iterator<Item = u128> {
-    name.split(|c: char| !c.is_ascii_digit())
-        .filter(|digits| !digits.is_empty())
-        .map(|digits| digits.parse().unwrap_or(u128::MAX))
 }
 
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
+    use crate::Slug;
 
-    fn table(fields: [(&str, &str); 2]) -> TreeMap {
-        fields
-            .into_iter()
-            .map(|(key, text)| (key, Tree::from(text)))
-            .collect()
-    }
-
-    fn digest(listed: &[(&str, &str)], files: &[(&str, u8)]) -> Option<Digest> {
-        let listed = listed
-            .iter()
-            .map(|(path, role)| Tree::Map(table([("path", path), ("role", role)])));
-        let body = TreeMap::from_iter([("files", Tree::List(listed.collect()))]);
-        let files: Vec<_> = files
-            .iter()
-            .map(|(path, byte)| ManifestFile::new(path.parse().unwrap(), 1, [*byte; 32], [0; 32]))
-            .collect();
-        main_digest(&body, &files)
+    fn release(number: u64, byte: u8, version: &str) -> Release {
+        Release {
+            date: Date::default(),
+            number,
+            version: Some(version.to_owned()),
+            manifest: Digest::from_bytes([byte; 32]),
+        }
     }
 
     #[test]
-    fn digest_ignores_listed_names_and_attachments() {
-        let whole = digest(&[(".", "main")], &[(".a", 1)]);
-        assert_eq!(
-            whole.unwrap().to_string(),
-            "c511ce52dce03e40d4d6f49823029101d05b50095662a09a7e803f658b9daec5"
-        );
-        assert_eq!(whole, digest(&[("app", "source")], &[("app/.a", 1)]));
-        assert_eq!(
-            whole,
-            digest(&[(".", "main"), ("b", "logo")], &[(".a", 1), ("b", 2)])
-        );
-        assert_ne!(whole, digest(&[(".", "main")], &[(".a", 2)]));
-        assert_ne!(whole, digest(&[(".", "main")], &[("a", 1)]));
-        assert_eq!(
-            digest(&[("a", "main")], &[("a", 1)]),
-            digest(&[("b", "main")], &[("b", 1)])
-        );
-        assert_eq!(digest(&[("a", "logo")], &[("a", 1)]), None);
-    }
-
-    #[test]
-    fn first_differing_number_decides() {
+    fn only_leading_numbers_are_compared() {
         for (lower, higher) in [
-            ("2.9", "2.10"),
-            ("2.5.0-ue45", "2.5.0-ue47"),
-            ("3.1.2044", "3.2.0"),
+            ("1.9", "1.10"),
+            ("2.1", "2.1.1"),
+            ("2.1.1", "21.0"),
+            ("0", "0.1-rc"),
         ] {
-            assert!(has_lower_number(lower, higher) && !has_lower_number(higher, lower));
-        }
-        for (one, other) in [("2.0", "2.0-rc1"), ("git-1a", "git-2b"), ("Herbst", "1")] {
-            assert!(!has_lower_number(one, other) && !has_lower_number(other, one));
-        }
-    }
-
-    #[test]
-    fn long_notes_displace_no_release() {
-        let mut history = Vec::new();
-        for number in 0..12 {
-            remember(
-                &mut history,
-                table([
-                    ("version", &number.to_string()),
-                    ("notes", &"x".repeat(2000)),
-                ]),
+            assert!(
+                is_lower(lower, higher) && !is_lower(higher, lower),
+                "{lower}"
             );
         }
-        assert_eq!(history.len(), EARLIER_RELEASES_MAX);
-        assert!(Tree::List(history).encode().len() < HISTORY_BYTES_MAX + 1024);
+        for (one, other) in [
+            ("2.0.0-rc.1", "2.0.0-beta.4"),
+            ("1.0", "1.0.0"),
+            ("git-1", "2"),
+            ("r1", "r2"),
+        ] {
+            assert!(!is_lower(one, other) && !is_lower(other, one), "{one}");
+        }
+    }
+
+    #[test]
+    fn published_files_come_last() {
+        let newest = release(7, 1, "1.0");
+        let other = release(7, 2, "1.0");
+        assert_eq!(Release::next_number(None, &other.manifest), 1);
+        assert_eq!(Release::next_number(Some(&newest), &other.manifest), 8);
+        assert_eq!(Release::next_number(Some(&newest), &newest.manifest), 7);
+        assert!(newest.order() < other.order());
+        assert!(release(6, 9, "2.0").order() < newest.order());
+    }
+
+    #[test]
+    fn id_wins_over_a_version() {
+        let all = [
+            release(1, 1, "1.0"),
+            release(2, 2, "1.0"),
+            release(3, 3, "0101010101010101"),
+        ];
+        assert_eq!(Release::named(&all, "1.0"), [&all[0], &all[1]]);
+        assert_eq!(Release::named(&all, "0101010101010101"), [&all[0]]);
+    }
+
+    #[test]
+    fn slug_of_a_release_may_have_82_characters() {
+        let asset: Slug = "a".repeat(64).parse().unwrap();
+        let id = release(1, 0xab, "1").id();
+        let slug: Slug = asset.of_release(id).as_str().parse().unwrap();
+        assert_eq!(slug.as_str().len(), 82);
+        assert_eq!(slug.release_id(), Some(id));
+        assert_eq!(slug.asset(), asset);
+        assert!(asset.releases().contains(&slug));
+        for text in [
+            "a--b",
+            "--abababababababab",
+            "a---abababababababab",
+            "a--ABABABABABABABAB",
+            "a--+bababababababab",
+        ] {
+            assert!(text.parse::<Slug>().is_err(), "{text}");
+        }
     }
 }

@@ -8,7 +8,7 @@
 //! To add a kind, copy `schema/request.rs`, then add a `mod` line and a row of `kinds!` below.
 
 mod adoption;
-pub(crate) mod asset;
+mod asset;
 mod check;
 mod county;
 mod envelope;
@@ -22,6 +22,7 @@ pub(crate) mod node;
 mod offer;
 mod programme;
 pub(crate) mod recall;
+pub(crate) mod release;
 mod report;
 mod request;
 mod service;
@@ -29,9 +30,6 @@ mod slugs;
 pub(crate) mod tolerant;
 pub(crate) mod value;
 mod vouch;
-
-use kreisnetz_identity::Class;
-use serde::{Deserialize, Serialize};
 
 pub(crate) use check::check;
 pub use check::check_text;
@@ -41,6 +39,8 @@ pub use facet::Facet;
 pub use field::{Field, Presence, SetBy, Shape, Targets};
 pub use field_name::FieldName;
 pub use issue::{Issue, Path, PathStep};
+use kreisnetz_identity::Class;
+use serde::{Deserialize, Serialize};
 pub(crate) use slugs::slug;
 pub use slugs::{Level, PROBLEM_SLUGS, problem_args};
 
@@ -90,8 +90,10 @@ kinds! {
     Programme => programme::PROGRAMME,
     /// An attestation that another publisher's identity is genuine.
     Vouch => vouch::VOUCH,
-    /// A publisher's warning not to use certain versions of one of its own entries.
+    /// A publisher's warning not to use one of its own entries, or certain releases of it.
     Recall => recall::RECALL,
+    /// One set of files that an asset offers.
+    Release => release::RELEASE,
 }
 
 /// Iterates over the schemas in the order of [`Kind::ALL`].

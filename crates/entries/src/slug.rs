@@ -1,17 +1,24 @@
 //! Slugs: the names of entries within their catalog.
 
+use std::collections::BTreeSet;
 use std::fmt;
+use std::ops::RangeInclusive;
 use std::str::FromStr;
 use std::sync::Arc;
 
 use serde::{Deserialize, Deserializer, Serialize, de};
 
+use crate::release_id::ReleaseId;
+
 /// Maximum length of a slug in characters.
 const SLUG_LENGTH_MAX: usize = 64;
+/// Stands between the slug of an asset and the ID of a release.
+const RELEASE_SEPARATOR: &str = "--";
 
 /// The name of an entry within its catalog, such as `digital-strategy`.
 ///
-/// A slug has 1 to 64 characters: lowercase letters, digits and single inner hyphens.
+/// A slug has 1 to 64 characters: lowercase letters, digits and single inner hyphens. That of a
+/// release is `ASSET--ID`, and so has up to 82.
 #[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct Slug(Arc<str>);
 
@@ -34,6 +41,34 @@ impl Slug {
         slug.trim_end_matches('-').parse().ok()
     }
 
+    /// Returns the slug of this asset's release `id`.
+    pub fn of_release(&self, id: ReleaseId) -> Self {
+        Self(format!("{}{RELEASE_SEPARATOR}{id}", self.asset()).into())
+    }
+
+    /// Returns the ID, if this is the slug of a release.
+    pub fn release_id(&self) -> Option<ReleaseId> {
+        self.0.split_once(RELEASE_SEPARATOR)?.1.parse().ok()
+    }
+
+    /// Returns the asset that a release belongs to. Any other slug is returned as it is.
+    pub fn asset(&self) -> Self {
+        match self.0.split_once(RELEASE_SEPARATOR) {
+            Some((asset, _)) => Self(asset.into()),
+            None => self.clone(),
+        }
+    }
+
+    /// Returns the range in which the slugs of this asset's releases sort. It contains no others.
+    pub fn releases(&self) -> RangeInclusive<Self> {
+        self.of_release(ReleaseId::MIN)..=self.of_release(ReleaseId::MAX)
+    }
+
+    /// Whether `slugs` contains this one, or the asset that it belongs to.
+    pub fn is_covered_by(&self, slugs: &BTreeSet<Self>) -> bool {
+        !slugs.is_empty() && (slugs.contains(self) || slugs.contains(&self.asset()))
+    }
+
     pub fn as_str(&self) -> &str {
         &self.0
     }
@@ -43,7 +78,11 @@ impl FromStr for Slug {
     type Err = SlugError;
 
     fn from_str(text: &str) -> Result<Self, SlugError> {
-        if text.is_empty() || text.len() > SLUG_LENGTH_MAX {
+        let name = match text.split_once(RELEASE_SEPARATOR) {
+            Some((asset, id)) if id.parse::<ReleaseId>().is_ok() => asset,
+            _ => text,
+        };
+        if name.is_empty() || name.len() > SLUG_LENGTH_MAX {
             return Err(SlugError::Length);
         }
         let part_is_word = |part: &str| {
@@ -52,7 +91,7 @@ impl FromStr for Slug {
                     .bytes()
                     .all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit())
         };
-        if text.split('-').all(part_is_word) {
+        if name.split('-').all(part_is_word) {
             Ok(Self(text.into()))
         } else {
             Err(SlugError::Character)

@@ -9,16 +9,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_catalog::{Head, Leaf, Rank, Ranked};
 use kreisnetz_entries::Slug;
-use kreisnetz_identity::Identity;
-use kreisnetz_identity::{Digest, PublisherId, Signed, Timestamp, Verified};
+use kreisnetz_identity::{Digest, Identity, PublisherId, Signed, Timestamp, Verified};
 use redb::{ReadTransaction, ReadableTable, WriteTransaction};
 use serde::{Deserialize, Serialize};
 
 use crate::rows::{blocked_slugs, decode_leaf, mask_blocked, read_leaves, stored_head};
-use crate::tables::LAST_OWN;
-use crate::tables::{BLOCKED, Id, LEAVES, LOST, META, META_ALARM, OWN_HEADS, TRUSTED};
-use crate::{DeltaStream, erasure, superseded};
-use crate::{ReadError, StorageError, StoreReader, entries, record};
+use crate::tables::{BLOCKED, Id, LAST_OWN, LEAVES, LOST, META, META_ALARM, OWN_HEADS, TRUSTED};
+use crate::{
+    DeltaStream, ReadError, StorageError, StoreReader, entries, erasure, record, superseded,
+};
 
 /// Maximum number of heads that the alarm lists.
 const LISTED_MAX: usize = 32;
@@ -27,7 +26,7 @@ const SLUGS_MAX: usize = 100;
 /// Maximum number of entries that are kept after a merge has discarded them, per alarm. Stops an
 /// attacker with a stolen key from filling the disk.
 const LOST_MAX: usize = 1_000;
-const ALARM_BYTES_MAX: usize = LISTED_MAX * (2 * SLUGS_MAX * 66 + 256) + 64;
+const ALARM_BYTES_MAX: usize = LISTED_MAX * (2 * SLUGS_MAX * 84 + 256) + 64;
 
 /// Heads that another machine signed with this node's key, and that the operator has not
 /// yet acknowledged.

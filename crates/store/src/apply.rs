@@ -80,8 +80,15 @@ pub(crate) fn apply(
     }
 
     let mut blocked = blocked_slugs(&transaction.open_table(BLOCKED)?, &head.publisher)?;
-    let lost = update.lost() - &blocked;
+    let mut lost = update.lost() - &blocked;
     blocked.extend(lost.iter().cloned());
+    // Verification has dropped the releases of omitted assets too.
+    for leaf in update.changed() {
+        if leaf.slug().is_covered_by(&blocked) && blocked.insert(leaf.slug().clone()) {
+            lost.insert(leaf.slug().clone());
+        }
+    }
+
     let difference = match &previous {
         None => Difference::initial(update, &blocked),
         Some(previous) if base == Base::from_head(previous.bytes()) => {

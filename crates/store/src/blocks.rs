@@ -6,20 +6,19 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_catalog::Leaf;
-use kreisnetz_entries::EntryKey;
-use kreisnetz_entries::Slug;
+use kreisnetz_entries::{EntryKey, Slug};
 use kreisnetz_identity::{Digest, PublisherId};
 use redb::{ReadableTable, WriteTransaction};
 
-use crate::rows::{decode_leaf, decode_slug, read_leaves, stored_head};
+use crate::rows::{decode_leaf, decode_slug, read_leaves, stored_head, with_releases};
 use crate::tables::{BLOCKED, ENTRIES, ENTRY_PLACES, Id, LAST_OWN, LEAVES, OWN_BLOCKED};
 use crate::{
     ReadError, StorageError, Store, StoreReader, alarm, database, entries, erasure, superseded,
 };
 
 impl Store {
-    /// Deletes all versions of the `blocked` entries, and lifts all other blocks. Returns the entries
-    /// that were deleted or have returned.
+    /// Deletes all versions of the `blocked` entries and of their releases, and lifts all other blocks.
+    /// Returns the entries that were deleted or have returned.
     ///
     /// An entry returns only if it is this node's own, or among the encoded entries in `received`.
     /// Until then, it stays among the [omitted entries](StoreReader::omitted_entries).
@@ -33,7 +32,8 @@ impl Store {
         received: Vec<Vec<u8>>,
     ) -> Result<Vec<EntryKey>, StorageError> {
         let transaction = database::begin_write(self.database())?;
-        let omitted = subjects(&transaction.open_table(BLOCKED)?)?;
+        let blocked = &with_releases(&transaction.open_table(LEAVES)?, blocked)?;
+        let omitted = blocked_keys(&transaction.open_table(BLOCKED)?)?;
         let mut available = own_blocked(&transaction.open_table(OWN_BLOCKED)?)?;
         available.extend(
             received
@@ -52,9 +52,9 @@ impl Store {
                 .collect();
             block(&transaction, publisher, &slugs)?;
         }
-        for subject in omitted.difference(blocked) {
-            if unblock(&transaction, subject, &available)? {
-                changed.push(subject.clone());
+        for key in omitted.difference(blocked) {
+            if unblock(&transaction, key, &available)? {
+                changed.push(key.clone());
             }
         }
 
@@ -69,7 +69,7 @@ impl StoreReader {
     /// Returns the entries that are blocked, or have not returned since their block ended. Their leaves
     /// appear as tombstones.
     pub fn omitted_entries(&self) -> Result<BTreeSet<EntryKey>, ReadError> {
-        let mut omitted = subjects(&self.begin()?.open_table(BLOCKED)?)?;
+        let mut omitted = blocked_keys(&self.begin()?.open_table(BLOCKED)?)?;
         omitted.extend(self.hidden_entries().iter().cloned());
         Ok(omitted)
     }
@@ -80,10 +80,11 @@ impl StoreReader {
         publisher: &PublisherId,
         slug: &Slug,
     ) -> Result<Option<Leaf>, ReadError> {
-        if !self.blocked_slugs(publisher)?.contains(slug) {
+        let transaction = self.begin()?;
+        if !self.is_blocked_in(&transaction, publisher, slug)? {
             return Ok(None);
         }
-        let leaves = self.begin()?.open_table(LEAVES)?;
+        let leaves = transaction.open_table(LEAVES)?;
         Ok(live_leaf(&leaves, publisher, slug)?)
     }
 
@@ -135,7 +136,7 @@ fn keep_own(transaction: &WriteTransaction, leaves: &[Leaf]) -> Result<(), Stora
     Ok(())
 }
 
-/// Lifts the block of `subject`, unless its entry is needed and not `available`. Returns whether it
+/// Lifts the block of one entry, unless that is needed and not `available`. Returns whether it
 /// did.
 fn unblock(
     transaction: &WriteTransaction,
@@ -169,19 +170,19 @@ fn live_leaf(
     Ok(leaf.filter(|leaf| leaf.entry().is_some()))
 }
 
-fn subjects(
+fn blocked_keys(
     blocked: &impl ReadableTable<(Id, &'static str), ()>,
 ) -> Result<BTreeSet<EntryKey>, StorageError> {
-    let mut subjects = BTreeSet::new();
+    let mut keys = BTreeSet::new();
     for row in blocked.iter()? {
         let (key, _) = row?;
         let (publisher, slug) = key.value();
-        subjects.insert(EntryKey::new(
+        keys.insert(EntryKey::new(
             PublisherId::from_bytes(*publisher),
             decode_slug(slug)?,
         ));
     }
-    Ok(subjects)
+    Ok(keys)
 }
 
 fn own_blocked(

@@ -3,9 +3,9 @@
 //! A head is only returned once it is durable, so a crash cannot produce two heads with the same
 //! sequence number.
 
-use kreisnetz_catalog::CatalogLimits;
 use kreisnetz_catalog::{
-    Change, Head, Leaf, LeafTree, Revision, RevisionError, TOMBSTONE_SECONDS, VerifiedUpdate,
+    CatalogLimits, Change, Head, Leaf, LeafTree, Revision, RevisionError, TOMBSTONE_SECONDS,
+    VerifiedUpdate,
 };
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Signer, Timestamp};
@@ -70,7 +70,7 @@ pub fn publish(
     let mut puts = changes
         .iter()
         .filter(|change| matches!(change, Change::Put { .. }));
-    if let Some(put) = puts.find(|put| blocked.contains(put.slug())) {
+    if let Some(put) = puts.find(|put| put.slug().is_covered_by(&blocked)) {
         return Err(PublishError::Blocked(put.slug().clone()));
     }
 

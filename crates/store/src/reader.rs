@@ -6,8 +6,7 @@ use std::path::Path;
 use std::sync::{Arc, PoisonError, RwLock};
 
 use kreisnetz_catalog::{Head, Leaf, LeafTree, Since, parse_head};
-use kreisnetz_entries::EntryKey;
-use kreisnetz_entries::Slug;
+use kreisnetz_entries::{EntryKey, Slug};
 use kreisnetz_identity::{Digest, Identity, NetworkId, PublisherId, Timestamp, Verified};
 use redb::{ReadTransaction, ReadableTable};
 
@@ -15,7 +14,8 @@ use crate::database::DatabaseHandle;
 use crate::leaf_cache::LeafCache;
 use crate::open::require_current_layout;
 use crate::rows::{
-    blocked_slugs, decode_leaf, leaf_range, mask_blocked, read_entry, verified_head,
+    blocked_slugs, decode_leaf, leaf_range, mask_blocked, read_entry, release_leaves,
+    verified_head, with_releases,
 };
 use crate::tables::{
     BLOCKED, ENTRIES, ENTRY_PLACES, HEAD_HISTORY, HEADS, IDENTITIES, KEPT, LEAVES, META,
@@ -77,6 +77,7 @@ impl StoreReader {
     /// Makes the reader hide data that is blocked but not yet deleted. Use this to read the store
     /// of a stopped node.
     pub fn with_hidden(mut self, entries: BTreeSet<EntryKey>) -> Result<Self, ReadError> {
+        let entries = with_releases(&self.begin()?.open_table(LEAVES)?, &entries)?;
         let mut versions = BTreeSet::new();
         for (publisher, slug, digest) in pins::versions(&self.begin()?.open_table(KEPT)?)? {
             if entries.contains(&EntryKey::new(publisher, slug)) {
@@ -229,6 +230,17 @@ impl StoreReader {
         Ok(leaves)
     }
 
+    /// Like [`Self::leaves`], for the releases of `asset`.
+    pub fn release_leaves(&self, asset: &EntryKey) -> Result<Vec<Leaf>, ReadError> {
+        let transaction = self.begin()?;
+        let blocked = self.blocked_in(&transaction, &asset.publisher)?;
+        let leaves = release_leaves(&transaction.open_table(LEAVES)?, asset)?;
+        Ok(leaves
+            .into_iter()
+            .map(|leaf| mask_blocked(leaf, &blocked))
+            .collect())
+    }
+
     /// Returns a publisher's catalog exactly as signed, including the leaves of blocked entries.
     pub fn catalog(&self, publisher: &PublisherId) -> Result<StoredCatalog, ReadError> {
         let transaction = self.begin()?;
@@ -252,8 +264,26 @@ impl StoreReader {
         let Some(bytes) = leaves.get((publisher.as_bytes(), slug.as_str()))? else {
             return Ok(None);
         };
-        let blocked = self.blocked_in(&transaction, publisher)?;
+        let mut blocked = BTreeSet::new();
+        if self.is_blocked_in(&transaction, publisher, slug)? {
+            blocked.insert(slug.clone());
+        }
         Ok(Some(mask_blocked(decode_leaf(bytes.value())?, &blocked)))
+    }
+
+    /// Looks up one slug. A blocked asset can put thousands of releases into [`Self::blocked_in`].
+    pub(crate) fn is_blocked_in(
+        &self,
+        transaction: &ReadTransaction,
+        publisher: &PublisherId,
+        slug: &Slug,
+    ) -> Result<bool, ReadError> {
+        let blocked = transaction.open_table(BLOCKED)?;
+        let key = EntryKey::new(*publisher, slug.clone());
+        Ok(self.hidden.entries.contains(&key)
+            || blocked
+                .get((publisher.as_bytes(), slug.as_str()))?
+                .is_some())
     }
 
     /// Returns the slugs of a publisher's blocked entries.

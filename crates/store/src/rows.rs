@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use kreisnetz_catalog::{BLOCKED_REASON, Head, Leaf, parse_head, verify_head};
-use kreisnetz_entries::Slug;
+use kreisnetz_entries::{EntryKey, Slug};
 use kreisnetz_identity::{Digest, Identity, PublisherId, Signed, Verified};
 use redb::{ReadableTable, WriteTransaction};
 
@@ -81,6 +81,32 @@ pub(crate) fn read_leaves(
 ) -> Result<Vec<Leaf>, StorageError> {
     let rows = table.range(leaf_range(publisher))?;
     rows.map(|row| decode_leaf(row?.1.value())).collect()
+}
+
+/// Returns the leaves of the releases of `asset`, sorted by slug.
+pub(crate) fn release_leaves(
+    table: &impl ReadableTable<(Id, &'static str), &'static [u8]>,
+    asset: &EntryKey,
+) -> Result<Vec<Leaf>, StorageError> {
+    let publisher = asset.publisher.as_bytes();
+    let slugs = asset.slug.releases();
+    let rows =
+        table.range((publisher, slugs.start().as_str())..=(publisher, slugs.end().as_str()))?;
+    rows.map(|row| decode_leaf(row?.1.value())).collect()
+}
+
+/// Returns `entries` together with their releases.
+pub(crate) fn with_releases(
+    table: &impl ReadableTable<(Id, &'static str), &'static [u8]>,
+    entries: &BTreeSet<EntryKey>,
+) -> Result<BTreeSet<EntryKey>, StorageError> {
+    let mut all = entries.clone();
+    for asset in entries.iter().filter(|key| key.slug.release_id().is_none()) {
+        for leaf in release_leaves(table, asset)? {
+            all.insert(EntryKey::new(asset.publisher, leaf.slug().clone()));
+        }
+    }
+    Ok(all)
 }
 
 /// Parses and verifies a stored head.

@@ -44,7 +44,10 @@ pub fn task(flag: &str, input: &str) -> Result<&'static Task, Failure> {
 /// Returns `usage` with the allowed kinds and the closest match.
 pub fn kind(flag: &str, input: &str) -> Result<Kind, Failure> {
     Kind::by_label(input).map_err(|KindError::Unknown { nearest }| {
-        let allowed = Kind::ALL.iter().map(|kind| kind.name());
+        let allowed = Kind::ALL
+            .iter()
+            .filter(|kind| **kind != Kind::Release)
+            .map(|kind| kind.name());
         with_nearest(unknown(flag, input, "kind", allowed), nearest)
     })
 }

@@ -245,7 +245,7 @@ pub struct SearchRequest {
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ShowRequest {
-    /// The entry, `[county/]slug[@version or @seq]`, or the title of a mirror.
+    /// The entry, `[county/]slug[@version or @ID]`, or the title of a mirror.
     #[serde(rename = "ref")]
     pub reference: String,
     /// Whether to include the changes since the version that this county adopted.
@@ -410,10 +410,7 @@ pub struct ManifestRequest {
     /// The entry, `[county/]slug`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// SHA-256 of an earlier version of the entry. If set, the file list is read from that version,
-    /// which this county must have adopted.
-    pub entry: Option<String>,
-    /// The `manifest` that the fetch has returned. If the entry has other files by now, the request
+    /// The `manifest` that the fetch has returned. If those files are no longer listed, the request
     /// fails with `expectation_failed`.
     pub manifest: Option<String>,
     /// Whether to ignore a recall, an erasure, a block or an open warning. Only the control socket
@@ -427,10 +424,7 @@ pub struct ContentRequest {
     /// The entry, `[county/]slug`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// SHA-256 of an earlier version of the entry. If set, the files are read from that version,
-    /// which this county must have adopted.
-    pub entry: Option<String>,
-    /// The `manifest` that the fetch has returned. If the entry has other files by now, the request
+    /// The `manifest` that the fetch has returned. If those files are no longer listed, the request
     /// fails with `expectation_failed`.
     pub manifest: Option<String>,
     /// Whether to ignore a recall, an erasure, a block or an open warning. Only the control socket
@@ -444,10 +438,7 @@ pub struct FileRequest {
     /// The entry, `[county/]slug`.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// SHA-256 of an earlier version of the entry. If set, the file is read from that version,
-    /// which this county must have adopted.
-    pub entry: Option<String>,
-    /// The `manifest` that the fetch has returned. If the entry has other files by now, the request
+    /// The `manifest` that the fetch has returned. If those files are no longer listed, the request
     /// fails with `expectation_failed`.
     pub manifest: Option<String>,
     /// Whether to ignore a recall, an erasure, a block or an open warning. Only the control socket
@@ -525,7 +516,7 @@ pub struct DraftText {
     pub commit: Option<String>,
     /// The files and folders that may be published although they look like secrets.
     pub allow_secrets: BTreeSet<String>,
-    /// Whether the version may be older than the published one.
+    /// Whether the version may be lower than the last one, or be that of another release.
     pub allow_older: bool,
 }
 
@@ -567,7 +558,7 @@ pub struct UndoRequest {
 #[schemars(extend("required" = ["reason"]))]
 pub struct WithdrawRequest {
     /// Slugs of own entries, optionally prefixed with the county. `*` stands for any characters,
-    /// but never matches the profile, the node, a vouch or a recall.
+    /// but never matches the profile, the node, a vouch or a recall. `slug@version` is one release.
     pub slugs: Vec<String>,
     /// Also withdraws all entries mirrored from this software directory.
     pub source: Option<String>,
@@ -584,18 +575,18 @@ pub struct WithdrawRequest {
 /// Exactly one of `reason` and `all_clear` must be set.
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
-#[schemars(extend("required" = ["slug"]))]
+#[schemars(extend("required" = ["slugs"]))]
 pub struct RecallRequest {
-    /// Slug of one of this county's entries, even a withdrawn one. The county prefix is optional.
-    pub slug: String,
+    /// One of this county's entries, even a withdrawn one, or releases of it as `slug@version`. The
+    /// county prefix is optional.
+    pub slugs: Vec<String>,
     /// What is wrong, and what users should do.
     pub reason: Option<String>,
-    /// The versions to recall. An empty list means all releases so far. With `all_clear`, the
-    /// recalls of these versions are lifted instead.
-    pub versions: Vec<String>,
-    /// Whether to accept `versions` that match no known release.
-    pub allow_unknown: bool,
-    /// If set, the recall is lifted. The text gives the reason.
+    /// Selects the releases that were published before the one with this version or ID.
+    pub before: Option<String>,
+    /// Selects all releases so far.
+    pub all: bool,
+    /// Lifts the recalls that name only selected releases, or else all. The text gives the reason.
     pub all_clear: Option<String>,
     /// See [`PublishRequest::shown`].
     pub shown: Option<String>,
@@ -604,7 +595,7 @@ pub struct RecallRequest {
 
 impl RecallRequest {
     fn check(&self) -> Option<Vec<String>> {
-        let slug = Reference::split(&self.slug).slug;
+        let slug = Reference::split(self.slugs.first()?).slug;
         unless_dry_run(self.dry_run, &["show", &format!("self/{slug}")])
     }
 }
@@ -623,7 +614,7 @@ pub struct AcknowledgeRequest {
 #[serde(default, deny_unknown_fields)]
 #[schemars(extend("required" = ["ref"]))]
 pub struct AdoptRequest {
-    /// The entry to adopt (`county/slug[@version or @seq]`), or this county's use of a product.
+    /// The entry to adopt (`county/slug[@version or @ID]`), or this county's use of a product.
     #[serde(rename = "ref")]
     pub reference: String,
     /// One sentence that describes what the county uses it for.
@@ -659,13 +650,8 @@ pub struct AdoptRequest {
     pub effort_days: Option<u64>,
     /// Whether to record that this county now uses the entry's current version.
     pub update: bool,
-    /// Whether to publish which version this county uses. Defaults to the previous choice, or
-    /// false.
-    pub publish_version: Option<bool>,
     /// Whether to allow the adoption even if the entry was recalled.
     pub despite_recall: bool,
-    /// Whether `update` may change to an older version.
-    pub allow_older: bool,
     /// Whether to skip fetching the entry's files.
     pub no_files: bool,
     /// Digest of the adoption that the operator approved. If the adoption has changed since then,
@@ -734,12 +720,12 @@ pub struct SetTrustRequest {
 #[serde(default, deny_unknown_fields)]
 #[schemars(extend("required" = ["ref"]))]
 pub struct FetchRequest {
-    /// The entry, `county/slug[@version or @seq]`.
+    /// The entry, `county/slug[@version or @ID]`.
     #[serde(rename = "ref")]
     #[schemars(transform = entry_ref)]
     pub reference: String,
-    /// SHA-256 of the entry, to select a revision other than the current one.
-    pub entry: Option<String>,
+    /// SHA-256 of a list of files. It selects a release, or the files that this county has adopted.
+    pub manifest: Option<String>,
     /// Whether to ignore a recall, an erasure, a block or an open warning. Only the control socket
     /// accepts this.
     pub despite_recall: bool,

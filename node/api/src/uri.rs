@@ -1,7 +1,6 @@
 //! Converts requests to and from paths and query strings (`application/x-www-form-urlencoded`).
 
-use kreisnetz_entries::reference::OWN_NAME;
-use kreisnetz_entries::reference::Reference;
+use kreisnetz_entries::reference::{OWN_NAME, Reference};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -219,7 +218,7 @@ mod tests {
             despite_recall: false,
             reference: "uelzen/kuubu@2".to_owned(),
             path: "docs/a b%2F?.md".to_owned(),
-            entry: None,
+
             manifest: None,
         };
         assert_eq!(

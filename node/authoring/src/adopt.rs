@@ -5,33 +5,23 @@
 //! An adoption in the browser does not wait for the files, because a clerk's declaration of
 //! interest must not fail while a holder is offline.
 
-use std::ops::RangeInclusive;
 use std::path::PathBuf;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::Language;
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{
-    AdoptData, AdoptRequest, ApiResponse, HeldRelease, PublishData, UntrustedText, Warning,
+    AdoptData, AdoptRequest, ApiResponse, HeldRelease, PublishData, ReleaseLabel, UntrustedText,
+    Warning,
 };
 use kreisnetz_catalog::Position;
-use kreisnetz_entries::EntryKey;
-use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Entry, EntryRef, ManifestSummary};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::EntryName;
-use kreisnetz_entries::reference::Pin;
 use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::vocabulary::{STAGE, Stage};
-use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::EntryState;
-use kreisnetz_replica::LiveEntry;
-use kreisnetz_replica::Resolved;
-use kreisnetz_replica::Scope;
-use kreisnetz_replica::Snapshot;
-use kreisnetz_replica::derived::{self, KnownPublisher, LocalRelease, successor_chain};
-use kreisnetz_replica::load_revision;
-use kreisnetz_store::StoreReader;
+use kreisnetz_entries::{EntryKey, Slug};
+use kreisnetz_replica::derived::{LocalRelease, successor_chain};
+use kreisnetz_replica::{EntryState, LiveEntry, Resolved, Scope, Snapshot};
 use toml::Table;
 
 use crate::editing::Values;
@@ -56,35 +46,24 @@ pub(crate) struct Selection {
     pub(crate) entry: Option<(EntryName, AdoptionTarget)>,
 }
 
-/// The version of an entry to adopt.
+/// The release of an entry to adopt.
 pub(crate) struct AdoptionTarget {
-    /// Reference to the adopted entry, with its version if known.
     about: EntryRef,
-    /// Whether the published adoption reveals which version is in use.
-    is_public: bool,
-    /// Whether the reference points to the exact version in use.
-    is_exact: bool,
-    /// Adopted version, if known.
-    version: Option<String>,
-    /// Version that the publisher currently offers.
-    offered: Option<String>,
+    /// The private record of the release.
+    local_release: LocalRelease,
+    label: ReleaseLabel,
+    /// The release on offer, if it is another one.
+    offered: Option<ReleaseLabel>,
+    /// The release that was in use, if it was published after this one.
+    given_up: Option<ReleaseLabel>,
+    /// The files to fetch before signing.
     files: Option<ManifestSummary>,
-    /// Files that the publisher currently offers.
-    offered_files: Option<ManifestSummary>,
     licence: Option<String>,
     /// Requirements that an adopter must meet.
     needs: Option<String>,
-    /// The private record of the version.
-    local_release: LocalRelease,
-    /// Why the version must not be taken.
+    /// Why the release must not be taken.
     refusal: Option<Failure>,
     discontinued: bool,
-}
-
-/// A version of an entry, as far as it is known.
-struct AdoptedVersion {
-    about: EntryRef,
-    name: Option<String>,
 }
 
 pub(crate) struct PlannedAdoption {
@@ -130,10 +109,9 @@ impl PlannedAdoption {
         let mut data = AdoptData {
             reference: adoption_ref.clone(),
             product: self.adoption.product().map(|product| product.name.into()),
-            version: None,
-            version_public: false,
+            release: ReleaseLabel::default(),
             offered: None,
-            digest: String::new(),
+            manifest: None,
             stage,
             is_document: self.is_document,
             adoption_ref,
@@ -151,7 +129,6 @@ impl PlannedAdoption {
         };
         if let Some((reference, target)) = self.entry {
             data.reference = reference;
-
             target.describe(&mut data);
         }
         data
@@ -159,84 +136,48 @@ impl PlannedAdoption {
 }
 
 impl AdoptionTarget {
-    /// Returns what the store knows about `version`.
+    /// Returns what the store knows about `local_release`.
     fn load(
-        sources: &PlanSources,
         snapshot: &Snapshot,
-        version: AdoptedVersion,
-        is_public: bool,
+        about: EntryRef,
+        local_release: LocalRelease,
     ) -> Result<Self, Failure> {
-        let AdoptedVersion { about, name } = version;
-        // Only the files of the adopted version are relevant.
-        let entry = load_entry(sources, &about)?
-            .filter(|entry| name.is_none() || entry.content_version() == name.as_deref());
-        let is_exact = entry
-            .as_ref()
-            .is_some_and(|entry| entry.content_version() == name.as_deref());
-
-        let in_use = derived::VersionInUse {
-            pin: about.pin(),
-            name: name.clone(),
-        };
-        let local_release = LocalRelease::of_version(in_use, &sources.store_view.db)?;
-        let refusal = snapshot.refusal(&entry_key_of(&about), &local_release)?;
-
+        let key = entry_key_of(&about);
+        let entry = snapshot.recorded_entry(&key, &local_release)?;
         Ok(Self {
             about,
-            is_public,
-            is_exact,
-            version: name,
+            label: snapshot.label(&key, &local_release)?,
             offered: None,
-            files: entry.and_then(|entry| entry.manifest()),
-            offered_files: None,
-            licence: None,
+            given_up: None,
+            files: entry.as_ref().and_then(Entry::manifest),
+            licence: entry.as_ref().and_then(Entry::licence).map(str::to_owned),
             needs: None,
-            local_release,
-            refusal,
+            refusal: snapshot.refusal(&key, &local_release)?,
             discontinued: false,
+            local_release,
         })
     }
 
-    /// Adds what the publisher's `current` entry offers and requires.
-    fn add_offer(&mut self, current: &Entry, language: &str) {
-        self.discontinued = current.is_discontinued();
-        if !self.discontinued {
-            self.offered = current.content_version().map(str::to_owned);
-            self.offered_files = current.manifest();
+    /// Adds what the publisher offers and requires now.
+    fn add_offer(
+        &mut self,
+        snapshot: &Snapshot,
+        live: &LiveEntry<'_>,
+        language: &str,
+    ) -> Result<(), Failure> {
+        self.discontinued = live.entry.is_discontinued();
+        if !self.label.is_known() || !self.local_release.differs_from(&live.to_local()) {
+            self.licence = live.entry.licence().map(str::to_owned);
+        } else if let Some(offer) = snapshot.offer(live)? {
+            self.offered =
+                Some(snapshot.label(&live.key(), &offer)?).filter(ReleaseLabel::is_known);
         }
-        if let Some(asset) = current.asset() {
-            self.licence = asset.licence().map(str::to_owned);
-            self.needs = asset
-                .requirements()
-                .and_then(|needs| needs.best(language))
-                .map(|(_, text)| text.to_owned());
-        }
-    }
-
-    /// Whether the publisher has replaced the adopted files. A version number need not show that.
-    fn has_earlier_files(&self) -> bool {
-        self.files.is_some() && self.offered_files.is_some() && self.files != self.offered_files
-    }
-
-    /// Whether the published adoption pins the version in use.
-    const fn is_pinned_publicly(&self) -> bool {
-        self.is_public && self.is_exact
-    }
-
-    /// Sets the fields `about` and `version` of an adoption.
-    fn set_fields(&self, db: &StoreReader, fields: &mut Table) {
-        let mut about = self.about.clone();
-        if !self.is_pinned_publicly() {
-            about = about.with_pin(None);
-        }
-        fields.insert("about".into(), draft_text::about(db, &about).into());
-
-        fields.remove("version");
-        if self.is_public
-            && let Some(version) = &self.version
-        {
-            fields.insert("version".into(), version.clone().into());
-        }
+        let needs = live
+            .entry
+            .asset()
+            .and_then(|asset| asset.requirements()?.best(language));
+        self.needs = needs.map(|(_, text)| text.to_owned());
+        Ok(())
     }
 
     /// Returns the warnings about the entry `name` that matter to `adoption`.
@@ -245,9 +186,19 @@ impl AdoptionTarget {
         let is_ended = stage_of(adoption) == Some(Stage::Ended);
         if self.discontinued && !is_ended {
             warnings.push(Warning::new(msg!("warning-discontinued", where = name)));
+        } else if let Some(offered) = &self.offered
+            && !is_ended
+        {
+            warnings.push(Warning::new(
+                msg!("warning-other_offer", where = name, release = offered.name()),
+            ));
         }
-        if self.has_earlier_files() && !is_ended {
-            warnings.push(Warning::new(msg!("warning-earlier_files", where = name)));
+        if let Some(later) = &self.given_up {
+            warnings.push(Warning::new(msg!(
+                "warning-going_back",
+                release = self.label.name(),
+                later = later.name()
+            )));
         }
         if self.refusal.is_some() && !is_ended {
             warnings.push(Warning::new(msg!("warning-objection", where = name)));
@@ -257,18 +208,15 @@ impl AdoptionTarget {
 
     /// Fills in the parts of `data` that concern the adopted version.
     fn describe(&self, data: &mut AdoptData) {
-        data.version = self.version.as_deref().map(UntrustedText::from);
-        data.version_public = self.is_public;
+        data.release = self.label.clone();
+        data.offered = self.offered.clone();
+        data.manifest = self
+            .local_release
+            .manifest()
+            .map(|digest| digest.to_string());
         data.licence = self.licence.as_deref().map(UntrustedText::from);
         data.needs = self.needs.as_deref().map(UntrustedText::from);
 
-        let offered = self.offered.as_deref().map(UntrustedText::from);
-        if data.version.is_some() && data.version != offered {
-            data.offered = offered;
-        }
-        if let Some((_, digest)) = self.about.pin() {
-            data.digest = digest.to_string();
-        }
         // An ended adoption needs no files.
         if data.stage != Stage::Ended {
             data.total_bytes = self.files.as_ref().map_or(0, ManifestSummary::bytes);
@@ -355,7 +303,10 @@ fn add(
         fields.insert("product".into(), product.into());
     }
     if let Some((_, target)) = &entry {
-        target.set_fields(&sources.store_view.db, &mut fields);
+        fields.insert(
+            "about".into(),
+            draft_text::about(&sources.store_view.db, &target.about).into(),
+        );
     }
 
     let slug = match &before {
@@ -374,7 +325,14 @@ fn add(
         if let Some(refusal) = &target.refusal
             && !request.despite_recall
         {
-            if request.update || advances(before.as_ref(), &adoption) {
+            let changes_release = before
+                .as_ref()
+                .and_then(|before| existing_release(&planner.snapshot, before))
+                .is_some_and(|(_, held)| {
+                    target.local_release.release.is_some()
+                        && held.digest() != target.local_release.digest()
+                });
+            if request.update || changes_release || advances(before.as_ref(), &adoption) {
                 return Err(refusal.clone());
             }
             // Correcting or ending an adoption needs no consent, and no files.
@@ -390,13 +348,18 @@ fn add(
 
         if request.update {
             let snapshot = &planner.snapshot;
-            let mut others = snapshot.local_releases_named(name);
-            others
-                .retain(|(_, held)| held.release().name() != target.local_release.release().name());
-            earlier = snapshot.describe_local_releases(&others);
+            let key = entry_key_of(&target.about);
+            let recorded = &snapshot.derived.local_releases;
+            let others: Vec<_> = recorded
+                .of_entry(&key, &snapshot.derived)
+                .into_iter()
+                .filter(|held| held.digest() != target.local_release.digest())
+                .map(|held| (key.clone(), held.clone()))
+                .collect();
+            earlier = snapshot.describe_local_releases(&others)?;
         }
         // An adoption that knows nothing of its version adds nothing to the record.
-        if target.local_release != LocalRelease::default() {
+        if target.local_release.revision.is_some() {
             planner.set.versions.push(VersionInUse {
                 entry_key: entry_key_of(&target.about),
                 local_release: target.local_release.clone(),
@@ -460,9 +423,7 @@ pub(crate) fn select(
     let sources = planner.sources;
     let snapshot = &planner.snapshot;
     let input = request.reference.as_str();
-    let mut resolved = snapshot.resolve_text(input, Scope::Exact)?;
-    // An adoption follows the county to its current identity, even if it names a version.
-    resolved.key = snapshot.derived.current_key(&resolved.named);
+    let resolved = snapshot.resolve_text(input, Scope::Exact)?;
     if resolved.reference.publisher().is_none() && sources.published(&resolved.key.slug)?.is_none()
     {
         return Err(snapshot.malformed(input));
@@ -471,30 +432,16 @@ pub(crate) fn select(
         return Ok(selection);
     }
 
-    let known = provider(snapshot, &resolved.key, request)?;
+    require_provider(snapshot, &resolved.key, request)?;
     let entry_key = resolved.key.clone();
     let name = snapshot.name(&entry_key);
 
     let before = existing_adoption(planner, &entry_key, values)?;
-    let target = select_version(
-        sources,
-        snapshot,
-        known,
-        &resolved,
-        before.as_ref(),
-        request,
-        &name,
-    )?;
+    let target = select_release(snapshot, &resolved, before.as_ref(), request)?;
 
     let mut defaults = Values::new();
     if before.is_none() {
-        // A document needs no introduction.
-        let stage = if snapshot.solutions().of_entry(&entry_key).is_document() {
-            Stage::Operation
-        } else {
-            Stage::Interest
-        };
-        defaults.insert("stage".to_owned(), stage.value().to_owned());
+        defaults = initial_values(snapshot, &entry_key);
     }
     Ok(Selection {
         defaults,
@@ -502,6 +449,17 @@ pub(crate) fn select(
         entry: Some((name, target)),
         before,
     })
+}
+
+/// Returns the values that a new adoption of the entry or the mirror `key` starts with.
+fn initial_values(snapshot: &Snapshot, key: &EntryKey) -> Values {
+    // A document needs no introduction.
+    let stage = if snapshot.solutions().of_entry(key).is_document() {
+        Stage::Operation
+    } else {
+        Stage::Interest
+    };
+    Values::from([("stage".to_owned(), stage.value().to_owned())])
 }
 
 /// Returns our adoption of `entry_key`, or else the one that moves to it.
@@ -559,12 +517,12 @@ fn stage_of(entry: &Entry) -> Option<Stage> {
     Some(entry.adoption()?.stage())
 }
 
-/// Returns the publisher of the entry `key`, if we may adopt from it.
-fn provider<'a>(
-    snapshot: &'a Snapshot,
+/// Checks that we may adopt from the publisher of `key`.
+fn require_provider(
+    snapshot: &Snapshot,
     key: &EntryKey,
     request: &AdoptRequest,
-) -> Result<&'a KnownPublisher, Failure> {
+) -> Result<(), Failure> {
     if key.publisher == snapshot.own_id() {
         return Err(Failure::new(
             ErrorCode::Usage,
@@ -578,205 +536,110 @@ fn provider<'a>(
             .derived
             .adoptions_by(snapshot.own_id())
             .any(|(about, _)| about == key);
-    match snapshot.derived.publisher(&key.publisher) {
-        Some(known) if is_ending || snapshot.membership.is_member_or_own(&key.publisher) => {
-            Ok(known)
-        }
-        _ => Err(snapshot.admission_failure(&key.publisher)),
+    if is_ending || snapshot.membership.is_member_or_own(&key.publisher) {
+        return Ok(());
     }
+    Err(snapshot.admission_failure(&key.publisher))
 }
 
-/// Returns the entry and version that we have already adopted. `before` is the existing adoption.
-fn existing_version(
-    sources: &PlanSources,
-    snapshot: &Snapshot,
-    before: &Entry,
-) -> Result<Option<AdoptedVersion>, Failure> {
+/// Returns the entry and the release that our adoption `before` means.
+fn existing_release(snapshot: &Snapshot, before: &Entry) -> Option<(EntryRef, LocalRelease)> {
     let mut own = snapshot.derived.adoptions_by(snapshot.own_id());
-    let adoption = own.find(|(_, adoption)| adoption.slug == *before.slug());
-    let about = before.adoption().and_then(|view| view.about().cloned());
-    let Some(((_, adoption), about)) = adoption.zip(about) else {
-        return Ok(None);
-    };
-    let in_use = snapshot.derived.local_releases.version_in_use(adoption);
-    // Only a published pin implies the version. A private one may just date the adoption.
-    let pinned = load_entry(sources, &about)?;
-    let pinned = pinned.as_ref().and_then(Entry::content_version);
-    let name = in_use.name.or(pinned.map(str::to_owned));
-    let about = about.with_pin(in_use.pin);
-    Ok(Some(AdoptedVersion { about, name }))
+    let (_, adoption) = own.find(|(_, adoption)| adoption.slug == *before.slug())?;
+    let held = snapshot.derived.local_releases.adopted(adoption);
+    Some((
+        before.adoption()?.about()?.clone(),
+        held.cloned().unwrap_or_default(),
+    ))
 }
 
-/// Whether `entry` is an adoption that specifies which version is in use.
-fn states_version(entry: &Entry) -> bool {
-    entry.adoption().is_some_and(|view| {
-        view.version().is_some() || view.about().is_some_and(|about| about.pin().is_some())
-    })
-}
-
-/// Selects the version of an entry to adopt. An existing adoption keeps its version by default.
-fn select_version(
-    sources: &PlanSources,
+/// Selects the release to adopt. An existing adoption keeps its release by default.
+fn select_release(
     snapshot: &Snapshot,
-    known: &KnownPublisher,
     resolved: &Resolved,
     before: Option<&Entry>,
     request: &AdoptRequest,
-    name: &str,
 ) -> Result<AdoptionTarget, Failure> {
-    let publisher = known.identity.publisher();
-    let reference = &resolved.reference;
-    let existing = match before {
-        Some(before) => existing_version(sources, snapshot, before)?,
-        None => None,
-    };
-    let is_public = request
-        .publish_version
-        .unwrap_or(before.is_some_and(states_version));
-
+    let existing = before.and_then(|before| existing_release(snapshot, before));
+    let chooses = request.update || resolved.pin().is_some();
     let state = snapshot.stored_entry(&resolved.key)?;
     // An existing adoption can still be changed or ended.
     if !matches!(state, EntryState::Live(_) | EntryState::Damaged)
-        && let Some(mut version) = existing
+        && resolved.pin().is_none()
+        && let Some((about, held)) = existing
     {
-        if let Some(pin) = reference.pin() {
-            version.name = Some(pin.version().to_owned());
-        }
-        return AdoptionTarget::load(sources, snapshot, version, is_public);
+        return AdoptionTarget::load(snapshot, about, held);
     }
 
-    let LiveEntry { leaf, entry, .. } = snapshot.require_live(resolved, state)?;
-    let current = EntryRef::new(publisher, leaf.slug().clone(), leaf.rev(), entry.digest())
-        .with_ags(known.identity.ags());
-    if !entry.schema().is_some_and(|schema| schema.adoptable) {
+    let live = snapshot.require_live(resolved, state)?;
+    if !live.entry.schema().is_some_and(|schema| schema.adoptable) {
         return Err(Failure::new(
             ErrorCode::Usage,
-            msg!("error-usage-not_adoptable", ref = name, kind = %entry.kind_name()),
+            msg!("error-usage-not_adoptable", ref = live.reference(), kind = %live.entry.kind_name()),
         ));
     }
+    let key = live.key();
+    let current =
+        EntryRef::new(key.publisher, key.slug.clone()).with_ags(live.known.identity.ags());
 
-    let offered = entry.content_version();
-    let newest = known.head.as_ref().map_or(0, |head| head.seq);
-    let pinned = reference
-        .pin()
-        .map(|pin| resolve_pin(pin, offered, leaf.rev()..=newest))
-        .transpose();
-    let pinned = pinned.map_err(|version| {
-        Failure::new(
-            ErrorCode::NotFound,
-            msg!("error-not_found-version", ref = name, %version),
-        )
-    })?;
-
-    let takes_offer = pinned.map_or(request.update, |pinned| pinned == offered);
-    if takes_offer
-        && !request.allow_older
-        && let Some(existing) = &existing
-    {
-        reject_older(snapshot, existing, &current, &entry)?;
-    }
-
-    let version = match existing {
-        Some(existing) if pinned.is_none() && !request.update => {
-            keep_version(sources, snapshot, existing, current, &entry)?
+    let mut target = match existing {
+        Some((about, held)) if !chooses => keep_release(snapshot, about, held, current, &live)?,
+        existing => {
+            let chosen = snapshot.require_pinned(resolved, live.clone())?;
+            let mut target = AdoptionTarget::load(snapshot, current, chosen.to_local())?;
+            // A successor numbers its releases anew.
+            if let Some((about, held)) = existing
+                && snapshot.derived.resolve(&about) == key
+                && chosen.release.is_some_and(|chosen| held.follows(&chosen))
+            {
+                target.given_up = Some(snapshot.label(&key, &held)?);
+            }
+            target
         }
-        _ => AdoptedVersion {
-            about: current,
-            name: pinned.unwrap_or(offered).map(str::to_owned),
-        },
     };
-
-    let mut target = AdoptionTarget::load(sources, snapshot, version, is_public)?;
-    target.add_offer(&entry, request.lang.map(Language::tag).unwrap_or(LANGUAGE));
-    Ok(target)
-}
-
-/// Fails if `entry`, to which `current` refers, offers an older version than the `existing` one.
-fn reject_older(
-    snapshot: &Snapshot,
-    existing: &AdoptedVersion,
-    current: &EntryRef,
-    entry: &Entry,
-) -> Result<(), Failure> {
-    // A successor numbers its releases anew.
-    if snapshot.derived.resolve(&existing.about) == entry_key_of(current)
-        && let Some(in_use) = &existing.name
-        && let Some(offered) = entry.content_version()
-        && entry.is_older(offered, in_use)
-    {
-        return Err(Failure::new(
-            ErrorCode::Usage,
-            msg!("error-usage-older", %offered, version = %in_use),
-        )
-        .hint(msg!("hint-usage-older")));
+    target.add_offer(
+        snapshot,
+        &live,
+        request.lang.map(Language::tag).unwrap_or(LANGUAGE),
+    )?;
+    // Correcting an adoption must not depend on files that perhaps nobody keeps any more.
+    if !chooses && target.local_release.differs_from(&live.to_local()) {
+        target.files = None;
     }
-    Ok(())
+    Ok(target)
 }
 
 fn entry_key_of(about: &EntryRef) -> EntryKey {
     EntryKey::new(about.publisher(), about.slug().clone())
 }
 
-/// Returns the version for an adoption that is not updated. `current` refers to `entry`, which may
-/// have taken the place of the adopted one.
-fn keep_version(
-    sources: &PlanSources,
+/// Returns the target of an adoption that is not updated. `current` refers to `live`, which may have
+/// taken the place of the adopted entry `about`.
+fn keep_release(
     snapshot: &Snapshot,
-    existing: AdoptedVersion,
+    about: EntryRef,
+    held: LocalRelease,
     current: EntryRef,
-    entry: &Entry,
-) -> Result<AdoptedVersion, Failure> {
-    let AdoptedVersion { about, name } = existing;
-    let offered = entry.content_version();
-
-    // The adoption follows a succession. Unless the successor has the version that the county runs,
-    // the version is unknown, so that every recall applies.
-    if snapshot.derived.resolve(&about) != entry_key_of(&current) {
-        let name = name.filter(|name| Some(name.as_str()) == offered);
-        return Ok(AdoptedVersion {
-            about: current,
-            name,
-        });
-    }
-    if about.publisher() == current.publisher() {
-        return Ok(AdoptedVersion { about, name });
+    live: &LiveEntry<'_>,
+) -> Result<AdoptionTarget, Failure> {
+    let key = live.key();
+    if entry_key_of(&about) == key {
+        return AdoptionTarget::load(snapshot, about, held);
     }
 
-    // If a new identity's entry has the same version and files, the adoption moves to it
-    // automatically.
-    let is_copy = load_entry(sources, &about)?.is_some_and(|before| {
-        name.as_deref().or(before.content_version()) == offered
-            && before.manifest() == entry.manifest()
-    });
-    let about = if is_copy { current } else { about };
-    Ok(AdoptedVersion { about, name })
-}
-
-/// Resolves `pin` to a version name. A sequence number in `seqs` resolves to `offered`, the name of
-/// the entry's current version.
-///
-/// # Errors
-///
-/// Any other `pin` is rejected if the entry has no version name, or if `pin` is numeric and
-/// `offered` is not. The error is the text of `pin`.
-fn resolve_pin<'a>(
-    pin: &'a Pin,
-    offered: Option<&'a str>,
-    seqs: RangeInclusive<u64>,
-) -> Result<Option<&'a str>, &'a str> {
-    let is_number = |version: &str| version.bytes().all(|b| b.is_ascii_digit());
-    match offered {
-        Some(offered) if offered == pin.version() => Ok(Some(offered)),
-        offered if pin.seq().is_some_and(|seq| seqs.contains(&seq)) => Ok(offered),
-        Some(offered) if is_number(offered) || !is_number(pin.version()) => Ok(Some(pin.version())),
-        _ => Err(pin.version()),
-    }
-}
-
-/// Loads the entry version that `about` refers to, if that version is stored.
-fn load_entry(sources: &PlanSources, about: &EntryRef) -> Result<Option<Entry>, Failure> {
-    let Some((_, digest)) = about.pin() else {
-        return Ok(None);
+    // The adoption moves to a successor, or to a new identity, that has what the county runs.
+    let release = match held.digest() {
+        Some(manifest) => snapshot.listed_release(&key, &manifest)?,
+        None => live.release.clone(),
     };
-    load_revision(&sources.store_view.db, &digest).map_err(read_failure)
+    if let Some(copy) = snapshot.with_release(live.clone(), release)?.live()
+        && !held.differs_from(&copy.to_local())
+    {
+        return AdoptionTarget::load(snapshot, current, copy.to_local());
+    }
+    if snapshot.derived.resolve(&about) == key {
+        return AdoptionTarget::load(snapshot, about, held);
+    }
+    // It follows a succession in any case. The release is then unknown, so that every recall applies.
+    AdoptionTarget::load(snapshot, current, LocalRelease::default())
 }

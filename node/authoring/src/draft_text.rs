@@ -8,12 +8,11 @@ use kreisnetz_api::{ApiResponse, AssetDrafts, DraftRequest, DraftText};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::schema::{self, Field, SetBy, Shape};
 use kreisnetz_entries::tree::{Tree, TreeMap};
-use kreisnetz_replica::Resolved;
-use kreisnetz_replica::Scope;
-use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::derived::KnownPublisher;
+use kreisnetz_replica::{Resolved, Scope, Snapshot};
 use kreisnetz_store::StoreReader;
 use toml::Table;
 use toml_edit::{DocumentMut, InlineTable, Value};
@@ -32,6 +31,12 @@ impl<N: Announce> Authoring<N> {
         let draft = blocking(move || {
             let snapshot = sources.snapshot();
             let resolved = snapshot.resolve_text(&request.slug, Scope::Own)?;
+            if resolved.pin().is_some() {
+                return Err(Failure::new(
+                    ErrorCode::Usage,
+                    msg!("error-usage-slug", value = request.slug),
+                ));
+            }
             load(&sources, &snapshot, &resolved)
         });
         Ok(self.sources.respond(draft.await?))
@@ -193,7 +198,7 @@ pub(crate) fn fields(db: &StoreReader, entry: &Entry) -> Table {
 
 /// Formats the reference `to` for the field `about`.
 pub(crate) fn about(db: &StoreReader, to: &EntryRef) -> String {
-    Converter { db }.reference("about", to)
+    Converter { db }.reference(to)
 }
 
 /// Converts an entry back into a TOML draft. Unknown fields are kept.
@@ -207,11 +212,6 @@ pub(crate) fn of(db: &StoreReader, entry: &Entry) -> String {
     if let Some(body) = entry.body() {
         values.extend(converter.table(body, schema.map_or(&[][..], |schema| schema.body)));
     }
-    // In a draft, the number would be the author's choice, and the next edition would not get its own.
-    if entry.counts_editions() {
-        values.retain(|(key, _)| *key != "version");
-    }
-
     let mut document = DocumentMut::new();
     for (key, value) in values {
         document.insert(key, toml_edit::value(value));
@@ -233,12 +233,12 @@ impl Converter<'_> {
             let field = index(key).map(|index| &fields[index]);
             field
                 .is_none_or(|field| field.set_by != SetBy::Publish)
-                .then(|| (key, self.value(key, tree, field.map(|field| &field.shape))))
+                .then(|| (key, self.value(tree, field.map(|field| &field.shape))))
         });
         values.collect()
     }
 
-    fn value(&self, key: &str, tree: &Tree, shape: Option<&Shape>) -> Value {
+    fn value(&self, tree: &Tree, shape: Option<&Shape>) -> Value {
         match (tree, shape) {
             (Tree::Uint(cents), Some(Shape::Euro)) => {
                 format!("{}.{:02}", cents / 100, cents % 100).into()
@@ -260,22 +260,22 @@ impl Converter<'_> {
                 };
                 items
                     .iter()
-                    .map(|item| self.value(key, item, item_shape))
+                    .map(|item| self.value(item, item_shape))
                     .collect()
             }
-            (Tree::Map(map), _) => self.map_value(key, map, shape),
+            (Tree::Map(map), _) => self.map_value(map, shape),
         }
     }
 
     /// Converts a map to a plain text if it only has a German one, or else to a reference or a table.
-    fn map_value(&self, key: &str, map: &TreeMap, shape: Option<&Shape>) -> Value {
+    fn map_value(&self, map: &TreeMap, shape: Option<&Shape>) -> Value {
         if let Some(Shape::LangLine { .. } | Shape::LangText { .. }) = shape
             && let [("de", text)] = map.iter().collect::<Vec<_>>()[..]
         {
-            return self.value(key, text, None);
+            return self.value(text, None);
         }
         if let Some(to) = EntryRef::from_map(map) {
-            return self.reference(key, &to).into();
+            return self.reference(&to).into();
         }
 
         let fields = match shape {
@@ -285,29 +285,14 @@ impl Converter<'_> {
         InlineTable::from_iter(self.table(map, fields)).into()
     }
 
-    /// Formats the reference `to` for use in the draft field `key`.
-    ///
-    /// If the reference is pinned to an outdated version, the version is omitted. Only the `about`
-    /// field keeps it.
-    fn reference(&self, key: &str, to: &EntryRef) -> String {
+    /// Formats the reference `to` for a draft.
+    fn reference(&self, to: &EntryRef) -> String {
         let publisher = to.publisher();
         let name = match self.db.identity(&publisher) {
             Ok(Some(identity)) => KnownPublisher::new(Arc::new(identity)).slug(),
             _ => publisher.to_string(),
         };
 
-        let leaf = self.db.leaf(&publisher, to.slug()).ok().flatten();
-        let current = leaf.and_then(|leaf| Some((leaf.rev(), leaf.entry()?.0)));
-        let seq = match (to.pin(), current) {
-            (Some((_, pinned)), Some((rev, digest))) if pinned == digest => Some(rev),
-            (Some((seq, _)), _) if key == "about" => Some(seq),
-            _ => None,
-        };
-
-        let mut text = format!("{name}/{}", to.slug());
-        if let Some(seq) = seq {
-            text.push_str(&format!("@{seq}"));
-        }
-        text
+        EntryName::new(&name, to.slug()).into()
     }
 }

@@ -3,30 +3,25 @@
 //! Entries are copied in their signed form, so dangling references do not block the copy. The
 //! copies list the same files, which the node fetches before signing.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, PublishData, PublishRequest};
 use kreisnetz_catalog::Position;
-use kreisnetz_entries::EntryKey;
-use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Conformance, Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::schema;
 use kreisnetz_entries::schema::ValidationContext;
 use kreisnetz_entries::tree::{Tree, TreeMap};
-use kreisnetz_replica::Snapshot;
-use kreisnetz_replica::derived::Adoption;
-use kreisnetz_replica::load_revision;
-use kreisnetz_replica::naming_failure;
+use kreisnetz_entries::{EntryKey, Slug, schema};
+use kreisnetz_home::store::read_failure;
+use kreisnetz_replica::derived::{Adoption, KnownPublisher, NamingError};
+use kreisnetz_replica::{Snapshot, load_revision, naming_failure};
 use kreisnetz_store::StoreReader;
 
 use super::plan::Plan;
 use super::{Announce, Authoring, PlanSources};
 use crate::plan::ChangeSet;
-use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{KnownPublisher, NamingError};
 
 /// The outcome of copying another publisher's entries.
 #[derive(Default)]
@@ -80,14 +75,14 @@ fn plan(
         own,
         old,
         today: sources.clock.today().to_string(),
-        seq: next.seq,
-        copied: BTreeMap::new(),
+        copied: BTreeSet::new(),
         change_set: ChangeSet::default(),
         outcome: Outcome::default(),
     };
 
-    let selected = copier.select(named)?;
-    copier.copy_all(selected)?;
+    for entry in copier.select(named)?.values() {
+        copier.copy(entry);
+    }
 
     let Copier {
         mut change_set,
@@ -181,11 +176,8 @@ struct Copier<'a> {
     own: &'a KnownPublisher,
     old: &'a KnownPublisher,
     today: String,
-    /// Sequence number of the head to be signed.
-    seq: u64,
-    /// References to the original and the copy of each entry copied so far, keyed by the original's
-    /// slug.
-    copied: BTreeMap<Slug, (EntryRef, EntryRef)>,
+    /// The slugs that have or get a copy.
+    copied: BTreeSet<Slug>,
     change_set: ChangeSet,
     outcome: Outcome,
 }
@@ -193,13 +185,13 @@ struct Copier<'a> {
 impl Copier<'_> {
     /// Selects the entries to copy: those in `named`, or all if it is empty. Skips entries that
     /// were already copied.
-    fn select(&mut self, named: &[String]) -> Result<BTreeMap<Slug, (EntryRef, Entry)>, Failure> {
+    fn select(&mut self, named: &[String]) -> Result<BTreeMap<Slug, Entry>, Failure> {
         let old = self.old.identity.publisher();
 
         let mut selected = BTreeMap::new();
         let mut unknown: Vec<&String> = named.iter().collect();
         for leaf in self.db.leaves(&old).map_err(read_failure)? {
-            let Some((reference, entry)) = self.live_entry(self.old, leaf.slug())? else {
+            let Some(entry) = self.live_entry(self.old, leaf.slug())? else {
                 continue;
             };
             let slug = leaf.slug();
@@ -208,21 +200,25 @@ impl Copier<'_> {
             let recalled = entry.recall().and_then(|recall| recall.about());
             let is_named = |slug: &Slug| named.iter().any(|name| name == slug.as_str());
             let is_selected = named.is_empty()
-                || is_named(slug)
+                || is_named(&slug.asset())
                 || recalled.is_some_and(|about| is_named(about.slug()));
             // A withdrawn copy counts too, so that it is not made again.
             let own_leaf = self.db.leaf(&self.snapshot.own_id(), slug);
             if own_leaf.map_err(read_failure)?.is_some() {
-                if let Some((new, copy)) = self.live_entry(self.own, slug)? {
+                if let Some(copy) = self.live_entry(self.own, slug)? {
                     if is_selected {
                         self.outcome
                             .entries
                             .push((EntryKey::new(old, slug.clone()), copy));
                     }
-                    self.copied.insert(slug.clone(), (reference, new));
+                    self.copied.insert(slug.clone());
                 }
             } else if is_selected && self.is_transferable(&entry) {
-                selected.insert(slug.clone(), (reference, entry));
+                // Releases go with their asset, which sorts before them.
+                if slug.release_id().is_none() || selected.contains_key(&slug.asset()) {
+                    self.copied.insert(slug.clone());
+                    selected.insert(slug.clone(), entry);
+                }
             }
         }
 
@@ -254,7 +250,7 @@ impl Copier<'_> {
         &self,
         publisher: &KnownPublisher,
         slug: &Slug,
-    ) -> Result<Option<(EntryRef, Entry)>, Failure> {
+    ) -> Result<Option<Entry>, Failure> {
         let id = publisher.identity.publisher();
         let Some(leaf) = self.db.leaf(&id, slug).map_err(read_failure)? else {
             return Ok(None);
@@ -262,42 +258,10 @@ impl Copier<'_> {
         let Some((digest, _)) = leaf.entry() else {
             return Ok(None);
         };
-        let entry = load_revision(self.db, &digest).map_err(read_failure)?;
-        let reference = EntryRef::new(id, slug.clone(), leaf.rev(), digest);
-        Ok(entry.map(|entry| (reference.with_ags(publisher.identity.ags()), entry)))
+        load_revision(self.db, &digest).map_err(read_failure)
     }
 
-    /// Copies entries in dependency order. A reference pins the digest of its target, so the target
-    /// must be copied first.
-    fn copy_all(&mut self, mut pending: BTreeMap<Slug, (EntryRef, Entry)>) -> Result<(), Failure> {
-        while !pending.is_empty() {
-            for slug in self.ready(&pending) {
-                if let Some((reference, entry)) = pending.remove(&slug) {
-                    self.copy(&reference, &entry)?;
-                }
-            }
-        }
-        Ok(())
-    }
-
-    /// Returns the `pending` entries to copy next: those that refer to no pending one.
-    fn ready(&self, pending: &BTreeMap<Slug, (EntryRef, Entry)>) -> Vec<Slug> {
-        let old = self.old.identity.publisher();
-        let is_pending = |to: &EntryRef| to.publisher() == old && pending.contains_key(to.slug());
-        let mut ready: Vec<Slug> = pending
-            .iter()
-            .filter(|(_, (_, entry))| !references(entry.root()).iter().any(is_pending))
-            .map(|(slug, _)| slug.clone())
-            .collect();
-        if ready.is_empty() {
-            // The remaining entries form a cycle. Break it by letting one reference keep pointing
-            // to the old entry. Readers are redirected from there to the copy.
-            ready.extend(pending.keys().next().cloned());
-        }
-        ready
-    }
-
-    fn copy(&mut self, old: &EntryRef, entry: &Entry) -> Result<(), Failure> {
+    fn copy(&mut self, entry: &Entry) {
         let writer = self.own.writer();
         let copy = Entry::parse(&self.rewrite(entry).encode())
             .ok()
@@ -306,73 +270,54 @@ impl Copier<'_> {
                     == Conformance::Conforming
             });
         let Some(copy) = copy else {
-            self.outcome.skipped.push(old.slug().to_string());
-            return Ok(());
+            self.outcome.skipped.push(entry.slug().to_string());
+            return;
         };
-
-        let new = EntryRef::new(writer.id(), copy.slug().clone(), self.seq, copy.digest());
-        let pair = (old.clone(), new.with_ags(writer.ags()));
-        self.copied.insert(old.slug().clone(), pair);
         self.change_set.put(&copy, None);
-        self.outcome
-            .entries
-            .push((EntryKey::new(old.publisher(), old.slug().clone()), copy));
-        Ok(())
+        self.outcome.entries.push((
+            EntryKey::new(self.old.identity.publisher(), entry.slug().clone()),
+            copy,
+        ));
     }
 
     fn rewrite(&self, entry: &Entry) -> Tree {
-        let mut root = self.repin(entry.root());
+        let mut root = self.redirect(entry.root());
         root.insert("modified", Tree::from(self.today.as_str()));
         Tree::Map(root)
     }
 
     /// Returns a copy of `map` whose references point to our copies instead of the original
     /// entries.
-    ///
-    /// An `about` reference is left unchanged if it points to an outdated version.
-    fn repin(&self, map: &TreeMap) -> TreeMap {
+    fn redirect(&self, map: &TreeMap) -> TreeMap {
         let mut copy = TreeMap::default();
         for (key, value) in map.iter() {
-            copy.insert(key, self.repin_value(key, value));
+            copy.insert(key, self.redirect_value(value));
         }
         copy
     }
 
-    fn repin_value(&self, key: &str, value: &Tree) -> Tree {
+    fn redirect_value(&self, value: &Tree) -> Tree {
         match value {
-            Tree::List(items) => Tree::List(
-                items
-                    .iter()
-                    .map(|item| self.repin_value(key, item))
-                    .collect(),
-            ),
-            Tree::Map(map) => match self.repinned(key, map) {
+            Tree::List(items) => {
+                Tree::List(items.iter().map(|item| self.redirect_value(item)).collect())
+            }
+            Tree::Map(map) => match self.redirected(map) {
                 Some(new) => new.to_tree(),
-                None => Tree::Map(self.repin(map)),
+                None => Tree::Map(self.redirect(map)),
             },
             other => other.clone(),
         }
     }
 
     /// Returns the reference to our copy, if `map` is a reference that should point to it.
-    fn repinned(&self, key: &str, map: &TreeMap) -> Option<EntryRef> {
+    fn redirected(&self, map: &TreeMap) -> Option<EntryRef> {
         let to = EntryRef::from_map(map)?;
-        let (old, new) = self.copied.get(to.slug())?;
-        let digest = |to: &EntryRef| to.pin().map(|(_, digest)| digest);
-        let is_outdated = to.pin().is_some() && digest(&to) != digest(old);
-        if to.publisher() != old.publisher() || (key == "about" && is_outdated) {
+        if to.publisher() != self.old.identity.publisher() || !self.copied.contains(to.slug()) {
             return None;
         }
-
-        let pin = to.pin().and(new.pin());
-        Some(new.clone().with_pin(pin))
+        Some(
+            EntryRef::new(self.own.identity.publisher(), to.slug().clone())
+                .with_ags(self.own.identity.ags()),
+        )
     }
-}
-
-fn references(map: &TreeMap) -> Vec<EntryRef> {
-    let values = map
-        .iter()
-        .flat_map(|(_, value)| std::iter::once(value).chain(value.items()));
-    let nested = values.filter_map(Tree::as_map).flat_map(references);
-    EntryRef::from_map(map).into_iter().chain(nested).collect()
 }

@@ -32,36 +32,30 @@ pub mod undo;
 mod vouch;
 mod withdraw;
 
-pub use acknowledge::acknowledge_stopped;
-pub use announce::{Announce, NoNetwork};
-pub use recall::{forged_releases, theft_recall};
-
-use std::path::PathBuf;
-use std::path::{Component, Path};
+use std::path::{Component, Path, PathBuf};
 use std::sync::Arc;
 
+pub use acknowledge::acknowledge_stopped;
+pub use announce::{Announce, NoNetwork};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{AnswerSource, ApiResponse, Document, Moment, moment_of};
-use kreisnetz_catalog::Leaf;
-use kreisnetz_catalog::Rank;
-use kreisnetz_entries::LocalNode;
-use kreisnetz_entries::Slug;
+use kreisnetz_catalog::{Leaf, Rank};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::ManifestFile;
+use kreisnetz_entries::release::{Release, ReleaseId};
+use kreisnetz_entries::{EntryKey, LocalNode, Slug};
 use kreisnetz_home::Home;
 use kreisnetz_home::blocking::spawn_blocking;
+use kreisnetz_home::clock::Clock;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_query::QueryView;
-use kreisnetz_replica::Snapshot;
-use kreisnetz_replica::load_revision;
-use tokio::sync::{Mutex, watch};
-
-use kreisnetz_home::clock::Clock;
 use kreisnetz_replica::files::OwnFiles;
 use kreisnetz_replica::storage::{PublishCommand, PublishedHead, StorageHandle, StoreView};
+use kreisnetz_replica::{KnownReleases, Snapshot, load_revision};
+use tokio::sync::{Mutex, watch};
 
 /// Maximum number of planning attempts if the catalog changes concurrently.
 const PLAN_ATTEMPTS_MAX: usize = 4;
@@ -158,8 +152,65 @@ impl PlanSources {
         self.store_view.snapshot()
     }
 
-    /// Returns the entry that is currently published under `slug` in our catalog.
+    /// Returns our entry `slug` as its author sees it: an asset together with its newest release.
     fn published(&self, slug: &Slug) -> Result<Option<Entry>, Failure> {
+        let Some(entry) = self.signed(slug)? else {
+            return Ok(None);
+        };
+        let release = match self.releases(slug)?.all.last() {
+            Some(newest) => self.signed(&slug.of_release(newest.id()))?,
+            None => None,
+        };
+        Ok(Some(plan::joined(entry, release.as_ref())))
+    }
+
+    /// Returns the releases that our catalog lists for the asset `slug`.
+    fn releases(&self, slug: &Slug) -> Result<KnownReleases, Failure> {
+        self.snapshot()
+            .listed_releases(&EntryKey::new(self.own(), slug.clone()))
+    }
+
+    /// Returns the leaves of all releases of our asset `slug`, including withdrawn ones.
+    fn release_leaves(&self, slug: &Slug) -> Result<Vec<Leaf>, Failure> {
+        let asset = EntryKey::new(self.own(), slug.clone());
+        self.store_view
+            .db
+            .release_leaves(&asset)
+            .map_err(read_failure)
+    }
+
+    /// Returns the release of our asset `slug` that `pin` names: one of `listed`, or else a withdrawn one.
+    /// That has no version any more, so only its ID names it.
+    fn release_id(
+        &self,
+        slug: &Slug,
+        listed: &KnownReleases,
+        pin: &str,
+    ) -> Result<ReleaseId, Failure> {
+        if !Release::named(&listed.all, pin).is_empty() {
+            return Ok(listed.select(pin)?.id());
+        }
+        if let Ok(id) = pin.parse()
+            && self.leaf(&slug.of_release(id))?.is_some()
+        {
+            return Ok(id);
+        }
+
+        let mut withdrawn = self.release_leaves(slug)?;
+        withdrawn.retain(|leaf| leaf.entry().is_none() && !leaf.is_erased());
+        let last = withdrawn.iter().max_by_key(|leaf| leaf.rev());
+        let failure = listed.not_found(pin);
+        Err(match last.and_then(|leaf| leaf.slug().release_id()) {
+            Some(id) => failure.hint(msg!(
+                "hint-not_found-unlisted",
+                last = format!("{slug}@{id}")
+            )),
+            None => failure,
+        })
+    }
+
+    /// Returns the entry that our catalog has under `slug`.
+    fn signed(&self, slug: &Slug) -> Result<Option<Entry>, Failure> {
         let Some((digest, _)) = self.leaf(slug)?.as_ref().and_then(Leaf::entry) else {
             return Ok(None);
         };
@@ -179,8 +230,13 @@ impl PlanSources {
             .collect()
     }
 
+    /// Returns the files of `entry`, including the pictures of an asset.
     fn published_files(&self, entry: Option<&Entry>) -> Vec<ManifestFile> {
-        entry.map_or_else(Vec::new, |entry| self.files.of(self.own(), entry))
+        let sets = entry.into_iter().flat_map(|entry| {
+            [entry.pictures(), entry.manifest()]
+                .map(|set| self.files.of(self.own(), entry.slug(), set))
+        });
+        plan::distinct_files(sets.flatten())
     }
 
     fn leaf(&self, slug: &Slug) -> Result<Option<Leaf>, Failure> {

@@ -6,17 +6,16 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_blobs::{BlobStore, Export, Limits};
 use kreisnetz_catalog::Leaf;
-use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_home::{io_failure, is_absent};
+use kreisnetz_entries::release::Release;
+use kreisnetz_entries::{EntryKey, Slug};
+use kreisnetz_home::store::read_failure;
+use kreisnetz_home::{Home, PLAIN_MODE, io_failure, is_absent};
 use kreisnetz_identity::Digest;
 use kreisnetz_replica::files::AssetFiles;
 use kreisnetz_replica::load_revision;
-use kreisnetz_store::StoreReader;
-
-use kreisnetz_home::store::read_failure;
-use kreisnetz_home::{Home, PLAIN_MODE};
+use kreisnetz_store::{ReadError, StoreReader};
 
 const FOLDER_MODE: u32 = 0o750;
 /// Number of hex digits of the entry's digest used in file names.
@@ -51,8 +50,11 @@ pub fn save_all(home: &Home, db: &StoreReader) -> Result<Vec<Leaf>, Failure> {
 }
 
 fn save(home: &Home, db: &StoreReader, entry: &Entry) -> Result<(), Failure> {
-    let slug = entry.slug();
+    let slug = &entry.slug().asset();
     let digest = entry.digest().to_string();
+    let Some(drafted) = completed(db, entry).map_err(read_failure)? else {
+        return Ok(());
+    };
     let folder = home.conflicts();
     kreisnetz_home::create_folder(&folder, FOLDER_MODE)?;
     kreisnetz_home::sync_parent(&folder)?;
@@ -66,7 +68,7 @@ fn save(home: &Home, db: &StoreReader, entry: &Entry) -> Result<(), Failure> {
     let own = db.own_publisher().map_err(read_failure)?;
     kreisnetz_home::create_folder(&subfolder, FOLDER_MODE)?;
     kreisnetz_home::sync_parent(&subfolder)?;
-    if let Some(files) = own.and_then(|own| AssetFiles::from_entry(own, entry))
+    if let Some(files) = own.and_then(|own| AssetFiles::attached_to(own, entry))
         && let Err(why) = copy_files(home, &files.id(), &path.with_extension(""))
     {
         tracing::warn!(event = "lost_files_not_saved", %slug, %why, "failed to save files of an entry that lost a merge");
@@ -80,11 +82,34 @@ fn save(home: &Home, db: &StoreReader, entry: &Entry) -> Result<(), Failure> {
          # machine, so check it. To publish it again:\n\
          #   {}\n\n{}",
         SuggestedCommand::new(["publish", &path.display().to_string()]),
-        crate::draft_text::of(db, entry)
+        crate::draft_text::of(db, &drafted)
     );
     kreisnetz_home::replace(&path, PLAIN_MODE, text.as_bytes())?;
     tracing::warn!(event = "lost_entry_saved", path = %home.display_path(&path), "an entry that lost a merge was saved to a file");
     Ok(())
+}
+
+/// Joins a lost asset with its newest release, or a lost release with its asset, as a draft has them.
+/// Returns `None` for a release whose asset is gone.
+fn completed(db: &StoreReader, lost: &Entry) -> Result<Option<Entry>, ReadError> {
+    let Some(own) = db.own_publisher()? else {
+        return Ok(None);
+    };
+    let asset = EntryKey::new(own, lost.slug().asset());
+    let load = |leaf: Leaf| load_revision(db, &leaf.entry()?.0).transpose();
+    if lost.release().is_some() {
+        let current = db.leaf(&own, &asset.slug)?.and_then(load).transpose()?;
+        return Ok(current.map(|asset| asset.with_release(Some(lost))));
+    }
+    let releases: Vec<Entry> = db
+        .release_leaves(&asset)?
+        .into_iter()
+        .filter_map(load)
+        .collect::<Result<_, _>>()?;
+    let newest = releases
+        .iter()
+        .max_by_key(|entry| Some(Release::from_entry(entry)?.order()));
+    Ok(Some(lost.clone().with_release(newest)))
 }
 
 /// Returns the subfolder in which to save the version `digest` as `file_name`. Returns `None` if it is

@@ -6,23 +6,21 @@ use std::path::PathBuf;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{ContactInfo, Difference, Operation, PlannedFile, Problem, Publisher, Warning};
 use kreisnetz_catalog::{Change, Leaf, LeafTree, Position, Revision};
-use kreisnetz_entries::EntryKey;
-use kreisnetz_entries::entry::{Entry, EntryRef};
-use kreisnetz_entries::kind::EntryKind;
-use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::kind::{EntryKind, Kind};
+use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_entries::reference::EntryName;
-use kreisnetz_entries::schema;
+use kreisnetz_entries::release::Release;
 use kreisnetz_entries::tree::{Tree, TreeMap};
-use kreisnetz_entries::{Slug, Vouch};
+use kreisnetz_entries::{EntryKey, Slug, Vouch, schema};
 use kreisnetz_home::store::{read_failure, revision_failure};
-use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_identity::Digest;
 use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::derived::LocalRelease;
 
 use crate::PlanSources;
 
-/// The change to one entry.
+/// The change to one signed entry.
 pub(crate) struct EntryChange {
     pub(crate) change: Change,
     pub(crate) kind: EntryKind,
@@ -36,6 +34,26 @@ impl EntryChange {
         self.change.slug()
     }
 
+    /// Returns the reason of a withdrawal.
+    pub(crate) fn reason(&self) -> Option<&str> {
+        match &self.change {
+            Change::Withdraw { reason, .. } => Some(reason),
+            Change::Put { .. } => None,
+        }
+    }
+}
+
+/// A change as its author sees it. An asset and its newest release are one entry.
+pub(crate) struct ShownChange {
+    pub(crate) slug: Slug,
+    kind: EntryKind,
+    reason: Option<String>,
+    pub(crate) before: Option<Entry>,
+    /// `None` for a withdrawal.
+    pub(crate) after: Option<Entry>,
+}
+
+impl ShownChange {
     pub(crate) const fn op(&self) -> Operation {
         match (&self.before, &self.after) {
             (_, None) => Operation::Withdraw,
@@ -66,7 +84,7 @@ pub(crate) enum Origin {
 pub(crate) struct ChangeSet {
     pub(crate) origin: Origin,
     pub(crate) changes: Vec<EntryChange>,
-    /// The files of the entries, each with the folder that holds those not stored yet.
+    /// The files of the signed entries, each with the folder that holds those not stored yet.
     pub(crate) files: BTreeMap<Slug, (Manifest, Option<PathBuf>)>,
     pub(crate) versions: Vec<VersionInUse>,
     pub(crate) problems: Vec<Problem>,
@@ -100,6 +118,75 @@ impl ChangeSet {
         });
     }
 
+    /// Returns the manifests that come with the entry `slug` and its releases.
+    pub(crate) fn manifests_of(&self, slug: &Slug) -> impl Iterator<Item = &Manifest> {
+        let of_releases = self.files.range(slug.releases()).map(|(_, files)| files);
+        self.files
+            .get(slug)
+            .into_iter()
+            .chain(of_releases)
+            .map(|(manifest, _)| manifest)
+    }
+
+    /// Joins the changes of each asset and its releases.
+    fn shown(&self, sources: &PlanSources) -> Result<Vec<ShownChange>, Failure> {
+        let planned: BTreeMap<&Slug, &EntryChange> = self
+            .changes
+            .iter()
+            .map(|change| (change.slug(), change))
+            .collect();
+        let after = |slug: &Slug| match planned.get(slug) {
+            Some(change) => Ok(change.after.clone()),
+            None => sources.signed(slug),
+        };
+
+        let mut shown = Vec::new();
+        let mut seen = BTreeSet::new();
+        for change in &self.changes {
+            let slug = change.slug().asset();
+            let goes_with_asset = planned
+                .get(&slug)
+                .is_some_and(|asset| asset.after.is_none());
+            if change.kind == Kind::Release && change.after.is_none() && !goes_with_asset {
+                shown.push(ShownChange {
+                    slug: change.slug().clone(),
+                    kind: change.kind.clone(),
+                    reason: change.reason().map(str::to_owned),
+                    before: change.before.clone(),
+                    after: None,
+                });
+                continue;
+            }
+            if !seen.insert(slug.clone()) {
+                continue;
+            }
+
+            let mut releases = sources.releases(&slug)?.all;
+            releases.retain(|release| !planned.contains_key(&slug.of_release(release.id())));
+            let changed = planned.range::<Slug, _>(slug.releases());
+            releases.extend(
+                changed.filter_map(|(_, change)| Release::from_entry(change.after.as_ref()?)),
+            );
+            let newest = match releases.into_iter().max_by_key(Release::order) {
+                Some(release) => after(&slug.of_release(release.id()))?,
+                None => None,
+            };
+            shown.push(ShownChange {
+                kind: planned
+                    .get(&slug)
+                    .map_or(EntryKind::Known(Kind::Asset), |change| change.kind.clone()),
+                reason: planned
+                    .get(&slug)
+                    .and_then(|change| change.reason())
+                    .map(str::to_owned),
+                before: sources.published(&slug)?,
+                after: after(&slug)?.map(|entry| joined(entry, newest.as_ref())),
+                slug,
+            });
+        }
+        Ok(shown)
+    }
+
     pub(crate) fn catalog_changes(&self) -> Vec<Change> {
         self.changes
             .iter()
@@ -113,6 +200,7 @@ pub(crate) struct Plan {
     pub(crate) snapshot: Snapshot,
     pub(crate) next: Position,
     pub(crate) set: ChangeSet,
+    pub(crate) shown: Vec<ShownChange>,
     /// Binds a confirmation to the changes that the user saw.
     pub(crate) digest: String,
     /// The publishers that would lose their membership through this plan.
@@ -144,7 +232,8 @@ impl Plan {
 
         let lapsing = lapsing(&snapshot, &set.changes);
         Ok(Self {
-            digest: digest(snapshot.own_id(), &set, &lapsing),
+            digest: digest(&set, &lapsing),
+            shown: set.shown(sources)?,
             root: revision.root().to_string(),
             count: revision.count() as u64,
             lapsing,
@@ -161,13 +250,8 @@ impl Plan {
     ) -> Result<Vec<kreisnetz_api::Change>, Failure> {
         let county = self.snapshot.own_publisher()?.slug;
         let query = sources.query();
-        let changes = self.set.changes.iter().map(|change| {
-            let manifest = self
-                .set
-                .files
-                .get(change.slug())
-                .map(|(manifest, _)| manifest);
-            let files = manifest.map_or(&[][..], Manifest::files).iter();
+        let changes = self.shown.iter().map(|change| {
+            let files = self.files_of(change, sources);
             let entry = change.after.as_ref().or(change.before.as_ref());
             let fields = change.after.as_ref().map(|after| {
                 let before = change
@@ -179,32 +263,26 @@ impl Plan {
                 fields.retain(|difference| {
                     !["kind", "slug", "issued"].contains(&difference.field.as_str())
                 });
-                // A release only moves the public notes of the last one there.
-                if change.before.is_some()
-                    && fields
-                        .iter()
-                        .any(|difference| difference.field == "version")
-                {
-                    fields.retain(|difference| !difference.field.starts_with("earlier_releases"));
-                }
                 fields
             });
 
             let asset = change.after.as_ref().and_then(Entry::asset);
             kreisnetz_api::Change {
                 op: change.op(),
-                reference: EntryName::new(&county, change.slug()),
+                reference: EntryName::new(&county, &change.slug),
                 kind: change.kind.clone(),
                 bytes: entry.map_or(0, |entry| entry.bytes().len() as u64)
-                    + manifest.map_or(0, Manifest::bytes),
+                    + files.iter().map(ManifestFile::size).sum::<u64>(),
                 digest: change
                     .after
                     .as_ref()
                     .map(|entry| entry.digest().to_string()),
+                reason: change.reason.clone(),
                 fields: fields.unwrap_or_default(),
                 licence: asset.and_then(|asset| asset.licence()).map(str::to_owned),
                 version: asset.and_then(|asset| asset.version()).map(str::to_owned),
                 files: files
+                    .iter()
                     .map(|file| PlannedFile {
                         path: file.path().to_string(),
                         size_bytes: file.size(),
@@ -218,6 +296,31 @@ impl Plan {
             }
         });
         Ok(changes.collect())
+    }
+
+    /// Returns the files that the entry has after `change`.
+    pub(crate) fn files_of(
+        &self,
+        change: &ShownChange,
+        sources: &PlanSources,
+    ) -> Vec<ManifestFile> {
+        let mut files = Vec::new();
+        for summary in change
+            .after
+            .iter()
+            .flat_map(|entry| [entry.pictures(), entry.manifest()])
+            .flatten()
+        {
+            match self
+                .set
+                .manifests_of(&change.slug)
+                .find(|manifest| manifest.digest() == summary.digest())
+            {
+                Some(manifest) => files.extend_from_slice(manifest.files()),
+                None => files.extend(sources.files.of(sources.own(), &change.slug, Some(summary))),
+            }
+        }
+        distinct_files(files.into_iter())
     }
 
     /// Returns each email address and phone number in the new and changed entries once.
@@ -253,6 +356,22 @@ impl Plan {
             url: contact.url().map(Into::into),
         })
     }
+}
+
+/// Returns an asset together with `release`. Its digest covers both, so that a draft can name its base.
+pub(crate) fn joined(entry: Entry, release: Option<&Entry>) -> Entry {
+    if release.is_none() {
+        return entry;
+    }
+    let joined = entry.with_release(release);
+    // The two may be too large for one entry. The next draft then has to be shorter.
+    Entry::from_root(joined.root().clone()).unwrap_or(joined)
+}
+
+/// Sorts `files` by path. A picture inside a published folder is in two manifests.
+pub(crate) fn distinct_files(files: impl Iterator<Item = ManifestFile>) -> Vec<ManifestFile> {
+    let by_path: BTreeMap<_, _> = files.map(|file| (file.path().clone(), file)).collect();
+    by_path.into_values().collect()
 }
 
 /// Whether people write the entries of `kind`. The others are technical.
@@ -291,22 +410,17 @@ fn lapsing(snapshot: &Snapshot, changes: &[EntryChange]) -> Vec<Publisher> {
 
 /// Returns a digest of the changes and of the entries that they replace.
 ///
-/// It leaves out what can change while the user reads the preview: the date, the node's addresses,
-/// and the sequence numbers in references to our own entries.
-fn digest(own: PublisherId, set: &ChangeSet, lapsing: &[Publisher]) -> String {
+/// It leaves out what can change while the user reads the preview: the date and the node's addresses.
+fn digest(set: &ChangeSet, lapsing: &[Publisher]) -> String {
     let content = |entry: &Option<Entry>| {
         entry
             .as_ref()
-            .map(|entry| Digest::of(&stable(own, &Tree::Map(entry.root().clone())).encode()))
+            .map(|entry| Digest::of(&stable(&Tree::Map(entry.root().clone())).encode()))
     };
     let changes = set.changes.iter().map(|planned| {
-        let reason = match &planned.change {
-            Change::Withdraw { reason, .. } => reason.as_str(),
-            Change::Put { .. } => "",
-        };
         (
             planned.slug(),
-            reason,
+            planned.reason(),
             content(&planned.before),
             content(&planned.after),
         )
@@ -315,7 +429,12 @@ fn digest(own: PublisherId, set: &ChangeSet, lapsing: &[Publisher]) -> String {
     let versions: Vec<_> = set
         .versions
         .iter()
-        .map(|version| &version.local_release)
+        .map(|version| {
+            (
+                version.local_release.revision,
+                version.local_release.manifest(),
+            )
+        })
         .collect();
     let lapsing: Vec<_> = lapsing.iter().map(|publisher| &publisher.id).collect();
 
@@ -323,17 +442,14 @@ fn digest(own: PublisherId, set: &ChangeSet, lapsing: &[Publisher]) -> String {
     Digest::of(text.as_bytes()).to_string()
 }
 
-fn stable(own: PublisherId, tree: &Tree) -> Tree {
+fn stable(tree: &Tree) -> Tree {
     match tree {
-        Tree::List(items) => Tree::List(items.iter().map(|item| stable(own, item)).collect()),
+        Tree::List(items) => Tree::List(items.iter().map(stable).collect()),
         Tree::Map(map) => {
-            let is_own = EntryRef::from_map(map).is_some_and(|to| to.publisher() == own);
-            let kept = map.iter().filter(|(key, _)| match *key {
-                "issued" | "modified" | "addresses" | "proof" | "keeps_copies" => false,
-                "seq" | "digest" => !is_own,
-                _ => true,
+            let kept = map.iter().filter(|(key, _)| {
+                !["issued", "modified", "addresses", "proof", "keeps_copies"].contains(key)
             });
-            let fields: TreeMap = kept.map(|(key, value)| (key, stable(own, value))).collect();
+            let fields: TreeMap = kept.map(|(key, value)| (key, stable(value))).collect();
             Tree::Map(fields)
         }
         other => other.clone(),

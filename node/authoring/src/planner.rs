@@ -8,23 +8,20 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{Difference, DraftText, Problem, ProblemLevel};
 use kreisnetz_catalog::{Content, Position};
-use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::draft::{self, Context, Draft, order};
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_entries::path::{SafePath, WHOLE_FOLDER};
 use kreisnetz_entries::reference::Reference;
-use kreisnetz_entries::release::Release;
-use kreisnetz_entries::schema;
 use kreisnetz_entries::text::slugify;
-use kreisnetz_entries::{LocalNode, Slug};
+use kreisnetz_entries::{LocalNode, Slug, schema};
 use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::derived::KnownPublisher;
 use toml::Table;
 
 use self::uses::Uses;
-use crate::plan::{ChangeSet, Plan};
+use crate::plan::{ChangeSet, Plan, joined};
 use crate::{PlanSources, draft_text, files, publiccode};
 
 mod documents;
@@ -55,6 +52,8 @@ pub(crate) struct Planner<'a> {
     supplied: Vec<ManifestFile>,
     /// Whether they include all of [`WHOLE_FOLDER`].
     has_whole_folder: bool,
+    /// The paths that the draft lists as pictures.
+    pictures: Vec<SafePath>,
     /// The git commit of its files.
     commit: Option<String>,
     /// What its documents say.
@@ -69,7 +68,16 @@ pub(crate) struct Checked {
     pub(crate) entry: Option<Entry>,
     pub(crate) before: Option<Entry>,
     pub(crate) problems: Vec<Problem>,
-    files: Option<(Manifest, Option<PathBuf>)>,
+    parts: Vec<Part>,
+    /// Holds the files that came with the draft.
+    folder: Option<PathBuf>,
+}
+
+/// One of the entries that a draft is signed as.
+struct Part {
+    entry: Entry,
+    before: Option<Entry>,
+    files: Option<Manifest>,
 }
 
 impl<'a> Planner<'a> {
@@ -87,6 +95,7 @@ impl<'a> Planner<'a> {
             accepted: BTreeMap::new(),
             supplied: Vec::new(),
             has_whole_folder: false,
+            pictures: Vec::new(),
             commit: None,
             content: draft::Content::default(),
             published_words: None,
@@ -112,6 +121,12 @@ impl<'a> Planner<'a> {
             None => Vec::new(),
         };
         self.has_whole_folder = input.verbatim.contains(WHOLE_FOLDER);
+        self.pictures = draft
+            .files()
+            .into_iter()
+            .filter(|listed| listed.is_picture)
+            .map(|listed| listed.path)
+            .collect();
         let has_new_main = draft
             .files()
             .iter()
@@ -126,26 +141,19 @@ impl<'a> Planner<'a> {
             self.read_documents(draft, folder.as_deref(), before.as_ref(), &mut problems)?;
 
         let mut entry = None;
-        let mut files = None;
+        let mut parts = Vec::new();
         match draft.resolve(self) {
             Ok(resolved) => {
-                files = resolved
-                    .manifest()
-                    .map(|manifest| (manifest.clone(), folder));
                 let (completed, findings) =
                     uses::complete(self, resolved.entry(), before.as_ref())?;
                 problems.extend(resolved.warnings().iter().cloned().map(Problem::from));
                 for (key, finding) in findings {
                     problems.push(files::located(draft, &key, finding));
                 }
-                let candidate = releases::Candidate {
-                    planner: self,
-                    draft,
-                    entry: &completed,
-                    files: resolved.manifest().map_or(&[], Manifest::files),
-                    allows_older: input.allow_older,
-                };
-                problems.extend(candidate.check(before.as_ref()));
+                parts = self.split(&completed, &resolved)?;
+                let release = parts.get(1);
+                let completed = joined(parts[0].entry.clone(), release.map(|part| &part.entry));
+                problems.extend(self.check_release(draft, release, input.allow_older)?);
                 if let Some(before) = &before {
                     problems.extend(documents::outdated_quotes(draft, before, &completed));
                 }
@@ -164,7 +172,8 @@ impl<'a> Planner<'a> {
             entry,
             before,
             problems,
-            files,
+            parts,
+            folder,
         })
     }
 
@@ -197,7 +206,8 @@ impl<'a> Planner<'a> {
                 entry: None,
                 before: None,
                 problems: found.into_iter().map(Problem::from).collect(),
-                files: None,
+                parts: Vec::new(),
+                folder: None,
             },
         };
         for problem in &mut checked.problems {
@@ -210,11 +220,20 @@ impl<'a> Planner<'a> {
     /// Adds a valid draft to the plan. Returns the problems of any draft.
     pub(crate) fn accept(&mut self, checked: Checked) -> Vec<Problem> {
         if let Some(entry) = checked.entry {
-            if checked.before.as_ref() != Some(&entry) {
-                self.set.put(&entry, checked.before.as_ref());
-            }
-            if let Some(files) = checked.files {
-                self.set.files.insert(entry.slug().clone(), files);
+            for Part {
+                entry,
+                before,
+                files,
+            } in checked.parts
+            {
+                if before.as_ref() != Some(&entry) {
+                    self.set.put(&entry, before.as_ref());
+                }
+                if let Some(manifest) = files {
+                    self.set
+                        .files
+                        .insert(entry.slug().clone(), (manifest, checked.folder.clone()));
+                }
             }
             self.uses.insert(entry.clone());
             self.accepted.insert(entry.slug().clone(), entry);
@@ -537,7 +556,8 @@ impl Context for Planner<'_> {
         self.find(reference, kinds)
     }
 
-    fn files(&self, slug: &Slug, path: &SafePath) -> Vec<ManifestFile> {
+    fn files(&self, slug: &Slug, listed: &draft::ListedFile) -> Vec<ManifestFile> {
+        let path = &listed.path;
         let within = |files: &[ManifestFile]| -> Vec<ManifestFile> {
             files
                 .iter()
@@ -548,20 +568,31 @@ impl Context for Planner<'_> {
         let mut files = within(&self.supplied);
         // A file that is listed beside the whole folder replaces only itself.
         if files.is_empty() || (path.as_str() == WHOLE_FOLDER && !self.has_whole_folder) {
-            let mut published = within(&self.sources.published_files(self.previous(slug).as_ref()));
+            // A new screenshot must not make a new release of the folder around it.
+            files.retain(|file| {
+                !self
+                    .pictures
+                    .iter()
+                    .any(|picture| file.path().is_within(picture))
+            });
+
+            let previous = self.previous(slug);
+            let mut sets = [
+                previous.as_ref().and_then(Entry::manifest),
+                previous.as_ref().and_then(Entry::pictures),
+            ];
+            if listed.is_picture {
+                sets.reverse();
+            }
+            // The file is in the other set if its role has changed.
+            let mut found = sets
+                .into_iter()
+                .map(|set| within(&self.sources.files.of(self.snapshot.own_id(), slug, set)));
+            let mut published = found.find(|files| !files.is_empty()).unwrap_or_default();
             published.retain(|old| files.iter().all(|new| new.path() != old.path()));
             files.extend(published);
         }
         files
-    }
-
-    fn is_recalled(&self, slug: &Slug, version: &str) -> bool {
-        let entry_key = EntryKey::new(self.snapshot.own_id(), slug.clone());
-        self.snapshot.derived.is_recalled(
-            &entry_key,
-            &Release::named(Some(version)),
-            &self.snapshot.membership,
-        )
     }
 
     fn commit(&self) -> Option<&str> {

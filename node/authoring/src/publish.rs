@@ -7,10 +7,12 @@ use std::time::Duration;
 
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
-use kreisnetz_api::{ApiResponse, Operation, PublishData, PublishRequest, Publisher, Warning};
+use kreisnetz_api::{ApiResponse, PublishData, PublishRequest, Publisher, Warning};
 use kreisnetz_blobs::FileSet;
 use kreisnetz_catalog::{Head, Position, SILENT_AFTER_SECONDS};
 use kreisnetz_entries::Slug;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::release::ReleaseId;
 use kreisnetz_identity::Verified;
 use kreisnetz_replica::derived::visits::{self, Visit};
 use kreisnetz_replica::storage::{PublishCommand, PublishedHead};
@@ -149,12 +151,19 @@ impl<N: Announce> Authoring<N> {
                 KEEPERS_TIMEOUT
             };
             let visits = self.wait_for_keepers(&plan, limit).await;
-            for (change, planned) in changes.iter_mut().zip(&plan.set.changes) {
-                let visit = visits.get(planned.slug());
+            for (change, shown) in changes.iter_mut().zip(&plan.shown) {
+                let Some(after) = &shown.after else {
+                    continue;
+                };
+                let slug = match after.manifest() {
+                    Some(files) if after.kind() == Some(Kind::Asset) => {
+                        shown.slug.of_release(ReleaseId::of(&files.digest()))
+                    }
+                    _ => shown.slug.clone(),
+                };
+                let visit = visits.get(&slug);
                 // After a refusal, the warning says more than a count of zero.
-                if plan.set.files.contains_key(planned.slug())
-                    && !visit.is_some_and(Visit::is_refused)
-                {
+                if plan.set.files.contains_key(&slug) && !visit.is_some_and(Visit::is_refused) {
                     change.files_held_by =
                         Some(visit.map_or(0, |visit| visit.holders.len() as u64));
                 }
@@ -208,11 +217,11 @@ impl<N: Announce> Authoring<N> {
             for (slug, (manifest, _)) in &plan.set.files {
                 let set = FileSet {
                     publisher: plan.snapshot.own_id(),
-                    slug: slug.clone(),
+                    slug: slug.asset(),
                     manifest: manifest.digest(),
                 };
                 if let Some(visit) = all.remove(&set.id()) {
-                    visits.insert(set.slug, visit);
+                    visits.insert(slug.clone(), visit);
                 }
             }
 
@@ -284,7 +293,10 @@ fn no_room_warning(plan: &Plan, visits: &BTreeMap<Slug, Visit>) -> Option<Warnin
     let mut refusals = Vec::new();
     for (slug, visit) in visits.iter().filter(|(_, visit)| visit.is_refused()) {
         for keeper in &visit.without_room {
-            refusals.push((slug.to_string(), plan.snapshot.derived.slug_of(keeper)));
+            refusals.push((
+                slug.asset().to_string(),
+                plan.snapshot.derived.slug_of(keeper),
+            ));
         }
     }
     Warning::no_room(refusals)
@@ -327,14 +339,14 @@ fn prepare_signing(sources: &PlanSources, plan: &Plan) -> Result<(), Failure> {
         let folder = folder.as_deref().unwrap_or(Path::new(""));
         sources
             .files
-            .import_from(plan.snapshot.own_id(), folder, slug, manifest)?;
+            .import_from(plan.snapshot.own_id(), folder, &slug.asset(), manifest)?;
     }
 
     for change in &plan.set.changes {
-        if change.op() == Operation::Withdraw {
+        if change.after.is_none() {
             sources
                 .files
-                .prepare_withdrawal(plan.snapshot.own_id(), change.slug());
+                .prepare_withdrawal(plan.snapshot.own_id(), &change.slug().asset());
         }
     }
 

@@ -1,27 +1,21 @@
 //! `recall`: warns the users of one of our entries, or gives the all-clear.
 
-use jiff::civil::Date;
-use kreisnetz_api::Problem;
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
-use kreisnetz_api::i18n::{Message, msg};
-use kreisnetz_api::{ApiResponse, PublishData, RecallRequest, Warning};
-use kreisnetz_catalog::Leaf;
-use kreisnetz_catalog::Position;
-use kreisnetz_entries::EntryKey;
-use kreisnetz_entries::entry::Conformance;
-use kreisnetz_entries::entry::{Entry, EntryRef, Version};
+use std::collections::BTreeSet;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Message, Value, msg};
+use kreisnetz_api::{ApiResponse, Problem, PublishData, RecallRequest, ReleaseLabel, Warning};
+use kreisnetz_catalog::{Leaf, Position};
+use kreisnetz_entries::entry::{Conformance, Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::release::{
-    DIGESTS_FIELD, DIGESTS_MAX, FIRST_EDITION, Release, THEFT_REASON,
-};
-use kreisnetz_entries::schema::ValidationContext;
-use kreisnetz_entries::schema::{self, VERSION};
+use kreisnetz_entries::release::{RECALLED_MAX, Release, ReleaseId};
+use kreisnetz_entries::schema::{self, FieldName, VERSION, ValidationContext};
 use kreisnetz_entries::tree::{Tree, TreeMap};
-use kreisnetz_entries::{Slug, text};
+use kreisnetz_entries::{EntryKey, Slug, text};
+use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::Digest;
-use kreisnetz_replica::Scope;
-use kreisnetz_replica::Snapshot;
-use kreisnetz_replica::derived::{KnownPublisher, Recall, VersionNames};
+use kreisnetz_replica::derived::{KnownPublisher, Recall};
+use kreisnetz_replica::{KnownReleases, Resolved, Scope, Snapshot};
 
 use super::plan::Plan;
 use super::{Announce, Authoring, PlanSources};
@@ -36,7 +30,7 @@ impl<N: Announce> Authoring<N> {
     /// # Errors
     ///
     /// - `usage` unless the request has exactly one of a reason and an all-clear text
-    /// - `missing_input` if the versions have to be named, or match no known release
+    /// - `missing_input` if a recall selects none of the releases
     /// - `not_found`, and the errors of [`publish`](Self::publish)
     pub async fn recall(
         &self,
@@ -50,126 +44,119 @@ impl<N: Announce> Authoring<N> {
     }
 }
 
-/// The known releases of one of our entries. A service, a mirror and a withdrawn entry have none.
-#[derive(Default)]
-struct History {
-    /// The current release comes first.
-    releases: Vec<Release>,
-    is_full: bool,
+/// Returns the entry that `request` is about, and the versions or IDs that it names.
+fn named(snapshot: &Snapshot, request: &RecallRequest) -> Result<(Resolved, Vec<String>), Failure> {
+    let all = request
+        .slugs
+        .iter()
+        .map(|text| snapshot.resolve_text(text, Scope::Own))
+        .collect::<Result<Vec<_>, _>>()?;
+    match all.first() {
+        Some(first) if all.iter().all(|other| other.key == first.key) => Ok((
+            first.clone(),
+            all.iter().filter_map(Resolved::pin).collect(),
+        )),
+        _ => Err(usage(msg!("error-usage-recall_entries"))),
+    }
 }
 
-impl History {
-    fn load(sources: &PlanSources, slug: &Slug) -> Result<Self, Failure> {
-        let is_own_asset =
-            |entry: &Entry| entry.kind() == Some(Kind::Asset) && entry.mirror().is_none();
-        let Some(asset) = sources.published(slug)?.filter(is_own_asset) else {
-            return Ok(Self::default());
-        };
-        Ok(Self {
-            releases: asset.known_releases(),
-            is_full: asset.is_history_full(),
-        })
-    }
-
-    fn names(&self) -> Vec<&str> {
-        self.releases.iter().map(name_of).collect()
-    }
-
-    /// Names all releases so far and no later one. Returns `None` if no range can stand for those
-    /// that have left the history.
-    fn so_far(&self) -> Option<VersionNames> {
-        let known = self.names();
-        let mut names = VersionNames::default();
-        if let Some(oldest) = known.last()
-            && self.is_full
-            && *oldest != FIRST_EDITION
+/// Returns the releases that our catalog lists for `asset`, including those that the charter blocks.
+/// If a recall left those out, they would count as fine when their block ends.
+fn recallable(snapshot: &Snapshot, asset: &EntryKey) -> Result<KnownReleases, Failure> {
+    let mut listed = snapshot.listed_releases(asset)?;
+    let blocked = snapshot.db.own_blocked_entries().map_err(read_failure)?;
+    for entry in blocked
+        .values()
+        .filter_map(|bytes| Entry::parse(bytes).ok())
+    {
+        if entry.slug().asset() == asset.slug
+            && snapshot
+                .db
+                .omitted_leaf(&asset.publisher, entry.slug())
+                .map_err(read_failure)?
+                .is_some()
         {
-            names = VersionNames::parse(&[&format!("<{oldest}")], &[]).ok()?;
-            // Names that do not ascend, such as `31.01.2026`, say nothing about the forgotten ones.
-            if known.iter().any(|name| names.covers(name)) {
-                return None;
-            }
+            listed.all.extend(Release::from_entry(&entry));
         }
-        for name in known {
-            names.add_exactly(name);
-        }
-        Some(names)
     }
-
-    /// Parses the `typed` names, and adds the releases with the same files. An adoption that states
-    /// its version has no digest, so the names alone must cover them.
-    fn parse(&self, typed: &[&str]) -> Result<VersionNames, String> {
-        let mut names = VersionNames::parse(typed, &self.names())?;
-        let digests = self.digests(&names);
-        for release in &self.releases {
-            let has_same_files = release
-                .digest
-                .is_some_and(|digest| digests.contains(&digest));
-            if has_same_files && !names.covers(name_of(release)) {
-                names.add_exactly(name_of(release));
-            }
-        }
-        Ok(names)
-    }
-
-    fn digests(&self, names: &VersionNames) -> Vec<Digest> {
-        let covered = self
-            .releases
-            .iter()
-            .filter(|release| names.covers(name_of(release)));
-        covered.filter_map(|release| release.digest).collect()
-    }
-
-    /// Says which releases a recall of `names` covers. Fails if there are none, unless that is allowed.
-    fn coverage(
-        &self,
-        names: &VersionNames,
-        allows_unknown: bool,
-    ) -> Result<Vec<Warning>, Failure> {
-        if names.as_slice().is_empty() {
-            return Ok(vec![Warning::new(msg!("warning-recall_unlimited"))]);
-        }
-        let known = self.names();
-        let covered = distinct(known.iter().copied().filter(|name| names.covers(name)));
-
-        let mut warnings = Vec::new();
-        if !covered.is_empty() {
-            warnings.push(Warning::new(
-                msg!("warning-recall_covers", where = covered.join(", ")),
-            ));
-        } else if allows_unknown {
-            warnings.push(Warning::new(msg!("warning-recall_unmatched")));
-        } else {
-            return Err(Failure::new(
-                ErrorCode::MissingInput,
-                msg!("error-missing_input-recall_unmatched"),
-            )
-            .hint(msg!("hint-missing_input-recall_unmatched")));
-        }
-        if let Some(&current) = known.first()
-            && !names.covers(current)
-        {
-            warnings.push(Warning::new(
-                msg!("warning-recall_not_current", where = current),
-            ));
-        }
-        Ok(warnings)
-    }
+    listed.all.sort_by_key(Release::order);
+    Ok(listed)
 }
 
-/// Every recall covers an unknown release. Naming it as the first edition spares the later ones.
-fn name_of(release: &Release) -> &str {
-    release.name().unwrap_or(FIRST_EDITION)
+/// Returns the releases that `request` selects, or `None` if it says nothing about them.
+fn select(
+    sources: &PlanSources,
+    asset: &Slug,
+    listed: &KnownReleases,
+    pins: &[String],
+    request: &RecallRequest,
+) -> Result<Option<BTreeSet<ReleaseId>>, Failure> {
+    if pins.is_empty() && request.before.is_none() {
+        return Ok(request
+            .all
+            .then(|| listed.all.iter().map(Release::id).collect()));
+    }
+    if request.all {
+        return Err(usage(msg!("error-usage-recall_all")));
+    }
+    if sources.release_leaves(asset)?.is_empty() {
+        return Err(usage(
+            msg!("error-usage-recall_versions", ref = listed.asset),
+        ));
+    }
+
+    let mut ids = BTreeSet::new();
+    for pin in pins {
+        ids.insert(sources.release_id(asset, listed, pin)?);
+    }
+    if let Some(pin) = &request.before {
+        let end = listed.select(pin)?;
+        ids.extend(
+            listed
+                .all
+                .iter()
+                .take_while(|release| *release != end)
+                .map(Release::id),
+        );
+    }
+    Ok(Some(ids))
 }
 
-fn distinct<T: PartialEq>(items: impl IntoIterator<Item = T>) -> Vec<T> {
-    let mut distinct = Vec::new();
-    for item in items {
-        if !distinct.contains(&item) {
-            distinct.push(item);
+/// Says which releases a recall of `ids` covers, and what is on offer afterwards.
+fn coverage(
+    snapshot: &Snapshot,
+    key: &EntryKey,
+    listed: &KnownReleases,
+    ids: &BTreeSet<ReleaseId>,
+) -> Result<Vec<Message>, Failure> {
+    if listed.all.is_empty() {
+        return Ok(vec![msg!("warning-recall_unlimited")]);
+    }
+    let covered = if ids.is_empty() {
+        msg!("warning-recall_unlisted")
+    } else {
+        msg!(
+            "warning-recall_covers",
+            releases = Value::list(listed.labels(ids).iter().map(ReleaseLabel::name))
+        )
+    };
+    for release in listed
+        .all
+        .iter()
+        .rev()
+        .filter(|release| !ids.contains(&release.id()))
+    {
+        if snapshot.objections(key, Some(release.manifest))?.is_empty() {
+            return Ok(vec![
+                covered,
+                msg!(
+                    "warning-recall_offer",
+                    release = listed.label(release).name()
+                ),
+            ]);
         }
     }
-    distinct
+    Ok(vec![covered])
 }
 
 pub(super) fn plan(
@@ -179,13 +166,11 @@ pub(super) fn plan(
 ) -> Result<Plan, Failure> {
     let snapshot = sources.snapshot();
     let own = snapshot.own()?;
-    let resolved = snapshot.resolve_text(&request.slug, Scope::Own)?;
+    let (resolved, pins) = named(&snapshot, request)?;
     let slug = resolved.key.slug.clone();
     let name = snapshot.name(&resolved.key);
-
-    let history = History::load(sources, &slug)?;
-    let typed = request.versions.iter().flat_map(|names| names.split(','));
-    let versions: Vec<&str> = typed.map(str::trim).collect();
+    let listed = recallable(&snapshot, &resolved.key)?;
+    let selected = select(sources, &slug, &listed, &pins, request)?;
 
     let mut change_set = ChangeSet::default();
     let words = |text: &Option<String>| {
@@ -196,36 +181,39 @@ pub(super) fn plan(
     let today = Tree::from(sources.clock.today().to_string());
     let roots = match (words(&request.reason), words(&request.all_clear)) {
         (Some(reason), None) => {
-            require_recallable(&snapshot.require_leaf(&resolved)?, &versions, &name)?;
-            let names = if versions.is_empty() {
-                history.so_far().ok_or_else(|| {
-                    Failure::new(
-                        ErrorCode::MissingInput,
-                        msg!("error-missing_input-recall_versions"),
-                    )
-                    .hint(msg!("hint-missing_input-recall_versions"))
-                    .with_cause(versions_flag())
-                })?
-            } else {
-                history.parse(&versions).map_err(|value| {
-                    usage(msg!("error-usage-recall_notation", %value)).with_cause(versions_flag())
-                })?
-            };
-            change_set.warnings = history.coverage(&names, request.allow_unknown)?;
+            require_recallable(&snapshot.require_leaf(&resolved)?, &name)?;
+            if selected.is_none() && !listed.all.is_empty() {
+                return Err(Failure::new(
+                    ErrorCode::MissingInput,
+                    msg!("error-missing_input-recall_versions"),
+                )
+                .hint(msg!("hint-missing_input-recall_versions", ref = name)));
+            }
+            let ids = selected.unwrap_or_default();
+            let mut notes = coverage(&snapshot, &resolved.key, &listed, &ids)?;
+            notes.push(msg!("warning-backup_advised"));
+            change_set.warnings = notes.into_iter().map(Warning::new).collect();
 
-            let about = EntryRef::any_version(snapshot.own_id(), slug).with_ags(own.identity.ags());
-            let mut body = recall_body(&about, &names, &reason);
-            // The known digests change with the history. Repeating a recall must neither make
-            // a second one of it, nor lose a digest.
-            let recall_slug = open_recall_slug(sources, &about, &body)?;
-            let mut digests = signed_digests(sources, &recall_slug)?;
-            digests.extend(history.digests(&names));
-            set_digests(&mut body, digests);
-            vec![new_recall(recall_slug, body, &today)]
+            let about = EntryRef::new(snapshot.own_id(), slug).with_ags(own.identity.ags());
+            let recall = |body| {
+                Ok(new_recall(
+                    open_recall_slug(sources, &about, &body)?,
+                    body,
+                    &today,
+                ))
+            };
+            recall_bodies(&about, &ids, &reason)
+                .into_iter()
+                .map(recall)
+                .collect::<Result<_, Failure>>()?
         }
         (None, Some(text)) => {
-            let names = history.parse(&versions).ok();
-            let is_meant = |recall: &Recall| is_selected(recall, &versions, names.as_ref());
+            let is_meant = |recall: &Recall| match &selected {
+                Some(ids) if !request.all => {
+                    !recall.releases.is_empty() && recall.releases.is_subset(ids)
+                }
+                _ => true,
+            };
             let roots = cleared(sources, &snapshot, slug, is_meant, &text)?;
             if roots.is_empty() {
                 return Err(Failure::new(
@@ -250,13 +238,10 @@ pub(super) fn plan(
     Plan::new(sources, snapshot.clone(), next, change_set)
 }
 
-/// Checks that our entry `slug`, which errors call `name`, can be recalled for `versions`.
-fn require_recallable(leaf: &Leaf, versions: &[&str], name: &str) -> Result<(), Failure> {
+/// Checks that our entry `leaf`, which errors call `name`, can be recalled.
+fn require_recallable(leaf: &Leaf, name: &str) -> Result<(), Failure> {
     if !schema::by_name(leaf.kind()).is_some_and(|schema| schema.adoptable) {
         return Err(usage(msg!("error-usage-recall_kind", ref = name)));
-    }
-    if !versions.is_empty() && leaf.kind() != Kind::Asset.name() {
-        return Err(usage(msg!("error-usage-recall_versions", ref = name)));
     }
     Ok(())
 }
@@ -265,93 +250,19 @@ fn usage(message: Message) -> Failure {
     Failure::new(ErrorCode::Usage, message)
 }
 
-fn versions_flag() -> Cause {
-    Cause::Flag {
-        flag: "--versions".to_owned(),
+/// Returns the body of a recall, or several if `ids` do not fit into one.
+fn recall_bodies(about: &EntryRef, ids: &BTreeSet<ReleaseId>, reason: &str) -> Vec<TreeMap> {
+    let body = TreeMap::from_iter([("about", about.to_tree()), ("reason", german_text(reason))]);
+    if ids.is_empty() {
+        return vec![body];
     }
-}
-
-/// Returns the recall of what a thief has published as `forged` in place of our `honest` entry. If
-/// the thief has left no asset, it covers all versions.
-pub fn theft_recall(
-    about: &EntryRef,
-    forged: Option<&Entry>,
-    honest: Option<&Entry>,
-    today: Date,
-) -> Vec<u8> {
-    let ours = honest.map(Entry::known_releases).unwrap_or_default();
-
-    let mut names = VersionNames::default();
-    let mut digests = Vec::new();
-    for release in &forged_releases(forged, honest) {
-        // Readers drop an invalid version.
-        let version = name_of(release).parse::<Version>();
-        names.add_exactly(version.as_ref().map_or(FIRST_EDITION, Version::as_str));
-        if ours.iter().all(|our| our.digest != release.digest) {
-            digests.extend(release.digest);
-        }
-    }
-
-    let mut body = recall_body(about, &names, THEFT_REASON);
-    set_digests(&mut body, digests);
-    let today = Tree::from(today.to_string());
-    let mut root = new_recall(recall_slug(about, &body), body, &today);
-    root.insert("modified", today);
-    Tree::Map(root).encode()
-}
-
-/// Returns the releases that the asset `forged` offers or lists, except those of our `honest` entry.
-pub fn forged_releases(forged: Option<&Entry>, honest: Option<&Entry>) -> Vec<Release> {
-    let Some(forged) = forged.filter(|entry| entry.kind() == Some(Kind::Asset)) else {
-        return Vec::new();
+    let ids: Vec<Tree> = ids.iter().map(|id| id.to_string().into()).collect();
+    let naming = |ids: &[Tree]| {
+        let mut body = body.clone();
+        body.insert(FieldName::Releases.as_str(), Tree::List(ids.to_vec()));
+        body
     };
-    let ours = honest.map(Entry::known_releases).unwrap_or_default();
-    let is_ours = |release: &Release| {
-        ours.iter().any(|our| {
-            let has_other_files = our
-                .digest
-                .zip(release.digest)
-                .is_some_and(|(our, their)| our != their);
-            name_of(our) == name_of(release) && !has_other_files
-        })
-    };
-
-    // The thief can state any digest, but the manifest shows which files are on offer.
-    let has_other_files = forged.manifest() != honest.and_then(Entry::manifest);
-    let theirs = forged.known_releases().into_iter().enumerate();
-    theirs
-        .filter(|(index, release)| (*index == 0 && has_other_files) || !is_ours(release))
-        .map(|(_, release)| release)
-        .collect()
-}
-
-fn recall_body(about: &EntryRef, names: &VersionNames, reason: &str) -> TreeMap {
-    let mut body = TreeMap::default();
-    body.insert("about", about.to_tree());
-    body.insert("reason", german_text(reason));
-    if !names.as_slice().is_empty() {
-        let versions = names.as_slice().iter().cloned().map(Tree::from);
-        body.insert("versions", Tree::List(versions.collect()));
-    }
-    body
-}
-
-/// Returns the digests in our recall `slug`, if that is published.
-fn signed_digests(sources: &PlanSources, slug: &str) -> Result<Vec<Digest>, Failure> {
-    let slug: Slug = slug.parse().map_err(Failure::internal)?;
-    let entry = sources.published(&slug)?;
-    let recall = entry.as_ref().and_then(Entry::recall);
-    Ok(recall.map(|recall| recall.digests()).unwrap_or_default())
-}
-
-fn set_digests(body: &mut TreeMap, digests: Vec<Digest>) {
-    if !digests.is_empty() {
-        let items = distinct(digests)
-            .into_iter()
-            .take(DIGESTS_MAX)
-            .map(Tree::from);
-        body.insert(DIGESTS_FIELD, Tree::List(items.collect()));
-    }
+    ids.chunks(RECALLED_MAX).map(naming).collect()
 }
 
 /// Derives the slug of a recall from its content, so that repeating it changes nothing.
@@ -402,17 +313,6 @@ fn new_recall(slug: String, body: TreeMap, today: &Tree) -> TreeMap {
         ("issued", today.clone()),
         ("body", Tree::Map(body)),
     ])
-}
-
-/// Whether an all-clear for the `typed` versions lifts `recall`, which must then name no others.
-fn is_selected(recall: &Recall, typed: &[&str], parsed: Option<&VersionNames>) -> bool {
-    let is_named = |name: &String| {
-        parsed.is_some_and(|parsed| match name.strip_prefix('=') {
-            Some(version) => parsed.covers(version),
-            None => parsed.as_slice().contains(name),
-        })
-    };
-    typed.is_empty() || (!recall.versions.is_empty() && recall.versions.iter().all(is_named))
 }
 
 /// Returns our active recalls of `slug` for which `is_meant` holds, each with `text` as its all-clear.

@@ -8,8 +8,9 @@ mod forked;
 mod one_way;
 mod products;
 mod proposals;
-mod recall_model;
 mod recalls;
+mod release_model;
+mod releases;
 mod vouching;
 
 use std::fs;
@@ -1013,7 +1014,6 @@ async fn publish_plan_stays_valid_after_address_change() {
             .map(|response| response.data)
     };
 
-    // The offer refers to the service, and that reference contains the next head's sequence number.
     uelzen.write("buergerbus", SERVICE);
     uelzen.write("hospitation", OFFER);
     node.send_modify(|node| node.addresses = vec!["/ip4/192.0.2.1/tcp/4000".to_owned()]);
@@ -1154,42 +1154,55 @@ async fn updating_a_usage_record_preserves_other_fields() {
 #[tokio::test]
 async fn reused_entry_is_retained_until_explicit_update() {
     let [uelzen, luechow] = with_bus().await;
-    let first = adopt(&luechow, "uelzen/buergerbus", |_| {}).await.unwrap();
+    let adopted = |node: &TestNode| {
+        let snapshot = node.authoring.sources.snapshot();
+        let (_, adoption) = snapshot
+            .derived
+            .adoptions_by(snapshot.own_id())
+            .next()
+            .unwrap();
+        snapshot
+            .derived
+            .local_releases
+            .adopted_digest(adoption)
+            .unwrap()
+    };
+    adopt(&luechow, "uelzen/buergerbus", |_| {}).await.unwrap();
+    let digest = own_entry(&uelzen, "buergerbus").digest();
     uelzen.write(
         "buergerbus",
         &SERVICE.replace("auf Anruf durch die Dörfer", "werktags durch die Dörfer"),
     );
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
     uelzen.replicate_to(&luechow).await;
-    let digest = first.digest.parse().unwrap();
     assert!(
         luechow.store_view.db.entry(&digest).unwrap().is_some(),
         "the adopted version stays pinned after an upstream change"
     );
-    let again = adopt(&luechow, "uelzen/buergerbus", |request| {
+    adopt(&luechow, "uelzen/buergerbus", |request| {
         request.note = Some("Wir warten ab.".into())
     })
     .await
     .unwrap();
-    assert_eq!(again.digest, first.digest);
+    assert_eq!(adopted(&luechow), digest);
     // The adopted version survives a restart, even if the node was killed after signing the
     // adoption but before pinning that version.
     let luechow = open(luechow.stop().await);
     assert!(luechow.store_view.db.entry(&digest).unwrap().is_some());
-    let updated = adopt(&luechow, "uelzen/buergerbus", |request| {
+    adopt(&luechow, "uelzen/buergerbus", |request| {
         request.update = true
     })
     .await
     .unwrap();
-    assert_ne!(updated.digest, first.digest);
+    assert_ne!(adopted(&luechow), digest);
     assert!(
         luechow.store_view.db.entry(&digest).unwrap().is_none(),
         "the unreferenced old version is dropped"
     );
 }
 
-/// Publishes `text` as the only file of a guide without a version number. Returns the warnings.
-async fn share_document(node: &TestNode, text: &str) -> Vec<kreisnetz_api::Warning> {
+/// Publishes `text` as the only file of a guide without a version number.
+async fn share_document(node: &TestNode, text: &str) {
     let draft = guide("1").replace("version = \"1\"\n", "");
     let files = r#"files = [{ path = "konzept.md", role = "main" }]"#;
     node.write("konzept", &format!("{draft}{files}"));
@@ -1197,7 +1210,7 @@ async fn share_document(node: &TestNode, text: &str) -> Vec<kreisnetz_api::Warni
     fs::create_dir_all(&folder).unwrap();
     fs::write(folder.join("konzept.md"), text).unwrap();
     let (request, _) = node.stage("konzept");
-    node.authoring.publish(request).await.unwrap().warnings
+    node.authoring.publish(request).await.unwrap();
 }
 
 #[tokio::test]
@@ -1216,9 +1229,7 @@ async fn warns_that_the_adopted_files_were_replaced() {
             ..AdoptRequest::default()
         };
         let warnings = luechow.authoring.adopt(request).await.unwrap().warnings;
-        let has_warning = warnings
-            .iter()
-            .any(|warning| warning.slug == "earlier_files");
+        let has_warning = warnings.iter().any(|warning| warning.slug == "other_offer");
         assert_eq!(has_warning, is_warned, "{text}");
     }
 }
@@ -1226,55 +1237,56 @@ async fn warns_that_the_adopted_files_were_replaced() {
 #[tokio::test]
 async fn can_record_reuse_of_an_older_version() {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
-    let offer = |version: &str| uelzen.write("leitfaden", &guide(version));
-    offer("2.2.0");
-    uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    let offer = async |version: &str| {
+        releases::publish_files(&uelzen, version, version)
+            .await
+            .unwrap()
+    };
+    offer("2.1.0").await;
+    offer("2.2.0").await;
     uelzen.replicate_to(&luechow).await;
-    let older = adopt(&luechow, "uelzen/leitfaden@2.1.0", |_| {})
-        .await
-        .unwrap();
+    let older = adopt(&luechow, "uelzen/plan@2.1.0", |_| {}).await.unwrap();
     assert_eq!(
-        (older.version, older.offered),
+        (older.release.version, older.offered.unwrap().version),
         (Some("2.1.0".into()), Some("2.2.0".into()))
     );
-    assert_eq!(
-        own_entry(&luechow, "nachnutzung-leitfaden")
-            .adoption()
-            .unwrap()
-            .version(),
-        None,
-        "the version stays private"
-    );
-    let confirmed = adopt(&luechow, "uelzen/leitfaden", |request| {
+    let adoption = own_entry(&luechow, "nachnutzung-plan");
+    let body = adoption.body().unwrap();
+    let about = body.map("about").unwrap();
+    for field in ["version", "digest", "seq"] {
+        assert!(
+            body.get(field).or(about.get(field)).is_none(),
+            "the release stays private"
+        );
+    }
+    assert_eq!(about.text("slug"), Some("plan"));
+    let confirmed = adopt(&luechow, "uelzen/plan", |request| {
         request.note = Some("läuft".into())
     })
     .await
     .unwrap();
     assert_eq!(
-        confirmed.version,
+        confirmed.release.version,
         Some("2.1.0".into()),
         "the version is unchanged unless requested"
     );
 
-    offer("2.3.0");
-    uelzen.authoring.publish(uelzen.request()).await.unwrap();
+    offer("2.3.0").await;
     uelzen.replicate_to(&luechow).await;
-    let updated = adopt(&luechow, "uelzen/leitfaden", |request| {
-        request.update = true
-    })
-    .await
-    .unwrap();
+    let updated = adopt(&luechow, "uelzen/plan", |request| request.update = true)
+        .await
+        .unwrap();
     assert_eq!(
-        (updated.version, updated.offered),
+        (updated.release.version, updated.offered),
         (Some("2.3.0".into()), None)
     );
-    let wrong = adopt(&luechow, "uelzen/leitfaden@999", |_| {})
+    let wrong = adopt(&luechow, "uelzen/plan@999", |_| {})
         .await
         .unwrap_err();
     assert_eq!(
         wrong.code(),
         ErrorCode::NotFound,
-        "a numeric pin is a sequence number, and this one is out of range"
+        "no release has this version"
     );
 }
 
@@ -1285,16 +1297,17 @@ async fn recording_an_upgrade_publishes_nothing() {
         ("2.1.0", "2026-11-23T13:00:00Z"),
         ("2.2.0", "2026-11-30T13:00:00Z"),
     ] {
-        uelzen.write("leitfaden", &guide(version));
-        uelzen.authoring.publish(uelzen.request()).await.unwrap();
+        releases::publish_files(&uelzen, version, version)
+            .await
+            .unwrap();
         uelzen.replicate_to(&luechow).await;
         luechow.authoring.sources.clock = Clock::fixed(now).unwrap();
-        let adopted = adopt(&luechow, "uelzen/leitfaden", |request| {
+        let adopted = adopt(&luechow, "uelzen/plan", |request| {
             request.stage = Some("operation".into());
             request.operating_model = Some("none".into());
             request.update = true;
         });
-        assert_eq!(adopted.await.unwrap().version, Some(version.into()));
+        assert_eq!(adopted.await.unwrap().release.version, Some(version.into()));
         assert_eq!(luechow.seq(), 1);
     }
 }
@@ -1304,7 +1317,7 @@ async fn reusing_a_recalled_entry_requires_an_override() {
     let [uelzen, luechow] = with_bus().await;
     adopt(&luechow, "uelzen/buergerbus", |_| {}).await.unwrap();
     let recall = kreisnetz_api::RecallRequest {
-        slug: "buergerbus".into(),
+        slugs: vec!["buergerbus".into()],
         reason: Some("Unsicher".into()),
         ..Default::default()
     };
@@ -1345,7 +1358,7 @@ async fn draft_stays_valid_when_referenced_entry_changes() {
     let opinion = |text: &str| {
         format!(
             "kind = \"report\"\ntitle = \"Rückmeldung zum Bus\"\nsummary = \"{text}\"\n\
-             about = [\"uelzen/buergerbus@1\"]\ntype = \"feedback\"\n"
+             about = [\"uelzen/buergerbus\"]\ntype = \"feedback\"\n"
         )
     };
     luechow.write("meinung", &opinion("Er kommt."));
@@ -1375,7 +1388,10 @@ async fn draft_stays_valid_when_referenced_entry_changes() {
             .len(),
         1
     );
-    luechow.write("andere", &opinion("Nie genannt.").replace("@1", "@7"));
+    luechow.write(
+        "andere",
+        &opinion("Nie genannt.").replace("buergerbus", "buergerbus@1"),
+    );
     assert_eq!(
         luechow
             .authoring

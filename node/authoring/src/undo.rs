@@ -3,16 +3,16 @@
 //! The replaced entries are saved before it is signed. If signing then fails, no entry matches the
 //! record, and there is nothing to undo. Neither is there after an undo, which leaves the record as it is.
 
+use std::collections::BTreeSet;
+
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, Problem, ProblemLevel, PublishData, UndoRequest, Warning};
 use kreisnetz_catalog::{CATALOG_BYTES_MAX, Change, Position, is_erasure};
-use kreisnetz_entries::EntryKey;
-use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Manifest;
-use kreisnetz_entries::schema;
+use kreisnetz_entries::{EntryKey, Slug, schema};
 use kreisnetz_home::{Home, SECRET_MODE, io_failure, is_absent, read_file, replace};
 use serde::{Deserialize, Serialize};
 
@@ -33,9 +33,13 @@ struct Record {
 
 impl Record {
     fn describe(&self) -> Warning {
-        let slugs = self.replaced.iter().map(|replaced| replaced.slug.as_str());
-        let mut slugs: Vec<_> = slugs.take(NAMED_MAX).collect();
-        if self.replaced.len() > NAMED_MAX {
+        let slugs = self
+            .replaced
+            .iter()
+            .filter_map(|replaced| replaced.slug.parse().ok());
+        let assets: BTreeSet<Slug> = slugs.map(|slug: Slug| slug.asset()).collect();
+        let mut slugs: Vec<_> = assets.iter().map(Slug::as_str).take(NAMED_MAX).collect();
+        if assets.len() > NAMED_MAX {
             slugs.push("…");
         }
         Warning::new(msg!("warning-undo_publication", where = slugs.join(", ")))
@@ -104,6 +108,8 @@ fn plan(sources: &PlanSources, next: Position) -> Result<Plan, Failure> {
         );
     }
 
+    set.warnings
+        .extend(crate::withdraw::unlisting_warnings(sources, &set)?);
     Plan::new(sources, snapshot, next, set)
 }
 
@@ -111,7 +117,7 @@ fn plan(sources: &PlanSources, next: Position) -> Result<Plan, Failure> {
 fn revert(sources: &PlanSources, replaced: &Replaced, set: &mut ChangeSet) -> Result<(), Failure> {
     let slug: Slug = replaced.slug.parse().map_err(Failure::internal)?;
     let leaf = sources.leaf(&slug)?;
-    let current = sources.published(&slug)?;
+    let current = sources.signed(&slug)?;
     let is_current = current.as_ref().map(|entry| entry.digest().to_string()) == replaced.after;
     let Some(leaf) = leaf.filter(|leaf| is_current && !leaf.is_erased()) else {
         let note = Problem::new(
@@ -123,45 +129,52 @@ fn revert(sources: &PlanSources, replaced: &Replaced, set: &mut ChangeSet) -> Re
         return Ok(());
     };
 
-    let Ok(mut before) = Entry::parse(&replaced.before) else {
+    let Ok(before) = Entry::parse(&replaced.before) else {
         // The publication added the entry.
         set.withdraw(&leaf, current, MISTAKE);
         return Ok(());
     };
-    if let Some(current) = &current {
-        before = before.restored_after(current).map_err(Failure::internal)?;
-    }
 
     let snapshot = sources.snapshot();
-    let entry_key = EntryKey::new(snapshot.own_id(), slug.clone());
-    if snapshot
-        .derived
-        .is_recalled(&entry_key, &before.release(), &snapshot.membership)
+    let entry_key = EntryKey::new(snapshot.own_id(), slug.asset());
+    if slug.release_id().is_some()
+        && snapshot
+            .derived
+            .is_recalled(&entry_key, slug.release_id(), &snapshot.membership)
     {
-        set.warnings
-            .push(Warning::new(msg!("warning-undo_recalled", where = %slug)));
+        set.warnings.push(Warning::new(
+            msg!("warning-undo_recalled", where = %entry_key.slug),
+        ));
     }
-    if before.manifest().is_some()
-        && let Ok(manifest) = Manifest::new(sources.published_files(Some(&before)))
-    {
+    if let Ok(manifest) = Manifest::new(sources.published_files(Some(&before))) {
         set.files.insert(slug, (manifest, None));
     }
     set.put(&before, current.as_ref());
     Ok(())
 }
 
-/// Whether `change` can be reverted. A catalog keeps its profile, and an erasure stands.
+/// Whether `change` can be reverted. A catalog keeps its profile.
 fn is_revertible(change: &EntryChange) -> bool {
     let is_singleton = schema::by_name(&change.kind).is_some_and(|schema| schema.singleton);
-    has_form(&change.kind)
+    is_content(change)
         && match &change.change {
             Change::Put { .. } => change.before.is_some() || !is_singleton,
-            Change::Withdraw { reason, .. } => change.before.is_some() && !is_erasure(reason),
+            Change::Withdraw { .. } => change.before.is_some(),
         }
 }
 
+fn is_content(change: &EntryChange) -> bool {
+    has_form(&change.kind) || change.kind == Kind::Release
+}
+
 pub(crate) fn is_possible(set: &ChangeSet) -> bool {
-    set.origin != Origin::Undo && set.changes.iter().any(is_revertible)
+    // An erasure stands, and so does the removal of its words.
+    !set.changes
+        .iter()
+        .filter_map(EntryChange::reason)
+        .any(is_erasure)
+        && set.origin != Origin::Undo
+        && set.changes.iter().any(is_revertible)
 }
 
 /// Saves what `set` replaces. Changes to technical entries leave the previous record in place, except
@@ -170,15 +183,19 @@ pub(crate) fn save(sources: &PlanSources, set: &ChangeSet) {
     let home = &sources.home;
     let changes = &set.changes;
     let is_recall = changes.iter().any(|change| change.kind == Kind::Recall);
-    if !is_recall && !changes.iter().any(|change| has_form(&change.kind)) {
+    if !is_recall && !changes.iter().any(is_content) {
         return;
     }
 
-    let replaced: Vec<Replaced> = changes
-        .iter()
-        .filter(|change| is_revertible(change))
-        .map(Replaced::of)
-        .collect();
+    let replaced = if is_possible(set) {
+        changes
+            .iter()
+            .filter(|change| is_revertible(change))
+            .map(Replaced::of)
+            .collect()
+    } else {
+        Vec::new()
+    };
     let record = Record {
         replaced,
         is_recall,

@@ -1,21 +1,25 @@
 //! `withdraw`: replaces entries with tombstones that state the reason.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{ApiResponse, PublishData, Warning, WithdrawRequest, choice};
+use kreisnetz_api::i18n::{Value, msg};
+use kreisnetz_api::{ApiResponse, PublishData, ReleaseLabel, Warning, WithdrawRequest, choice};
 use kreisnetz_catalog::{Content, Leaf, Position, is_erasure};
-use kreisnetz_entries::Slug;
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::reference::Reference;
+use kreisnetz_entries::reference::{EntryName, Reference};
+use kreisnetz_entries::release::{Release, ReleaseId};
+use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
+use kreisnetz_entries::{EntryKey, Slug};
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::Scope;
-use kreisnetz_replica::Snapshot;
+use kreisnetz_replica::{Scope, Snapshot};
 
 use crate::plan::{ChangeSet, Plan, has_form};
 use crate::{Announce, Authoring, PlanSources};
+
+/// The reason for a withdrawal that leaves the releases of an asset listed.
+const REPLACED: &str = "replaced";
 
 impl<N: Announce> Authoring<N> {
     /// Withdraws entries in one head. A dry run only returns the plan.
@@ -46,13 +50,15 @@ pub(crate) fn plan(
     let snapshot = sources.snapshot();
 
     let mut set = ChangeSet::default();
-    for (slug, leaf) in select(sources, &snapshot, request)? {
+    let named = select(sources, &snapshot, request)?;
+    let mut leaves = named.clone();
+    for (slug, leaf) in named {
         // A withdrawn entry can still be erased. Otherwise an attacker with a stolen key could
         // prevent an erasure by withdrawing the entry first.
         if let Content::Withdrawn { reason: earlier } = leaf.content()
             && (!is_erasure(reason) || earlier == reason)
         {
-            let key = kreisnetz_entries::EntryKey::new(snapshot.own_id(), slug);
+            let key = EntryKey::new(snapshot.own_id(), slug);
             snapshot.require_unblocked(&key)?;
             let reference = snapshot.name(&key);
             return Err(Failure::new(
@@ -61,18 +67,101 @@ pub(crate) fn plan(
             ));
         }
 
-        set.withdraw(&leaf, sources.published(&slug)?, reason);
         if is_erasure(reason) {
             set.warnings
                 .extend(originals_warning(sources, &snapshot, &slug)?);
         }
+        if reason != REPLACED && slug.release_id().is_none() {
+            let mut releases = sources.release_leaves(&slug)?;
+            releases
+                .retain(|leaf| leaf.entry().is_some() || (is_erasure(reason) && !leaf.is_erased()));
+            leaves.extend(releases.into_iter().map(|leaf| (leaf.slug().clone(), leaf)));
+        }
     }
 
+    for (slug, leaf) in &leaves {
+        set.withdraw(leaf, sources.signed(slug)?, reason);
+        if leaves.contains_key(&slug.asset()) {
+            continue;
+        }
+        clear_words(sources, slug, &mut set)?;
+        // Other nodes keep earlier versions of the asset, with the words of any of its releases.
+        if is_erasure(reason) {
+            set.warnings.push(Warning::new(
+                msg!("warning-erasure_words", where = %slug.asset()),
+            ));
+        }
+    }
+    set.warnings.extend(unlisting_warnings(sources, &set)?);
     if is_erasure(reason) {
-        set.warnings
-            .push(Warning::new(msg!("warning-erasure_limits")));
+        set.warnings.extend(
+            [
+                msg!("warning-erasure_limits"),
+                msg!("warning-backup_advised"),
+            ]
+            .map(Warning::new),
+        );
     }
     Plan::new(sources, snapshot, next, set)
+}
+
+/// Removes the search words of an asset if they come from its `release`.
+fn clear_words(sources: &PlanSources, release: &Slug, set: &mut ChangeSet) -> Result<(), Failure> {
+    let slug = release.asset();
+    let is_newest = sources.releases(&slug)?.all.last().map(Release::id) == release.release_id();
+    if is_newest
+        && let Some(asset) = sources.signed(&slug)?
+        && let Some(cleared) = asset.without(FieldName::Words)
+    {
+        set.put(&cleared, Some(&asset));
+    }
+    Ok(())
+}
+
+/// Names the releases that `set` unlists, and says that their holders are warned.
+pub(crate) fn unlisting_warnings(
+    sources: &PlanSources,
+    set: &ChangeSet,
+) -> Result<Vec<Warning>, Failure> {
+    let mut unlisted: BTreeMap<Slug, BTreeSet<ReleaseId>> = BTreeMap::new();
+    for change in set
+        .changes
+        .iter()
+        .filter(|change| change.before.is_some() && change.after.is_none())
+    {
+        if let Some(id) = change.slug().release_id() {
+            unlisted
+                .entry(change.slug().asset())
+                .or_default()
+                .insert(id);
+        }
+    }
+    let warning = |(slug, ids)| {
+        let releases = Value::list(
+            sources
+                .releases(slug)?
+                .labels(ids)
+                .iter()
+                .map(ReleaseLabel::name),
+        );
+        Ok(Warning::new(
+            msg!("warning-holders_warned", where = %slug, releases),
+        ))
+    };
+    unlisted.iter().map(warning).collect()
+}
+
+/// Returns the leaf of the entry or the release `name`.
+fn named_leaf(sources: &PlanSources, snapshot: &Snapshot, name: &str) -> Result<Leaf, Failure> {
+    let resolved = snapshot.resolve_text(name, Scope::Own)?;
+    let slug = &resolved.key.slug;
+    let Some(pin) = resolved.pin() else {
+        return snapshot.require_leaf(&resolved);
+    };
+    let id = sources.release_id(slug, &sources.releases(slug)?, &pin)?;
+    Ok(sources
+        .leaf(&slug.of_release(id))?
+        .ok_or(ErrorCode::NotFound)?)
 }
 
 fn select(
@@ -86,7 +175,7 @@ fn select(
     let mut selected = Vec::new();
     for name in &request.slugs {
         if !name.contains('*') {
-            selected.push(snapshot.require_leaf(&snapshot.resolve_text(name, Scope::Own)?)?);
+            selected.push(named_leaf(sources, snapshot, name)?);
             continue;
         }
 
@@ -188,7 +277,7 @@ fn originals_warning(
             .map_err(read_failure)?
             .is_some_and(|leaf| leaf.entry().is_some());
         if is_live {
-            names.push(format!("{}/{slug}", known.slug()));
+            names.push(EntryName::new(&known.slug(), slug).to_string());
         }
     }
     Ok((!names.is_empty())

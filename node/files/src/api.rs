@@ -10,15 +10,13 @@ use kreisnetz_api::{FetchData, FetchProgress, FileOrigin, Publisher};
 use kreisnetz_blobs::{Blob, ReadError};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_home::blocking::spawn_blocking;
-use kreisnetz_identity::Digest;
-use kreisnetz_identity::PublisherId;
-use kreisnetz_query::Offer;
-use kreisnetz_query::{PermittedAsset, describe_file};
+use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_query::{Offer, PermittedAsset, describe_file};
+use kreisnetz_replica::files::{AssetFiles, NamedAsset, checksum_mismatch, write_failure};
 use tokio::sync::watch;
 
 use super::Assets;
 use super::fetch::{FetchOutcome, FileSelection, distinct_bytes};
-use kreisnetz_replica::files::{AssetFiles, NamedAsset, checksum_mismatch, write_failure};
 
 impl Assets {
     /// Downloads the selected files of an asset, or only plans the download in a dry run.
@@ -30,16 +28,13 @@ impl Assets {
         progress: &watch::Sender<FetchProgress>,
     ) -> Result<FetchData, Failure> {
         let reference = asset.reference.clone();
-        let version = asset.local_release.release().version.map(Into::into);
-        let entry = asset.entry.map(|digest| digest.to_string());
-
+        let release = asset.label.clone();
         let Some(files) = &asset.files else {
             return Ok(FetchData {
                 reference,
-                version,
+                release,
                 recalled: asset.is_forced(),
                 origin: asset.origin,
-                entry,
                 manifest: None,
                 dry_run,
                 files: Vec::new(),
@@ -62,13 +57,7 @@ impl Assets {
             self.predict_fetch(files, &selection).await?
         } else {
             let fetching = self.fetch_patiently(files, &selection, progress);
-            let set = files.set();
-            // An adopted version may have been replaced long ago.
-            if asset.entry.is_some() && !self.is_still_current(&set).await? {
-                fetching.await?
-            } else {
-                self.unless_changed(&set, fetching).await?
-            }
+            self.unless_changed(&files.set(), fetching).await?
         };
 
         let mut listed = self.describe_files(files.id(), &manifest).await?;
@@ -84,10 +73,9 @@ impl Assets {
 
         Ok(FetchData {
             reference,
-            version,
+            release,
             recalled: asset.is_forced(),
             origin: asset.origin,
-            entry,
             manifest: Some(manifest.digest().to_string()),
             dry_run,
             files: listed,

@@ -9,9 +9,10 @@ use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_blobs::{Blob, BlobStore, FileSet, Purpose, WriteError};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_home::blocking::spawn_blocking;
-use kreisnetz_identity::Digest;
-use kreisnetz_identity::PublisherId;
+use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_net::handle::Link;
+use kreisnetz_replica::derived::KnownPublisher;
+use kreisnetz_replica::files::{AssetFiles, entry_changed, room_failure, write_failure};
 use libp2p::PeerId;
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
@@ -20,8 +21,6 @@ use super::download::{Download, Missing};
 use super::holders::{Dials, Holder, Search, first_answer};
 use super::session::PeerError;
 use super::{Assets, session};
-use kreisnetz_replica::derived::KnownPublisher;
-use kreisnetz_replica::files::{AssetFiles, room_failure, write_failure};
 
 /// Minimum number of fruitless rounds before a fetch fails. Hostile holders can stretch one round
 /// beyond the `fetch_timeout`.
@@ -130,15 +129,6 @@ fn incomplete(progress: &FetchProgress) -> Failure {
     progress.failure(ErrorCode::FilesIncomplete, summary)
 }
 
-/// Returns the failure of a download whose entry no longer names the files.
-pub fn entry_changed(reference: &str) -> Failure {
-    Failure::new(
-        ErrorCode::ExpectationFailed,
-        msg!("error-expectation_failed-download", ref = reference),
-    )
-    .hint(msg!("hint-expectation_failed-download", ref = reference))
-}
-
 impl Assets {
     /// Determines what a download would transfer, and from whom. Downloads only the manifest.
     pub async fn plan(
@@ -231,7 +221,7 @@ impl Assets {
         }
     }
 
-    pub(super) async fn is_still_current(&self, set: &FileSet) -> Result<bool, Failure> {
+    async fn is_still_current(&self, set: &FileSet) -> Result<bool, Failure> {
         let set = set.clone();
         self.run_blocking(move |assets| Ok(assets.is_current(&set)))
             .await

@@ -16,7 +16,7 @@ use kreisnetz_catalog::Keeper;
 use kreisnetz_entries::manifest::{Manifest, group_count};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_replica::derived::visits::{self, Visit};
-use kreisnetz_replica::files::AssetFiles;
+use kreisnetz_replica::files::{AssetFiles, Demand};
 use tokio::time::{Instant, sleep, timeout};
 
 use super::holders::Holder;
@@ -178,6 +178,11 @@ impl Assets {
         let all = self
             .assets_of(&own)
             .ok_or_else(|| Failure::internal("the own assets could not be read"))?;
+        let all: Vec<_> = all
+            .into_iter()
+            .filter(|(_, demand)| *demand == Demand::Current)
+            .map(|(asset, _)| asset)
+            .collect();
         let published = all.iter().map(AssetFiles::id).collect();
 
         let now = self.clock.now().as_seconds();
@@ -257,7 +262,22 @@ impl Assets {
                 waiting: waiting.len() as u64,
             }
         };
-        Ok(uploads.assets.iter().map(report).collect())
+
+        // An asset's pictures and its release are two sets, but one entry to their author.
+        let mut reports: BTreeMap<String, HandoverAsset> = BTreeMap::new();
+        for mut set in uploads.assets.iter().map(report) {
+            if let Some(other) = reports.remove(&set.slug) {
+                set.total_bytes += other.total_bytes;
+                set.sent_bytes += other.sent_bytes;
+                set.held_by.retain(|keeper| other.held_by.contains(keeper));
+                set.without_room
+                    .retain(|keeper| !other.without_room.contains(keeper));
+                set.without_room.extend(other.without_room);
+                set.waiting = set.waiting.max(other.waiting);
+            }
+            reports.insert(set.slug.clone(), set);
+        }
+        Ok(reports.into_values().collect())
     }
 
     /// Asks a keeper's node about the uploads at `indices`. Returns each index with the answer.

@@ -23,26 +23,24 @@ mod scrub;
 mod serving;
 mod session;
 
-pub use archive::Archive;
-pub use fetch::{FileSelection, entry_changed};
-pub use handover::Uploads;
-pub use serving::FileServer;
-
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::AtomicU64;
 use std::sync::{Arc, Mutex};
 use std::time::Instant;
 
+pub use archive::Archive;
+pub use fetch::FileSelection;
+pub use handover::Uploads;
 use kreisnetz_blobs::{BlobStore, FileSet};
+use kreisnetz_home::clock::Clock;
 use kreisnetz_home::timing::Timing;
 use kreisnetz_identity::Digest;
 use kreisnetz_net::handle::NetworkHandle;
-use tokio::sync::Notify;
-use tokio_util::sync::CancellationToken;
-
-use kreisnetz_home::clock::Clock;
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::storage::{StorageHandle, StoreView};
+pub use serving::FileServer;
+use tokio::sync::Notify;
+use tokio_util::sync::CancellationToken;
 
 /// Fetches asset files and tracks which are stored locally.
 #[derive(Clone, Debug)]

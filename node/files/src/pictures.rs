@@ -15,17 +15,17 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_authoring::files::pictures::Encoded;
 use kreisnetz_blobs::{Blob, read_complete};
 use kreisnetz_catalog::{Rank, Ranked};
-use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::manifest::{IMAGE_BYTES_MAX, ManifestFile};
 use kreisnetz_entries::path::SafePath;
-use kreisnetz_entries::readme;
+use kreisnetz_entries::{EntryKey, readme};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::{FOLDER_MODE, PLAIN_MODE, create_folder, io_failure, replace};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_protocol::{Offence, Reason};
-use kreisnetz_query::{GALLERY_FILE, MANIFEST_FILE, PictureSource, QueryView, README_FILE};
-use kreisnetz_query::{Gallery, Picture};
-use kreisnetz_replica::files::write_failure;
+use kreisnetz_query::{
+    GALLERY_FILE, Gallery, MANIFEST_FILE, Picture, PictureSource, QueryView, README_FILE,
+};
+use kreisnetz_replica::files::{AssetFiles, write_failure};
 use kreisnetz_replica::storage::throttle;
 use tokio::sync::{Mutex, watch};
 use tokio::time::{Instant, sleep, timeout, timeout_at};
@@ -204,8 +204,11 @@ impl Keeper {
 
     /// Fetches, converts and stores the pictures of an entry, and schedules its publisher's next turn.
     async fn keep(&self, source: PictureSource, is_own: bool) {
-        let EntryKey { publisher, slug } = source.files.entry_key.clone();
-        let mut received = source.files.summary.files * MANIFEST_RECORD_BYTES;
+        let EntryKey { publisher, slug } = source.entry_key.clone();
+        let sets = source.pictures.iter().chain(&source.readme);
+        let mut received = sets
+            .map(|set| set.summary.files * MANIFEST_RECORD_BYTES)
+            .sum();
         let converting = Box::pin(self.assets.convert_pictures(&source, &mut received));
         let result = match timeout(ENTRY_TIMEOUT, converting).await {
             Ok(Ok(converted)) => self.store(source, converted).await,
@@ -228,7 +231,7 @@ impl Keeper {
 
     /// Writes the pictures of an entry, and records a write error in its publisher's queue.
     async fn store(&self, source: PictureSource, converted: Converted) -> Result<(), Failure> {
-        let publisher = source.files.entry_key.publisher;
+        let publisher = source.entry_key.publisher;
         let updated = self.update(move |state, assets| {
             let stored = state.store(assets, &source, &converted);
             if let Some(queue) = state.queues.get_mut(&publisher) {
@@ -407,7 +410,7 @@ impl State {
         source: &PictureSource,
         Converted { gallery, files }: &Converted,
     ) -> Result<(), Failure> {
-        let queue = self.queues.get(&source.files.entry_key.publisher);
+        let queue = self.queues.get(&source.entry_key.publisher);
         if !queue.is_some_and(|queue| queue.sources.iter().any(|other| other.key == source.key)) {
             return Ok(());
         }
@@ -484,12 +487,38 @@ impl Assets {
         source: &PictureSource,
         received: &mut u64,
     ) -> Result<Converted, Failure> {
-        let (manifest, mut holders) = self.locate(&source.files, Dials::Few).await?;
+        let mut converted = match &source.pictures {
+            Some(files) => self.convert_set(files, &source.paths, received).await?,
+            None => Converted::default(),
+        };
+        let Some(files) = &source.readme else {
+            return Ok(converted);
+        };
+
+        let (manifest, mut holders) = self.locate(files, Dials::Few).await?;
+        if let Some(file) = readme::shown(&manifest) {
+            *received += file.size();
+            let bytes = self.small_file(files.id(), file, &mut holders).await?;
+            converted
+                .files
+                .push((MANIFEST_FILE.to_owned(), manifest.encode()));
+            converted.files.push((README_FILE.to_owned(), bytes));
+        }
+        Ok(converted)
+    }
+
+    async fn convert_set(
+        &self,
+        files: &AssetFiles,
+        paths: &[(Role, SafePath)],
+        received: &mut u64,
+    ) -> Result<Converted, Failure> {
+        let (manifest, mut holders) = self.locate(files, Dials::Few).await?;
 
         let mut converted = Converted::default();
         let mut logos_left = 1;
         let mut screenshots_left = SCREENSHOTS_MAX;
-        for (role, path) in &source.paths {
+        for (role, path) in paths {
             let left = match role {
                 Role::Logo => &mut logos_left,
                 Role::Screenshot => &mut screenshots_left,
@@ -505,9 +534,7 @@ impl Assets {
 
                 *left -= 1;
                 *received += file.size();
-                let bytes = self
-                    .small_file(source.files.id(), file, &mut holders)
-                    .await?;
+                let bytes = self.small_file(files.id(), file, &mut holders).await?;
                 match convert_verified(file, bytes, *role).await {
                     Some(encoded) => converted.add(*role, path, encoded),
                     None => converted.skip(file),
@@ -515,18 +542,6 @@ impl Assets {
             }
         }
 
-        if source.shows_readme
-            && let Some(file) = readme::shown(&manifest)
-        {
-            *received += file.size();
-            let bytes = self
-                .small_file(source.files.id(), file, &mut holders)
-                .await?;
-            converted
-                .files
-                .push((MANIFEST_FILE.to_owned(), manifest.encode()));
-            converted.files.push((README_FILE.to_owned(), bytes));
-        }
         Ok(converted)
     }
 
@@ -597,9 +612,6 @@ fn may_be_picture(file: &ManifestFile) -> bool {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use kreisnetz_blobs::ManifestSummary;
-    use kreisnetz_replica::files::AssetFiles;
-
     use super::*;
 
     fn id(number: u8) -> PublisherId {
@@ -611,17 +623,10 @@ mod tests {
         let queue = |member: u8| {
             let source = |number: u8| PictureSource {
                 key: Digest::of(&[member, number]),
-                files: AssetFiles {
-                    is_free: false,
-                    entry_key: EntryKey::new(id(member), "kuubu".parse().unwrap()),
-                    summary: ManifestSummary {
-                        digest: Digest::of(&[]),
-                        bytes: 1,
-                        files: 1,
-                    },
-                },
+                entry_key: EntryKey::new(id(member), "kuubu".parse().unwrap()),
+                pictures: None,
                 paths: Vec::new(),
-                shows_readme: false,
+                readme: None,
             };
             Queue {
                 sources: vec![source(0), source(1)],
@@ -642,8 +647,7 @@ mod tests {
     fn only_one_download_runs_per_member() {
         let mut state = state(&[1, 2]);
         let mut next = || state.take_next(id(0), false).ok();
-        let members =
-            [next(), next(), next()].map(|source| Some(source?.files.entry_key.publisher));
+        let members = [next(), next(), next()].map(|source| Some(source?.entry_key.publisher));
         assert_eq!(members, [Some(id(1)), Some(id(2)), None]);
     }
 
@@ -653,7 +657,7 @@ mod tests {
         let full = [0, 1].map(|member| (Digest::of(&[member, 0]), PUBLISHER_BYTES_MAX));
         state.stored = Some(full.into());
         let next = state.take_next(id(0), false).unwrap();
-        assert_eq!(next.files.entry_key.publisher, id(2));
+        assert_eq!(next.entry_key.publisher, id(2));
         assert!(state.take_next(id(0), false).is_err());
         assert!(state.take_next(id(0), true).is_ok());
     }

@@ -3,6 +3,7 @@
 //! | the entry is | a copy | adopted files | own files |
 //! |---|---|---|---|
 //! | live | kept by its keepers | kept | kept |
+//! | a release that is recalled, or not among the last three | kept for 30 days | kept | kept while there is room |
 //! | withdrawn or replaced | kept for 30 days | kept | kept for 30 days |
 //! | a former member's | kept while its catalog is stored | kept | |
 //! | erased | deleted | hidden | deleted |
@@ -24,19 +25,19 @@ use std::time::Duration;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_blobs::{Audience, FileSet, Kept, Purpose, RequestStamp, Retention};
-use kreisnetz_catalog::Leaf;
 use kreisnetz_catalog::{Rank, Ranked};
-use kreisnetz_entries::EntryKey;
-use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{SanitisedEntry, Status};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::release::ReleaseId;
 use kreisnetz_entries::schema::{self, Schema};
 use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_entries::{EntryKey, Slug};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::{Digest, PublisherId, Timestamp};
 use kreisnetz_query::FilesStatus;
 use kreisnetz_replica::derived::Derived;
-use kreisnetz_replica::files::AssetFiles;
+use kreisnetz_replica::files::{AssetFiles, Demand, file_sets};
 use kreisnetz_replica::load_revision;
 use kreisnetz_replica::storage::throttle;
 use tokio::time::{Instant, sleep};
@@ -55,7 +56,7 @@ const PAUSE_MIN: Duration = Duration::from_millis(50);
 const EXTRA_COPY: Purpose = Purpose::Keeper { rank: u16::MAX };
 
 /// Each member's assets, with the state of its catalog when they were read.
-pub(super) type AssetCache = BTreeMap<PublisherId, (CatalogState, Vec<AssetFiles>)>;
+pub(super) type AssetCache = BTreeMap<PublisherId, (CatalogState, Vec<(AssetFiles, Demand)>)>;
 
 /// A catalog's head and its blocked entries. A block begins and ends without a new head.
 #[derive(Debug, Eq, PartialEq)]
@@ -66,29 +67,34 @@ pub(super) struct CatalogState {
 
 /// The inputs of `Assets::decide`, read from the catalogs once per round.
 struct Facts {
-    /// The sets of live entries, each with the purpose for which this node should fetch it.
-    live: BTreeMap<Digest, Option<Purpose>>,
+    listed: BTreeMap<Digest, Listing>,
     adoptions: OwnAdoptions,
     is_alarmed: bool,
+}
+
+/// What this node does with a set that a member's catalog lists.
+#[derive(Clone, Copy)]
+struct Listing {
+    demand: Demand,
+    /// The purpose for which this node should fetch it.
+    wanted: Option<Purpose>,
+    is_served: bool,
 }
 
 /// The files of the entries that this county has adopted.
 #[derive(Default)]
 struct OwnAdoptions {
-    /// The adopted versions, each with whether it is public that we use it.
-    sets: BTreeMap<Digest, bool>,
+    sets: BTreeSet<Digest>,
     /// The adopted entries of which we do not know the files.
     unknown: BTreeSet<EntryKey>,
-    /// The entries of which we keep a version that is not publicly adopted.
-    private: BTreeSet<EntryKey>,
+    /// The entries of which we keep the adopted files.
+    stored: BTreeSet<EntryKey>,
 }
 
 /// The standing of one kept file set in the current round.
 struct Standing {
     now: Timestamp,
-    is_live: bool,
-    /// The purpose for which this node should fetch the set.
-    wanted: Option<Purpose>,
+    listing: Option<Listing>,
     /// When a user requested the files, unless that has expired.
     requested_since: Option<u64>,
     is_own: bool,
@@ -99,14 +105,17 @@ struct Standing {
     is_publisher_blocked: bool,
     /// Whether these are own files that wait for their entry to be signed.
     is_unsigned: bool,
-    is_publicly_adopted: bool,
 }
 
 impl Standing {
+    fn wanted(&self) -> Option<Purpose> {
+        self.listing?.wanted
+    }
+
     fn audience(&self) -> Audience {
         if self.is_erased || self.is_publisher_blocked {
             Audience::Nobody
-        } else if self.is_live || self.is_unsigned || self.is_publicly_adopted {
+        } else if self.listing.is_some_and(|listing| listing.is_served) || self.is_unsigned {
             Audience::Everybody
         } else if self.is_former {
             // The county's new identity takes the files over with `publish --from`.
@@ -239,7 +248,7 @@ impl Assets {
             self.set_retention(id, kept.retention, next);
         }
         for id in self.store.lost_records() {
-            if !facts.live.contains_key(&id) && !facts.adoptions.sets.contains_key(&id) {
+            if !facts.listed.contains_key(&id) && !facts.adoptions.sets.contains(&id) {
                 self.store.abandon_record(&id);
             }
         }
@@ -292,9 +301,13 @@ impl Assets {
     fn missing_assets(&self, known: &AssetCache, facts: &Facts) -> Vec<(AssetFiles, Purpose)> {
         let damaged = self.damaged.borrow().clone();
         let purpose = |id: &Digest| {
-            let wanted = facts.live.get(id).copied().flatten();
+            let listing = facts.listed.get(id)?;
+            if listing.demand == Demand::Past && !facts.adoptions.sets.contains(id) {
+                return None;
+            }
+            let wanted = listing.wanted;
             let Some(kept) = self.store.get(id) else {
-                let lost = if facts.adoptions.sets.contains_key(id) {
+                let lost = if facts.adoptions.sets.contains(id) {
                     Purpose::Adopted
                 } else {
                     EXTRA_COPY
@@ -316,7 +329,7 @@ impl Assets {
 
         let assets = known.values().flat_map(|(_, assets)| assets);
         assets
-            .filter_map(|asset| Some((asset.clone(), purpose(&asset.id())?)))
+            .filter_map(|(asset, _)| Some((asset.clone(), purpose(&asset.id())?)))
             .collect()
     }
 
@@ -330,36 +343,54 @@ impl Assets {
         let mut ranks = self.ranks.lock().unwrap_or_else(PoisonError::into_inner);
         ranks.set_candidates(self.candidates());
         let accepts_new_duties = !self.is_ranking_incomplete();
-        let mut purpose = |asset: &AssetFiles| {
+        let mut listing = |asset: &AssetFiles, demand: Demand| {
             let id = asset.id();
             if asset.entry_key.publisher == own {
                 // What another machine has signed may come from a thief, so the quota applies.
                 let is_trusted = trusted.as_ref().is_none_or(|trusted| trusted.contains(&id));
-                return Some(if is_trusted {
+                let purpose = if is_trusted {
                     Purpose::Own
                 } else {
                     Purpose::Keeper { rank: 0 }
-                });
+                };
+                return Listing {
+                    demand,
+                    wanted: (demand > Demand::Past).then_some(purpose),
+                    is_served: true,
+                };
             }
 
             let is_willing = self.keeps_copies && (accepts_new_duties || kept.contains_key(&id));
-            if is_willing && let Some(rank) = ranks.of(asset, own) {
-                return Some(Purpose::Keeper { rank });
+            let rank = if is_willing && demand > Demand::Past {
+                ranks.of(asset, own)
+            } else {
+                None
+            };
+            // An adopter that is no keeper has and serves the current files only. Otherwise peers could tell
+            // from its answers which release it runs.
+            let hides_release = is_willing
+                && adoptions.stored.contains(&asset.entry_key)
+                && !adoptions.sets.contains(&id);
+            let is_extra = hides_release || (self.offers_files && asset.is_free);
+            let wanted = match (demand, rank) {
+                (Demand::Current, Some(rank)) => Some(Purpose::Keeper { rank }),
+                (Demand::Earlier, Some(rank)) => Some(Purpose::Earlier { rank }),
+                (Demand::Current, None) if is_extra => Some(EXTRA_COPY),
+                _ => None,
+            };
+            Listing {
+                demand,
+                wanted,
+                is_served: demand == Demand::Current || rank.is_some(),
             }
-
-            // A node that runs a private version also keeps the current one. Otherwise peers could
-            // tell from its answers that it has not updated.
-            let hides_version = is_willing
-                && adoptions.private.contains(&asset.entry_key)
-                && !adoptions.sets.contains_key(&id);
-            let is_extra = hides_version || (self.offers_files && asset.is_free);
-            is_extra.then_some(EXTRA_COPY)
         };
 
         let assets = known.values().flat_map(|(_, assets)| assets);
-        let live = assets.map(|asset| (asset.id(), purpose(asset))).collect();
+        let listed = assets
+            .map(|(asset, demand)| (asset.id(), listing(asset, *demand)))
+            .collect();
         Ok(Facts {
-            live,
+            listed,
             adoptions,
             is_alarmed: trusted.is_some(),
         })
@@ -393,10 +424,9 @@ impl Assets {
                 continue;
             };
 
-            let is_public = adoption.pin().is_some();
-            found.sets.insert(set.id(), is_public);
-            if !is_public && kept.contains_key(&set.id()) {
-                found.private.insert(adoption.target.clone());
+            found.sets.insert(set.id());
+            if kept.contains_key(&set.id()) {
+                found.stored.insert(adoption.target.clone());
             }
         }
         found
@@ -411,6 +441,7 @@ impl Assets {
         let requested_since = match purpose {
             // The signature or the adoption that the files were waiting for has come.
             Purpose::Own | Purpose::Adopted => None,
+            _ if standing.is_own && standing.listing.is_some() => None,
             _ => standing.requested_since,
         };
         Some(Retention {
@@ -424,7 +455,7 @@ impl Assets {
     fn standing(&self, id: &Digest, kept: &Kept, facts: &Facts) -> Standing {
         let Kept { set, retention, .. } = kept;
         let membership = self.store_view.membership();
-        let live = facts.live.get(id);
+        let listing = facts.listed.get(id).copied();
         let now = self.clock.now();
 
         let is_own = set.publisher == membership.own;
@@ -437,16 +468,16 @@ impl Assets {
 
         Standing {
             now,
-            is_live: live.is_some(),
-            wanted: live.copied().flatten(),
+            listing,
             requested_since,
             is_own,
             is_member,
-            is_erased: live.is_none() && (retention.is_erased || self.is_erased(set)),
-            is_former: !is_member && self.is_current(set),
+            is_erased: listing.is_none() && (retention.is_erased || self.is_erased(set)),
+            is_former: !is_member
+                && self.is_current(set)
+                && (retention.purpose.is_copy() || !self.is_superseded(set)),
             is_publisher_blocked: membership.blocks_catalog(&set.publisher),
             is_unsigned: is_own && is_fresh,
-            is_publicly_adopted: is_member && facts.adoptions.sets.get(id) == Some(&true),
         }
     }
 
@@ -460,7 +491,7 @@ impl Assets {
     ) -> Option<Purpose> {
         let set = &kept.set;
         let before = kept.retention.purpose;
-        if standing.wanted == Some(Purpose::Own) {
+        if standing.wanted() == Some(Purpose::Own) {
             return Some(Purpose::Own);
         }
         // Newly published files have only their stamp until their first round.
@@ -469,7 +500,7 @@ impl Assets {
             if facts.is_alarmed {
                 return Some(before);
             }
-            if self.is_signed(set) {
+            if standing.listing.is_none() && self.is_signed(set) {
                 return Some(Purpose::Own);
             }
         }
@@ -477,7 +508,7 @@ impl Assets {
         let OwnAdoptions { sets, unknown, .. } = &facts.adoptions;
         let entry_key = set.key();
         let is_adopted =
-            sets.contains_key(id) || (before == Purpose::Adopted && unknown.contains(&entry_key));
+            sets.contains(id) || (before == Purpose::Adopted && unknown.contains(&entry_key));
         is_adopted.then_some(Purpose::Adopted)
     }
 
@@ -486,13 +517,22 @@ impl Assets {
         if standing.is_erased && !standing.is_unsigned {
             return None;
         }
-        if standing.wanted.is_some() {
-            return standing.wanted;
+        if standing.wanted().is_some() {
+            return standing.wanted();
+        }
+        // Nobody else keeps our past releases, as if we were silent.
+        if standing.is_own && standing.listing.is_some() {
+            return Some(Purpose::Spare {
+                is_publisher_silent: true,
+            });
         }
         if kept.retention.purpose == Purpose::Unassigned {
             return standing.requested_since.map(|_| Purpose::Unassigned);
         }
-        if !standing.is_live {
+        if standing
+            .listing
+            .is_none_or(|listing| listing.demand == Demand::Past)
+        {
             return standing.retired_purpose(kept.retention.purpose);
         }
 
@@ -523,36 +563,63 @@ impl Assets {
         }
     }
 
-    /// Returns the leaf of a set's entry. Other users of the store report read errors.
-    fn leaf_of(&self, set: &FileSet) -> Option<Leaf> {
-        self.store_view.db.leaf(&set.publisher, &set.slug).ok()?
-    }
-
     fn is_erased(&self, set: &FileSet) -> bool {
-        self.store_view.snapshot().is_removed_everywhere(&set.key())
+        self.store_view.snapshot().is_removed_everywhere(set)
     }
 
     /// Whether the signed catalog still has the set's entry, even if it is blocked.
     fn is_signed(&self, set: &FileSet) -> bool {
         let is_omitted = || {
-            let omitted = self.store_view.db.omitted_leaf(&set.publisher, &set.slug);
-            omitted.map_or(true, |leaf| leaf.is_some())
+            let slugs = [
+                set.slug.clone(),
+                set.slug.of_release(ReleaseId::of(&set.manifest)),
+            ];
+            slugs.iter().any(|slug| {
+                self.store_view
+                    .db
+                    .omitted_leaf(&set.publisher, slug)
+                    .map_or(true, |leaf| leaf.is_some())
+            })
         };
         // A block may begin or end between two reads.
         self.is_current(set) || is_omitted() || self.is_current(set)
     }
 
-    /// Whether the stored catalog of its publisher names the set.
+    /// Whether the stored catalog of its publisher lists the set, and its entry is live.
     pub(super) fn is_current(&self, set: &FileSet) -> bool {
-        let current = self
-            .leaf_of(set)
-            .and_then(|leaf| self.files_of(set.publisher, &leaf.entry()?.0));
-        current.is_some_and(|asset| asset.set() == *set)
+        // Other users of the store report read errors.
+        let digest_of = |slug: &Slug| {
+            Some(
+                self.store_view
+                    .db
+                    .leaf(&set.publisher, slug)
+                    .ok()??
+                    .entry()?
+                    .0,
+            )
+        };
+        let Some(entry) = digest_of(&set.slug) else {
+            return false;
+        };
+        let release = digest_of(&set.slug.of_release(ReleaseId::of(&set.manifest)));
+        self.files_of(set.publisher, &release.unwrap_or(entry))
+            .is_some_and(|files| files.set() == *set)
+    }
+
+    /// Whether the asset of `set` offers other files.
+    fn is_superseded(&self, set: &FileSet) -> bool {
+        let shown = self
+            .store_view
+            .snapshot()
+            .shown_release(&set.key())
+            .ok()
+            .flatten();
+        shown.is_some_and(|listed| listed.release.manifest != set.manifest)
     }
 
     fn files_of(&self, publisher: PublisherId, entry: &Digest) -> Option<AssetFiles> {
         let entry = load_revision(&self.store_view.db, entry).ok()??;
-        AssetFiles::from_entry(publisher, &entry)
+        AssetFiles::attached_to(publisher, &entry)
     }
 
     pub fn is_stored(&self, id: &Digest) -> bool {
@@ -598,36 +665,51 @@ impl Assets {
                 tracing::warn!(publisher = %id, "the assets of a publisher could not be read");
                 continue;
             };
-            assets.retain(|asset| !state.blocked.contains(&asset.entry_key.slug));
+            assets.retain(|(asset, _)| {
+                let release = asset
+                    .entry_key
+                    .slug
+                    .of_release(ReleaseId::of(&asset.summary.digest));
+                !release.is_covered_by(&state.blocked)
+            });
             known.insert(*id, (state, assets));
         }
     }
 
-    /// Returns a publisher's assets that have files. Skips invalid entries unless they are our own.
-    pub(super) fn assets_of(&self, publisher: &PublisherId) -> Option<Vec<AssetFiles>> {
+    /// Returns a publisher's file sets. Skips invalid entries unless they are our own.
+    pub(super) fn assets_of(&self, publisher: &PublisherId) -> Option<Vec<(AssetFiles, Demand)>> {
         let db = &self.store_view.db;
         let writer = self.store_view.derived().publisher(publisher)?.writer();
         let is_own = *publisher == self.store_view.membership().own;
         let leaves = db.leaves(publisher).ok()?;
 
-        let assets = leaves
+        let with_releases: BTreeSet<Slug> = leaves
             .iter()
-            .filter(|leaf| may_have_files(leaf.kind()))
+            .filter(|leaf| leaf.kind() == Kind::Release.name())
+            .map(|leaf| leaf.slug().asset())
+            .collect();
+        let entries = leaves
+            .iter()
+            .filter(|leaf| concerns_files(leaf.kind()))
             .filter_map(|leaf| {
                 let entry = load_revision(db, &leaf.entry()?.0).ok()??;
                 // Validation costs more than parsing, and few entries have files.
-                entry.manifest()?;
+                let has_files = entry.manifest().or(entry.pictures()).is_some()
+                    || with_releases.contains(leaf.slug());
+                if !has_files && entry.recall().is_none() {
+                    return None;
+                }
                 let SanitisedEntry { entry, status } = entry.read(&writer);
-                let files = AssetFiles::from_entry(*publisher, &entry)?;
+
                 // Keepers are chosen regardless of software version, so they also keep files of
                 // entries they cannot interpret.
                 let is_valid = is_own || !matches!(status, Status::Invalid(_));
-                is_valid.then_some(files)
+                is_valid.then_some(entry)
             });
-        Some(assets.collect())
+        Some(file_sets(*publisher, entries))
     }
 }
 
-fn may_have_files(kind: &str) -> bool {
-    schema::by_name(kind).is_none_or(Schema::has_files)
+fn concerns_files(kind: &str) -> bool {
+    kind == Kind::Recall.name() || schema::by_name(kind).is_none_or(Schema::has_files)
 }

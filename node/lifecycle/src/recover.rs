@@ -17,30 +17,28 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use install::Installation;
 use jiff::civil::Date;
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{
-    AnswerSource, ApiResponse, CatalogSource, IgnoredChange, RecoverData, Warning, moment_of,
+    AnswerSource, ApiResponse, CatalogSource, RecentChange, RecoverData, Warning, moment_of,
 };
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::{Chain, Head, Leaf, Ranked, VerifiedUpdate};
 use kreisnetz_entries::naming::Claim;
-use kreisnetz_home::read_key;
-use kreisnetz_identity::KeyRole;
-use kreisnetz_identity::{
-    Digest, Identity, PublicKey, RecoveryKey, SecretKey, Signer, Verified, next_epoch,
-};
-
-use crate::recovery_sheet::RecoverySheet;
-use install::Installation;
 use kreisnetz_home::clock::Clock;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::entropy::Entropy;
-use kreisnetz_home::{Home, HomeLock, charter_file, peer_id};
+use kreisnetz_home::{Home, HomeLock, charter_file, peer_id, read_key};
+use kreisnetz_identity::{
+    Digest, Identity, KeyRole, PublicKey, RecoveryKey, SecretKey, Signer, Verified, next_epoch,
+};
 use local::{LocalState, SourceFile};
 use remote::{Fetched, Peers};
 use selection::Selection;
+
+use crate::recovery_sheet::RecoverySheet;
 
 #[derive(Debug, Default)]
 pub struct RecoverRequest {
@@ -78,7 +76,11 @@ pub trait Operator {
     fn prompt_key(&mut self, number: usize) -> Result<RecoveryKey, Failure>;
 
     /// Shows `changes` and asks whether a thief made them. Returns `false` if nobody can be asked.
-    fn was_key_stolen(&mut self, changes: &[IgnoredChange]) -> Result<bool, Failure>;
+    fn was_key_stolen(&mut self, changes: &[RecentChange]) -> Result<bool, Failure>;
+
+    /// Asks whether the county itself has made `change` to a release or a recall. Returns `None` if the
+    /// user does not know, or cannot be asked.
+    fn is_own_change(&mut self, change: &RecentChange) -> Result<Option<bool>, Failure>;
 
     /// Shows what will be published and asks for confirmation.
     ///
@@ -163,6 +165,7 @@ pub fn run(
         &request.drop,
         &request.keep,
         is_blocked,
+        |change| operator.is_own_change(change),
     )?;
 
     // Keepers fetch the last files from the node that the catalog names.
@@ -172,13 +175,7 @@ pub fn run(
         None
     };
     let left = request.leave.then(|| clock.today());
-    let recalls = if is_stolen {
-        selection.recalls(identity, clock.today())
-    } else {
-        Vec::new()
-    };
-    let has_recalls = !recalls.is_empty();
-    let added = added_entries(&selection, left, kept_transport.is_some(), recalls);
+    let added = added_entries(&selection, left, kept_transport.is_some());
     selection.add(&added)?;
 
     let epoch = next_epoch(clock.now(), catalogs.last_epoch());
@@ -189,7 +186,6 @@ pub fn run(
         source,
         base,
         selection: &selection,
-        has_recalls,
         leaves_alone,
         epoch,
     };
@@ -325,7 +321,7 @@ impl<'a> Catalogs<'a> {
     }
 
     /// Returns the changes that a thief may have made. Renewals and new addresses do not count.
-    fn foreign_changes(&self) -> Vec<IgnoredChange> {
+    fn foreign_changes(&self) -> Vec<RecentChange> {
         if !self.is_suspicious() {
             return Vec::new();
         }
@@ -368,14 +364,13 @@ fn added_entries(
     selection: &Selection<'_>,
     left: Option<Date>,
     keeps_node: bool,
-    recalls: Vec<Vec<u8>>,
 ) -> Vec<(Leaf, Vec<u8>)> {
     let mut added = Vec::new();
     added.extend(selection.profile(left));
     if keeps_node {
         added.extend(selection.node_entry());
     }
-    added.extend(recalls);
+    added.extend(selection.rewritten());
     added.into_iter().filter_map(selection::with_leaf).collect()
 }
 
@@ -387,7 +382,6 @@ struct Recovery<'a> {
     source: CatalogSource,
     base: Option<&'a Catalog>,
     selection: &'a Selection<'a>,
-    has_recalls: bool,
     /// Whether the county leaves a network that has no other member.
     leaves_alone: bool,
     epoch: u64,
@@ -431,6 +425,7 @@ impl Recovery<'_> {
             dropped: self.selection.dropped(),
             ended_vouches,
             lapsing,
+            unconfirmed: self.selection.unconfirmed(),
             ignored: self.selection.ignored(),
             peer_id: None,
             next: Vec::new(),
@@ -441,9 +436,6 @@ impl Recovery<'_> {
 
     fn with_warnings(&self, mut response: ApiResponse<RecoverData>) -> ApiResponse<RecoverData> {
         let fetched = &self.catalogs.fetched;
-        if self.has_recalls {
-            response = response.warn(msg!("warning-recover_recalls"));
-        }
         let has_bundle = matches!(self.inputs.file, Some(SourceFile::Bundle(_)));
         if self.leaves_alone {
             response = response.warn(msg!("warning-leave_alone"));

@@ -1,12 +1,10 @@
 //! Looks up what a user wants to see. The rules are those of [`Scope::Browse`].
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::reference::EntryName;
-use kreisnetz_entries::reference::Pin;
 use kreisnetz_replica::derived::KnownPublisher;
-use kreisnetz_replica::{EntryState, LiveEntry, Resolved, Scope, naming_failure};
+use kreisnetz_replica::{LiveEntry, Resolved, Scope, naming_failure};
 
 use crate::QueryView;
 
@@ -35,30 +33,11 @@ impl QueryView {
     /// Returns the live entry that a user has named, or says what has become of it.
     pub(crate) fn find(&self, resolved: &Resolved) -> Result<LiveEntry<'_>, Failure> {
         let state = self.state(resolved)?;
-        // A recall says more than the reason of a withdrawal.
-        if matches!(state, EntryState::Withdrawn { .. })
-            && let Some(text) = self.recall_reason(&resolved.key)?
-        {
-            let message = msg!("error-withdrawn-recall", ref = self.name(&resolved.key), text);
-            return Err(Failure::new(ErrorCode::Withdrawn, message));
-        }
-
-        let found = self.require_live(resolved, state)?;
-        match resolved.pin() {
-            Some(pin) if !found.matches(Some(pin)) => Err(no_such_version(&found.reference(), pin)),
-            _ => Ok(found),
-        }
+        self.require_pinned(resolved, self.require_live(resolved, state)?)
     }
 
     /// Returns the live entry that `text` names, or says what has become of it.
     pub fn find_text(&self, text: &str) -> Result<LiveEntry<'_>, Failure> {
         self.find(&self.resolve_text(text, Scope::Browse)?)
     }
-}
-
-pub(crate) fn no_such_version(name: &str, pin: &Pin) -> Failure {
-    Failure::new(
-        ErrorCode::NotFound,
-        msg!("error-not_found-version", ref = name, version = %pin.version()),
-    )
 }

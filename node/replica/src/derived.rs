@@ -29,15 +29,13 @@ mod successor_chain;
 #[cfg(test)]
 mod tests;
 pub mod update;
-mod version_names;
 pub mod visits;
 mod vouches;
 
-pub use adoptions::{Adoption, Amounts, VersionInUse};
+pub use adoptions::{Adoption, Amounts};
 pub use known_publisher::KnownPublisher;
-pub use local_releases::{
-    HOLDINGS_MAX, LocalRelease, LocalReleases, Objection, OpenWarning, pinned_entry,
-};
+pub(crate) use local_releases::Sighting;
+pub use local_releases::{LocalRelease, LocalReleases, Objection, OpenWarning};
 pub use membership::{MembershipView, NOBODY};
 pub use naming::NamingError;
 pub(crate) use postdated::Postdated;
@@ -45,10 +43,9 @@ pub use read_model::{ReadModel, rows_touched};
 pub use recall_index::{Recall, Recalls};
 pub use received::{ArrivalTimes, RECEIVED_MAX};
 pub(crate) use row::languages;
-pub use row::{Key, Mirrored, Row};
+pub use row::{Key, Licence, ListedRelease, Mirrored, Row};
 pub use silence::Silence;
 pub use state::{Derived, in_use};
 pub use successor_chain::successor_chain;
 pub use update::{derive, derive_cached};
-pub use version_names::VersionNames;
 pub use vouches::Vouches;

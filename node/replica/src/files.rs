@@ -2,24 +2,27 @@
 
 mod own;
 
-pub use own::OwnFiles;
-
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use kreisnetz_api::FileOrigin;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
+use kreisnetz_api::{FileOrigin, ReleaseLabel};
 use kreisnetz_blobs::{BlobStore, FileSet, Limits, ManifestSummary, RoomError, WriteError};
-use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Hazard;
 use kreisnetz_entries::reference::EntryName;
+use kreisnetz_entries::release::Release;
 use kreisnetz_entries::schema::licence::{self, Family};
+use kreisnetz_entries::{EntryKey, Slug};
 use kreisnetz_home::Home;
 use kreisnetz_home::config::Assets as Settings;
 use kreisnetz_identity::{Digest, PublisherId};
+pub use own::OwnFiles;
 
-use crate::derived::LocalRelease;
+use crate::derived::{LocalRelease, Recall};
 
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct AssetFiles {
@@ -49,22 +52,122 @@ impl AssetFiles {
         self.set().id()
     }
 
-    /// Returns the files that `entry` declares, or `None` if it has none.
+    /// Returns the files that `entry` declares, if any. Those of a release are held under the name of
+    /// its asset, so that all releases share what they have in common.
     pub fn from_entry(publisher: PublisherId, entry: &Entry) -> Option<Self> {
-        let summary = entry.manifest()?;
-        let licence = entry.asset().and_then(|asset| asset.licence());
-        let promised = ManifestSummary {
-            digest: summary.digest(),
-            bytes: summary.bytes(),
-            files: summary.files(),
-        };
-        Some(Self {
-            entry_key: EntryKey::new(publisher, entry.slug().clone()),
-            summary: promised,
-            is_free: licence
-                .is_some_and(|expression| licence::family(expression) != Family::NotOpen),
-        })
+        Some(Self::new(publisher, entry, entry.manifest()?))
     }
+
+    /// Returns the logo and the screenshots of an asset, or all files of another entry.
+    pub fn attached_to(publisher: PublisherId, entry: &Entry) -> Option<Self> {
+        let summary = if entry.kind() == Some(Kind::Asset) {
+            entry.pictures()
+        } else {
+            entry.manifest()
+        };
+        Some(Self::new(publisher, entry, summary?))
+    }
+
+    fn new(
+        publisher: PublisherId,
+        entry: &Entry,
+        summary: kreisnetz_entries::entry::ManifestSummary,
+    ) -> Self {
+        Self {
+            entry_key: EntryKey::new(publisher, entry.slug().asset()),
+            summary: ManifestSummary {
+                digest: summary.digest(),
+                bytes: summary.bytes(),
+                files: summary.files(),
+            },
+            is_free: entry
+                .licence()
+                .is_some_and(|expression| licence::family(expression) != Family::NotOpen),
+        }
+    }
+}
+
+/// Number of an asset's releases that keepers and backups hold.
+const KEPT_RELEASES: usize = 3;
+
+/// How much a listed file set is needed.
+#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
+pub enum Demand {
+    /// Any other release. Only its publisher keeps it, while there is room.
+    Past,
+    /// The newest release, if it is recalled. The next draft of its asset starts from it.
+    Recalled,
+    /// One of the two fine releases before the one on offer.
+    Earlier,
+    /// The release on offer, or files that are no release.
+    Current,
+}
+
+/// Returns the file sets that the valid `entries` of one catalog list, each once.
+pub fn file_sets(
+    publisher: PublisherId,
+    entries: impl Iterator<Item = Entry>,
+) -> Vec<(AssetFiles, Demand)> {
+    let mut sets = BTreeMap::new();
+    let mut assets = BTreeSet::new();
+    let mut recalled = BTreeSet::new();
+    let mut releases = Vec::new();
+    for entry in entries {
+        if entry.kind() == Some(Kind::Asset) {
+            assets.insert(entry.slug().clone());
+        }
+        if let Some(recall) = Recall::from_entry(publisher, &entry)
+            && !recall.is_cleared
+        {
+            recalled.extend(
+                recall
+                    .releases
+                    .iter()
+                    .map(|id| (recall.about.slug().clone(), *id)),
+            );
+        }
+        let Some(files) = AssetFiles::attached_to(publisher, &entry) else {
+            continue;
+        };
+        match Release::from_entry(&entry) {
+            Some(release) => releases.push((release, files)),
+            None => _ = sets.insert(files.id(), (files, Demand::Current)),
+        }
+    }
+
+    releases.retain(|(_, files)| assets.contains(&files.entry_key.slug));
+    releases.sort_by_key(|(release, _)| Reverse(release.order()));
+    let mut fine_counts: BTreeMap<Slug, usize> = BTreeMap::new();
+    for (release, files) in releases {
+        let asset = files.entry_key.slug.clone();
+        let is_newest = !fine_counts.contains_key(&asset);
+        let fine = fine_counts.entry(asset.clone()).or_default();
+        let demand = if recalled.contains(&(asset, release.id())) {
+            if is_newest {
+                Demand::Recalled
+            } else {
+                Demand::Past
+            }
+        } else {
+            *fine += 1;
+            match *fine {
+                1 => Demand::Current,
+                2..=KEPT_RELEASES => Demand::Earlier,
+                _ => Demand::Past,
+            }
+        };
+        sets.entry(files.id()).or_insert((files, demand));
+    }
+    sets.into_values().collect()
+}
+
+/// Returns the failure of a download whose entry no longer names the files.
+pub fn entry_changed(reference: &str) -> Failure {
+    Failure::new(
+        ErrorCode::ExpectationFailed,
+        msg!("error-expectation_failed-download", ref = reference),
+    )
+    .hint(msg!("hint-expectation_failed-download", ref = reference))
 }
 
 /// An asset's reference, version and files.
@@ -78,8 +181,7 @@ pub struct NamedAsset {
     pub origin: FileOrigin,
     /// The asset's files, or `None` if it has none.
     pub files: Option<AssetFiles>,
-    /// The digest of the entry, if a specific revision was requested.
-    pub entry: Option<Digest>,
+    pub label: ReleaseLabel,
 }
 
 pub fn open_store(home: &Home, settings: &Settings) -> Result<Arc<BlobStore>, Failure> {

@@ -19,6 +19,6 @@ pub mod storage;
 
 pub use revision::load_revision;
 pub use snapshot::{
-    EntryState, LiveEntry, ResolveError, Resolved, Scope, Snapshot, Solution, SolutionId,
-    Solutions, Use, naming_failure,
+    EntryState, KnownReleases, LiveEntry, ResolveError, Resolved, Scope, Snapshot, Solution,
+    SolutionId, Solutions, Use, naming_failure,
 };

@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kreisnetz_address::PeerId;
-use kreisnetz_entries::EntryKey;
-use kreisnetz_entries::Slug;
+use kreisnetz_entries::{EntryKey, Slug};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_protocol::{Knowledge, View};
 use kreisnetz_store::{ReadError, StoreReader};
@@ -61,7 +60,11 @@ fn missing_entries(
 ) -> Result<BTreeMap<Digest, (PublisherId, Slug)>, ReadError> {
     let mut missing = BTreeMap::new();
     let blocked = &membership.charter.blocked_entries;
-    for EntryKey { publisher, slug } in derived.omitted.difference(blocked) {
+    for EntryKey { publisher, slug } in derived
+        .omitted
+        .iter()
+        .filter(|key| !key.is_covered_by(blocked))
+    {
         if membership.is_member_or_own(publisher)
             && let Some(leaf) = db.omitted_leaf(publisher, slug)?
             && let Some((digest, _)) = leaf.entry()

@@ -9,12 +9,9 @@ mod review;
 mod solution;
 mod suggestions;
 
-pub use entry::{EntryState, LiveEntry};
-pub use resolve::{ResolveError, Resolved, Scope, naming_failure};
-pub use solution::{Solution, SolutionId, Solutions, Use};
-
 use std::sync::Arc;
 
+pub use entry::{EntryState, LiveEntry};
 use kreisnetz_api::Publisher;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::admission::Policy;
@@ -22,6 +19,9 @@ use kreisnetz_catalog::{Chain, Head, Rank, Ranked};
 use kreisnetz_home::Home;
 use kreisnetz_identity::{PublisherId, Timestamp, Verified};
 use kreisnetz_store::StoreReader;
+pub use releases::KnownReleases;
+pub use resolve::{ResolveError, Resolved, Scope, naming_failure};
+pub use solution::{Solution, SolutionId, Solutions, Use};
 
 use crate::derived::{Derived, KnownPublisher, LocalReleases, MembershipView};
 

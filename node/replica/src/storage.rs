@@ -30,10 +30,9 @@ mod view;
 
 pub use handle::{StorageHandle, StorageStopped, WriteGroup};
 pub use import::{ImportOutcome, ImportPart};
-pub use open::open;
-pub use open::open_with_lag;
+pub use open::{open, open_with_lag};
 pub use open_files::OpenFiles;
-pub use pinned_entries::{pinned_versions, referenced_versions};
+pub use pinned_entries::pinned_versions;
 pub use publish::{PublishCommand, PublishedHead};
 pub use state::Storage;
 pub use view::StoreView;

@@ -2,18 +2,16 @@
 
 use std::path::{Path, PathBuf};
 
-use kreisnetz_api::ApiResult;
-use kreisnetz_api::Update;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Value, msg, shell_quote, size};
 use kreisnetz_api::{
-    AdoptData, AdoptRequest, ApiResponse, FetchData, HeldRelease, Resolution, ResolveRequest,
-    terminal,
+    AdoptData, AdoptRequest, ApiResponse, ApiResult, FetchData, HeldRelease, Resolution,
+    ResolveRequest, Update, terminal,
 };
 use kreisnetz_entries::vocabulary::{OPERATING_MODEL, STAGE};
-use kreisnetz_wording::recalls::version_name;
+use kreisnetz_wording::recalls::short_name;
 
-use crate::args::{Choice, parse_bool, parse_number};
+use crate::args::{Choice, parse_number};
 use crate::asset_files::{export, fetch, planned_fetch, warnings};
 use crate::client::Client;
 use crate::connect::Node;
@@ -62,11 +60,6 @@ pub(super) struct AdoptArgs {
     no_files: bool,
     #[arg(long)]
     update: bool,
-    #[arg(long)]
-    allow_older: bool,
-    #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true,
-        default_missing_value = "yes", value_parser = parse_bool)]
-    publish_version: Option<bool>,
     #[arg(long)]
     despite_recall: bool,
 }
@@ -185,7 +178,7 @@ async fn ask_whether_gone(
 ) -> Result<Vec<HeldRelease>, Failure> {
     let mut present = Vec::new();
     for release in releases {
-        let version = version_name(session.screen.language, release.version.as_ref());
+        let version = release.label.name();
         // The adoption is signed by now, so the end of the input only leaves the question open.
         let answer = session.prompt(msg!("adopt-is-gone", version));
         if answer.is_ok_and(|answer| is_yes(&answer)) {
@@ -217,8 +210,6 @@ fn build_request(session: &mut Session<'_>, args: AdoptArgs) -> Result<AdoptRequ
         covers: args.covers,
         effort_days: args.effort_days,
         update: args.update,
-        allow_older: args.allow_older,
-        publish_version: args.publish_version,
         despite_recall: args.despite_recall,
         no_files: args.no_files,
         shown: None,
@@ -245,7 +236,7 @@ async fn fetch_files(
     if to.is_some() {
         require_exportable(&plan)?;
     }
-    if to.is_none() && (adoption.no_files || plan.total_bytes == 0) {
+    if to.is_none() && !plan.needs_files(adoption) {
         return Ok(None);
     }
 
@@ -282,21 +273,10 @@ fn require_exportable(plan: &AdoptData) -> Result<(), Failure> {
             msg!("error-usage-product_version", flag = "--to"),
         ));
     }
-    if let Some(offered) = &plan.offered {
-        let version = plan.version.as_ref().map(|version| version.as_untrusted());
-        return Err(Failure::new(
-            ErrorCode::Usage,
-            msg!(
-                "error-usage-offered",
-                offered,
-                version = version.unwrap_or_default()
-            ),
-        ));
-    }
-    if plan.digest.is_empty() {
+    if plan.manifest.is_none() {
         return Err(Failure::new(
             ErrorCode::NotFound,
-            msg!("error-not_found-unknown_version", ref = %plan.reference),
+            msg!("error-not_found-adopted_files", ref = %plan.reference),
         ));
     }
     Ok(())
@@ -333,11 +313,12 @@ pub(super) fn render(
         out += &marked_line(screen, Mark::Success, msg!("adopt-saved", to));
     }
 
-    if let Some(version) = &data.version
-        && !data.version_public
-        && published.changes.is_empty()
-    {
-        out += &marked_line(screen, Mark::Success, msg!("adopt-recorded", version));
+    if data.release.is_known() && published.changes.is_empty() {
+        out += &marked_line(
+            screen,
+            Mark::Success,
+            msg!("adopt-recorded", version = data.release.name()),
+        );
     } else {
         out += &preview::render(&data.publication, has_values, screen);
     }
@@ -348,11 +329,16 @@ pub(super) fn render(
     }
     out.push_str(&undo(screen, published.undo.as_ref()));
 
+    // The entry's name alone would get the release on offer.
+    let adopted = match data.offered {
+        Some(_) => shell_quote(&format!("{}@{}", data.reference, data.release.pin())),
+        None => data.reference.to_string(),
+    };
     if data.to.is_none() && data.total_bytes > 0 && !data.earlier.is_empty() {
-        out += &command(screen, msg!("adopt-not-saved", ref = data.reference));
+        out += &command(screen, msg!("adopt-not-saved", ref = adopted));
     }
     for release in &data.earlier {
-        let version = version_name(screen.language, release.version.as_ref());
+        let version = release.label.name();
         let message = if release.has_warning {
             msg!("adopt-earlier-warned", version)
         } else {
@@ -365,7 +351,7 @@ pub(super) fn render(
         );
     }
     if data.to.is_none() && !data.files.is_empty() && data.earlier.is_empty() {
-        return out + &next_hint(screen, msg!("next-download", ref = data.reference));
+        return out + &next_hint(screen, msg!("next-download", ref = adopted));
     }
     out + &next_hint(screen, msg!("adopt-next"))
 }
@@ -387,19 +373,13 @@ fn render_plan(data: &AdoptData, screen: &Screen) -> String {
     }
 
     let mut rows = Vec::new();
-    if let Some(version) = &data.version
-        && !data.version_public
-    {
+    if data.release.is_known() {
         let text = screen.say(msg!("adopt-version-private"));
         rows.push(Fact::new(
             screen,
             msg!("adopt-version"),
-            format!("{}, {text}", terminal::line(version.as_untrusted())),
+            format!("{}, {text}", short_name(screen.language, &data.release)),
         ));
-    }
-    if let Some(offered) = &data.offered {
-        let text = screen.say(msg!("adopt-offered-what", version = offered));
-        rows.push(Fact::new(screen, msg!("adopt-offered"), text));
     }
     rows.extend(licence_fact(data, screen));
     if let Some(needs) = &data.needs {

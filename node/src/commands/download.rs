@@ -5,8 +5,8 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_api::{
-    AdoptionItem, AdoptionsRequest, AnswerSource, ApiResponse, FetchData, FetchRequest, ShowData,
-    ShowRequest,
+    AdoptionItem, AdoptionsRequest, AnswerSource, ApiResponse, FetchData, FetchRequest,
+    ReleaseState, ShowData, ShowRequest,
 };
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::text::slugify;
@@ -14,7 +14,7 @@ use kreisnetz_wording::text::{join_nonempty, line};
 
 use crate::asset_files::{export, fetch, is_verified, planned_fetch, readme, warnings};
 use crate::client::Client;
-use crate::handover::connect_synced;
+use crate::handover::connect_for_files;
 use crate::render::layout::{command, marked_line, message_line};
 use crate::render::page::Page;
 use crate::render::screen::{Mark, Screen};
@@ -35,13 +35,13 @@ pub(super) struct DownloadArgs {
 pub(super) async fn run(session: &mut Session<'_>, args: DownloadArgs) -> Result<u8, Failure> {
     let request = FetchRequest {
         reference: session.reference(&args.reference)?,
-        entry: None,
+        manifest: None,
         despite_recall: args.despite_recall,
         path: None,
         dry_run: session.global.dry_run,
     };
 
-    let node = connect_synced(session).await?;
+    let node = connect_for_files(session).await?;
     let mut fetched = fetch(session, &node, &request).await?;
     if fetched.manifest.is_none() {
         return Err(Failure::new(
@@ -101,8 +101,13 @@ impl Context {
         let shown = shown.ok().map(|response| response.data);
 
         let entry = shown.as_ref().map(|shown| &shown.entry);
-        let is_offered =
-            entry.is_some_and(|entry| entry.is_offered() && entry.version == saved.version);
+        let is_offered = entry.is_some_and(|entry| entry.is_offered())
+            && shown
+                .iter()
+                .flat_map(|shown| &shown.releases)
+                .all(|release| {
+                    release.state != ReleaseState::Offered || release.label == saved.release
+                });
         Self {
             shown,
             ours,
@@ -111,7 +116,7 @@ impl Context {
     }
 }
 
-/// Returns `SLUG-VERSION`, without the characters of a version that a path or a shell would interpret.
+/// Returns `SLUG-VERSION` or `SLUG-DATE`, without the characters of a version that a path or a shell would interpret.
 ///
 /// The name begins with what the user has `typed`. Otherwise the node could choose one such as `bin`.
 fn default_folder(typed: &str, fetched: &FetchData) -> PathBuf {
@@ -121,10 +126,14 @@ fn default_folder(typed: &str, fetched: &FetchData) -> PathBuf {
     if row_numbers::parse_row_number(typed).is_some() {
         parts.push(fetched.reference.slug().to_string());
     }
-    if let Some(version) = &fetched.version {
+    let release = &fetched.release;
+    if let Some(version) = &release.version {
         let is_special = |c: char| !c.is_ascii_alphanumeric() && c != '.';
         parts.push(version.as_untrusted().replace(is_special, "-"));
+    } else if let Some(day) = release.released {
+        parts.push(day.to_string());
     }
+    parts.extend(release.number.map(|number| number.to_string()));
     parts.join("-").into()
 }
 
@@ -163,7 +172,7 @@ fn render(data: &FetchData, context: &Context, screen: &Screen) -> Page {
             reference.publisher().to_owned(),
         ),
     };
-    let version = data.version.as_ref().map(line);
+    let version = data.release.version.as_ref().map(line);
     let done = msg!(
         "download-done",
         title = join_nonempty([Some(title), version], " "),

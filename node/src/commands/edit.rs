@@ -142,7 +142,7 @@ async fn draft_from_template(
     args: &NewArgs,
 ) -> Result<DraftText, Failure> {
     let mut template = match choice::kind("KIND", kind)? {
-        Kind::Vouch | Kind::Recall | Kind::County | Kind::Node => {
+        Kind::Vouch | Kind::Recall | Kind::Release | Kind::County | Kind::Node => {
             return Err(Failure::new(ErrorCode::Usage, msg!("error-usage-new_kind"))
                 .hint(msg!("hint-usage-new_kind")));
         }

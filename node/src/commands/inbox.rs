@@ -1,9 +1,10 @@
 //! `inbox`: lists messages that concern this county, and marks them as read.
 
-use kreisnetz_api::InboxEvent;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{SuggestedCommand, msg, utc_day};
-use kreisnetz_api::{InboxData, InboxItem, InboxKind, InboxRequest, ReadRequest, UntrustedText};
+use kreisnetz_api::{
+    InboxData, InboxEvent, InboxItem, InboxKind, InboxRequest, ReadRequest, UntrustedText,
+};
 use kreisnetz_wording::text::{join_nonempty, line};
 use kreisnetz_wording::{labels, notices, recalls};
 
@@ -98,14 +99,14 @@ pub(super) fn render_notices(items: &[InboxItem], screen: &Screen) -> String {
 
 /// Returns what to do about `item`, which is one of `items`, unless that is just to look at it.
 fn steps(item: &InboxItem, items: &[InboxItem], screen: &Screen) -> String {
-    if item.unresolved.is_some() {
+    if let Some(steps) = kreisnetz_wording::recalls::steps(item) {
         // The same steps end all warnings about an entry.
         let mut warnings = items.iter().filter(|other| other.unresolved.is_some());
         let first = warnings.find(|other| other.reference == item.reference);
         if first.is_some_and(|first| first.id != item.id) {
             return String::new();
         }
-        return command(screen, msg!("recall-steps", ref = item.reference));
+        return command(screen, steps);
     }
 
     let step = match &item.event {
@@ -186,6 +187,7 @@ fn text(item: &InboxItem, screen: &Screen) -> String {
         }
         InboxEvent::NewVersion {
             version_after,
+            is_earlier,
             release_notes,
         } => {
             let versions = match (before, version_after.as_ref().map(line)) {
@@ -194,7 +196,12 @@ fn text(item: &InboxItem, screen: &Screen) -> String {
                 }
                 (before, after) => after.or(before),
             };
-            join_nonempty([versions, release_notes.as_ref().map(line)], ": ")
+            let notes = if *is_earlier {
+                notices::text(language, item)
+            } else {
+                release_notes.as_ref().map(line)
+            };
+            join_nonempty([versions, notes], ": ")
         }
         InboxEvent::Withdrawn { withdrawal_reason } => notices::text(language, item)
             .unwrap_or_else(|| {
@@ -225,7 +232,18 @@ fn record(item: &InboxItem) -> Vec<String> {
 fn plain_detail(item: &InboxItem) -> String {
     let event = &item.event;
     let plain = |text: &UntrustedText| text.as_untrusted().to_owned();
-    let mut words: Vec<String> = item.version_before.iter().map(plain).collect();
+    let affected = item
+        .unresolved
+        .as_ref()
+        .map(|open| &open.releases)
+        .or(event.recall().map(|recall| &recall.releases));
+    let mut words: Vec<String> = match affected {
+        Some(releases) => releases
+            .iter()
+            .map(|release| release.pin().to_owned())
+            .collect(),
+        None => item.version_before.iter().map(plain).collect(),
+    };
     words.extend(plain_cause(event));
     words.extend(event.recall().map(|recall| plain(&recall.reason)));
     words.extend(event.other_users().unwrap_or_default().iter().map(plain));

@@ -1,77 +1,44 @@
 //! `recall`: warns the users of an own entry, or gives the all-clear.
 
-use kreisnetz_api::ApiResult;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::RecallRequest;
+use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{ApiResponse, PublishData, RecallRequest};
 
-use crate::connect::Node;
 use crate::page_url;
-use crate::render::screen::Screen;
 use crate::session::Session;
-use crate::signing::{Dialogue, Outcome, confirm_changes, sign};
+use crate::signing::{Ask, sign};
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "recall", alias = "rueckruf")]
 pub(super) struct RecallArgs {
-    #[arg(value_name = "SLUG")]
-    slug: String,
+    #[arg(value_name = "SLUG", required = true)]
+    slugs: Vec<String>,
     #[arg(long, value_name = "TEXT")]
     reason: Option<String>,
-    #[arg(long, value_name = "LIST", value_delimiter = ',')]
-    versions: Vec<String>,
+    #[arg(long, value_name = "VERSION", conflicts_with = "all")]
+    before: Option<String>,
+    #[arg(long)]
+    all: bool,
     #[arg(long, value_name = "TEXT", conflicts_with = "reason")]
     all_clear: Option<String>,
-    #[arg(long, requires = "versions")]
-    allow_unknown: bool,
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: RecallArgs) -> Result<u8, Failure> {
+    let mut slugs = Vec::new();
+    for slug in args.slugs {
+        slugs.push(page_url::reference(&slug)?.unwrap_or(slug));
+    }
     let request = RecallRequest {
-        slug: page_url::reference(&args.slug)?.unwrap_or(args.slug),
+        slugs,
         reason: args.reason,
-        versions: args.versions,
+        before: args.before,
+        all: args.all,
         all_clear: args.all_clear,
-        // Somebody who is asked reads the warning in the preview first.
-        allow_unknown: args.allow_unknown || session.needs_confirmation(),
         ..RecallRequest::default()
     };
-    sign(session, async |_, _| Ok((request, Recall))).await?;
+    sign(session, async |_, _| {
+        Ok((request, Ask(msg!("recall-go-on"))))
+    })
+    .await?;
     Ok(0)
-}
-
-struct Recall;
-
-impl Dialogue<RecallRequest> for Recall {
-    /// Asks the user for the versions if the node needs them.
-    async fn plan(
-        &mut self,
-        session: &mut Session<'_>,
-        node: &Node,
-        request: &mut RecallRequest,
-    ) -> ApiResult<PublishData> {
-        match node.call(&*request).await {
-            Err(failure)
-                if failure.code() == ErrorCode::MissingInput && session.is_interactive() =>
-            {
-                let typed =
-                    session.flag_or_prompt(None, "--versions", msg!("recall-which"), |_| Ok(()))?;
-                request.versions = vec![typed];
-                node.call(&*request).await
-            }
-            planned => planned,
-        }
-    }
-
-    fn confirm(
-        &self,
-        session: &mut Session<'_>,
-        planned: &ApiResponse<PublishData>,
-    ) -> Result<(), Failure> {
-        confirm_changes(session, planned, &msg!("recall-go-on"))
-    }
-
-    fn render(&self, data: &PublishData, outcome: &Outcome, screen: &Screen) -> String {
-        outcome.render_publication(data, screen)
-    }
 }

@@ -6,11 +6,10 @@ use std::io::Write;
 use std::os::fd::AsRawFd;
 use std::path::{Path, PathBuf};
 
-use kreisnetz_api::failure::Failure;
-use kreisnetz_api::failure::{Cause, ErrorCode};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::{Value, msg, shell_quote, utc_day};
 use kreisnetz_api::{
-    ApiResponse, CatalogSource, IgnoredChange, LeafChange, RecoverData, RecoveredEntry,
+    ApiResponse, CatalogSource, LeafChange, RecentChange, RecoverData, RecoveredEntry,
 };
 use kreisnetz_entries::encoding::decode;
 use kreisnetz_home::{DASH, io_failure, read_prefix};
@@ -18,11 +17,13 @@ use kreisnetz_identity::RecoveryKey;
 use kreisnetz_lifecycle::recover::{self, Operator, RecoverRequest};
 use kreisnetz_lifecycle::recovery_sheet::{RecoverySheet, SHEET_BYTES_MAX};
 use kreisnetz_wording::labels;
+use kreisnetz_wording::text::{join_nonempty, line};
 use rustix::fs::{MemfdFlags, memfd_create};
 use zeroize::Zeroizing;
 
 use super::backup::latest_backup;
 use crate::invocation::Invocation;
+use crate::prompts::is_yes;
 use crate::render::layout::{Fact, facts, hanging, marked_line, message_line, next_hint};
 use crate::render::members::lapsing;
 use crate::render::screen::{Mark, Screen};
@@ -170,7 +171,7 @@ impl Operator for Session<'_> {
         SecretScreen::new(self).read_key(number)
     }
 
-    fn was_key_stolen(&mut self, changes: &[IgnoredChange]) -> Result<bool, Failure> {
+    fn was_key_stolen(&mut self, changes: &[RecentChange]) -> Result<bool, Failure> {
         if !self.is_interactive() || self.global.yes {
             return Ok(false);
         }
@@ -180,6 +181,20 @@ impl Operator for Session<'_> {
             Err(failure) if failure.code() == ErrorCode::Declined => Ok(false),
             answer => answer.map(|()| true),
         }
+    }
+
+    fn is_own_change(&mut self, change: &RecentChange) -> Result<Option<bool>, Failure> {
+        if !self.is_interactive() || self.global.yes {
+            return Ok(None);
+        }
+        self.show(&render_changes(std::slice::from_ref(change), self.screen));
+        let answer = self.prompt(msg!("recover-own"))?;
+        if is_yes(&answer) {
+            return Ok(Some(true));
+        }
+        Ok(["n", "no", "nein"]
+            .contains(&answer.to_lowercase().as_str())
+            .then_some(false))
     }
 
     fn confirm(&mut self, preview: &ApiResponse<RecoverData>) -> Result<(), Failure> {
@@ -239,6 +254,10 @@ pub(super) fn render_preview(data: &RecoverData, screen: &Screen) -> String {
     if !data.ignored.is_empty() {
         text += &marked_line(screen, Mark::Warning, msg!("recover-ignored"));
         text += &render_changes(&data.ignored, screen);
+    }
+    if !data.unconfirmed.is_empty() {
+        text += &marked_line(screen, Mark::Warning, msg!("recover-unconfirmed"));
+        text += &render_changes(&data.unconfirmed, screen);
     }
     if !data.ended_vouches.is_empty() {
         text += &render_ended_vouches(data, screen);
@@ -312,7 +331,7 @@ fn describe_entry(entry: &RecoveredEntry, screen: &Screen) -> String {
     }
 }
 
-fn render_changes(changes: &[IgnoredChange], screen: &Screen) -> String {
+fn render_changes(changes: &[RecentChange], screen: &Screen) -> String {
     let mut changes: Vec<_> = changes.iter().collect();
     changes.sort_by_key(|ignored| ignored.change == LeafChange::Withdrawn);
 
@@ -321,12 +340,17 @@ fn render_changes(changes: &[IgnoredChange], screen: &Screen) -> String {
         let change = match ignored.change {
             LeafChange::Added => screen.say(msg!("recover-added")),
             LeafChange::Changed => screen.say(msg!("recover-changed")),
+            LeafChange::Cleared => screen.say(msg!("recover-cleared")),
             LeafChange::Removed => screen.say(msg!("recover-removed")),
             LeafChange::Withdrawn => {
                 describe_withdrawal(ignored.reason.as_deref().unwrap_or_default(), screen)
             }
         };
-        rows.push(Fact::with_label(&ignored.slug, change));
+        let detail = ignored.detail.as_ref().map(line);
+        rows.push(Fact::with_label(
+            &ignored.slug,
+            join_nonempty([Some(change), detail], ": "),
+        ));
     }
 
     facts(screen, &rows) + &render_unlisted(changes.len(), screen)

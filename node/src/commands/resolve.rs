@@ -2,8 +2,7 @@
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{HeldRelease, Resolution, ResolveData, ResolveRequest};
-use kreisnetz_wording::recalls::version_name;
+use kreisnetz_api::{Resolution, ResolveData, ResolveRequest};
 
 use crate::connect::node_or_embedded;
 use crate::render::layout::{marked_line, message_line};
@@ -39,8 +38,6 @@ pub(super) async fn run(session: &mut Session<'_>, args: ResolveArgs) -> Result<
 }
 
 fn render(data: &ResolveData, screen: &Screen) -> String {
-    let name = |release: &HeldRelease| version_name(screen.language, release.version.as_ref());
-
     let mut out = String::new();
     if data.resolved.is_empty() {
         out += &message_line(screen, msg!("resolve-nothing"));
@@ -48,7 +45,7 @@ fn render(data: &ResolveData, screen: &Screen) -> String {
     if data.dry_run {
         for release in &data.resolved {
             let reference = &release.reference;
-            let version = name(release);
+            let version = release.label.name();
             out += &message_line(screen, msg!("resolve-would", ref = reference, version));
         }
         return out + &message_line(screen, msg!("nothing-written"));
@@ -56,7 +53,7 @@ fn render(data: &ResolveData, screen: &Screen) -> String {
 
     for release in &data.resolved {
         let reference = &release.reference;
-        let version = name(release);
+        let version = release.label.name();
         let done = match data.resolution {
             Resolution::Gone => msg!("resolve-gone", ref = reference, version),
             Resolution::Keep => msg!("resolve-kept", ref = reference, version),
@@ -65,7 +62,7 @@ fn render(data: &ResolveData, screen: &Screen) -> String {
     }
     for release in &data.recorded {
         let reference = &release.reference;
-        let version = name(release);
+        let version = release.label.name();
         if release.has_warning {
             out += &marked_line(
                 screen,
@@ -73,16 +70,7 @@ fn render(data: &ResolveData, screen: &Screen) -> String {
                 msg!("resolve-open", ref = reference, version),
             );
         } else if data.resolution == Resolution::Gone {
-            let has_returned = release.version.is_some()
-                && data
-                    .resolved
-                    .iter()
-                    .any(|gone| gone.selector() == release.selector());
-            let message = if has_returned {
-                msg!("resolve-stated", ref = reference, version)
-            } else {
-                msg!("resolve-recorded", ref = reference, version)
-            };
+            let message = msg!("resolve-recorded", ref = reference, version);
             out += &message_line(screen, message);
         }
     }

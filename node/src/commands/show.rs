@@ -11,8 +11,8 @@ use std::path::PathBuf;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{msg, shell_quote, size};
 use kreisnetz_api::{
-    Admission, AdoptionItem, AdoptionsRequest, ApiResponse, CharterRequest, FetchRequest, File,
-    PublisherRequest, ShowData, ShowRequest, WarningKind, terminal,
+    Admission, ApiResponse, CharterRequest, FetchRequest, File, PublisherRequest, ShowData,
+    ShowRequest, WarningKind, terminal,
 };
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::task;
@@ -166,27 +166,22 @@ async fn show_entry(
     mut response: ApiResponse<ShowData>,
     args: &ShowArgs,
 ) -> Result<u8, Failure> {
-    let ours = if args.versions && !session.output.is_reader {
-        let adoptions = backend.call(&AdoptionsRequest::default()).await?.data;
-        adoptions.into_active(&response.data.entry.reference)
-    } else {
-        None
-    };
     drop(backend);
     if args.readme {
         return readme::print(session, response).await;
     }
 
+    let reference = response.data.pinned_reference();
     if let Some(update) = &mut response.data.update
         && update.earlier_files.is_some()
         && let Ok(client) = node_or_embedded(session).await
     {
-        update::add_files(session, &client, &response.data.entry.reference, update).await;
+        update::add_files(session, &client, &reference, update).await;
     }
 
     let mut exit = 0;
     if args.files && has_files(&response.data) && response.data.files.is_empty() {
-        match fetch_file_list(session, &response.data.entry.reference).await {
+        match fetch_file_list(session, &reference).await {
             Ok(files) => response.data.files = files,
             Err(failure) => {
                 exit = failure.exit_code();
@@ -205,7 +200,7 @@ async fn show_entry(
                 .is_none_or(|kind| !WARNINGS_IN_VIEW.contains(&kind))
         });
     }
-    let page = render_selected(&response, args, ours.as_ref(), session);
+    let page = render_selected(&response, args, session);
     session.print_page(
         &format!("show {}", response.data.entry.reference),
         &response,
@@ -218,11 +213,10 @@ fn has_files(data: &ShowData) -> bool {
     data.entry.files.is_some_and(|files| files.count > 0)
 }
 
-/// Renders the parts of an entry that the flags select. `ours` is our adoption of it.
+/// Renders the parts of an entry that the flags select.
 fn render_selected(
     response: &ApiResponse<ShowData>,
     args: &ShowArgs,
-    ours: Option<&AdoptionItem>,
     session: &Session<'_>,
 ) -> Page {
     let data = &response.data;
@@ -240,7 +234,7 @@ fn render_selected(
         page.text += &file_lines(data, screen);
     }
     if args.versions {
-        page.text += &versions::render(data, ours, screen);
+        page.text += &versions::render(data, screen);
     }
     page
 }
@@ -341,7 +335,7 @@ async fn fetch_file_list(session: &mut Session<'_>, reference: &str) -> Result<V
     let client = node_or_embedded(session).await?;
     let request = FetchRequest {
         reference: reference.to_owned(),
-        entry: None,
+        manifest: None,
         // The names and checksums help to find recalled files in an installation.
         despite_recall: true,
         path: None,

@@ -53,7 +53,7 @@ fn view_names_prices_users_and_reports() {
         &full_view(&response, &screen(Language::German)),
         &[
             "Grenzen: Zwei Kreise.",
-            "Lörrach, 2.1.0 beendet am 01.01.2026",
+            "Lörrach beendet am 01.01.2026",
             "7.200 € im Jahr; 15 Personentage",
         ],
     );

@@ -241,6 +241,7 @@ async function releaseAndRecall (entry) {
   await anna.page.goto(entry)
   await anna.press('Vor einem Fehler warnen')
   await anna.check('recall')
+  await anna.tick(/^\s*Version 1\.0,/, /^\s*Version 2\.0,/)
   await anna.fill({ Grund: 'Fremde Termine sind einsehbar. Bitte abschalten.' })
   await anna.press('Weiter zur Vorschau')
   await anna.check('recall-preview')

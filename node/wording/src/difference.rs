@@ -12,7 +12,7 @@ use super::fields;
 use super::text::join_nonempty;
 
 /// Fields of a reference that are hidden from users.
-const REFERENCE_INTERNALS: [&str; 5] = ["publisher", "ags", "slug", "digest", "product"];
+const REFERENCE_INTERNALS: [&str; 4] = ["publisher", "ags", "slug", "product"];
 /// Number of unchanged words shown on each side of a change.
 const CONTEXT_WORDS: usize = 5;
 /// Maximum number of words in a value that is shown in full, before and after.
@@ -23,6 +23,9 @@ const TEXT: Shape = Shape::Line { max: 0 };
 pub fn change_text(kind: &str, change: &Difference, language: Language) -> Option<String> {
     if change.field == "manifest.digest" {
         return Some(language.say(msg!("change-files")));
+    }
+    if change.field == "pictures.digest" {
+        return Some(language.say(msg!("change-pictures")));
     }
     let (label, values) = labelled(kind, change, language)?;
 
@@ -49,7 +52,7 @@ pub fn labelled(
     let is_in_reference =
         || resolve(language, kind, parent).is_some_and(|(_, shape)| is_reference(&shape));
     match (parent, last) {
-        ("manifest", _) | ("", "words") => return None,
+        ("manifest" | "pictures", _) | ("", "words") => return None,
         // The path of an added or removed file says enough.
         (_, "role")
             if parent.starts_with("files")
@@ -121,9 +124,6 @@ fn descend(language: Language, shape: Shape, step: &str) -> Option<(String, Shap
             Some((format!(" ({name})"), TEXT))
         }
         Shape::Ref(_) if step == "ref" => Some((String::new(), TEXT)),
-        Shape::Ref(_) if step == "seq" => {
-            Some((format!(", {}", language.say(msg!("column-seq"))), TEXT))
-        }
         _ => None,
     }
 }
@@ -249,14 +249,10 @@ mod tests {
 
     #[test]
     fn describes_changes_to_references_and_unknown_fields() {
-        for internal in ["about[0].digest", "about[0].ags"] {
+        for internal in ["about[0].publisher", "about[0].ags"] {
             let text = describe("asset", internal, Some(json!("aa")), Some(json!("bb")));
             assert_eq!(text, None);
         }
-        assert!(
-            describe("asset", "about[0].seq", Some(json!(17)), Some(json!(21)))
-                .is_some_and(|text| text.ends_with(": 17 → 21"))
-        );
         assert_eq!(
             describe("asset", "moon[0].phase", None, Some(json!("full"))).as_deref(),
             Some("moon[0].phase ergänzt: full")

@@ -4,16 +4,15 @@
 //! `label-FIELD` is the heading, and `phrase-FIELD` or `phrase-TABLE-FIELD` wraps the value in a
 //! phrase. Without these messages, the schema's label and the bare value are used.
 
+use kreisnetz_api::i18n::{Family, Language, day, integer, msg};
+use kreisnetz_api::{Day, ShowData, terminal};
 use kreisnetz_entries::county;
-use kreisnetz_entries::schema::FieldName;
-use kreisnetz_entries::schema::{self, Field, Shape};
+use kreisnetz_entries::schema::{self, Field, FieldName, Shape};
 use kreisnetz_entries::vocabulary::MAINTENANCE;
 use serde_json::{Map, Value};
 
 use super::text::{capitalize, join_nonempty};
 use super::{Fact, labels};
-use kreisnetz_api::i18n::{Family, Language, day, integer, msg};
-use kreisnetz_api::{Day, ShowData, terminal};
 
 /// Formats all fields in `body`, in schema order.
 pub fn all(language: Language, kind: &str, body: &Map<String, Value>) -> Vec<Fact> {
@@ -23,7 +22,7 @@ pub fn all(language: Language, kind: &str, body: &Map<String, Value>) -> Vec<Fac
         let is_elsewhere = elsewhere.contains(&field.name)
             || matches!(
                 field.name,
-                "state" | "files" | "manifest" | "words" | "pages" | "searchable"
+                "state" | "files" | "manifest" | "pictures" | "words" | "pages" | "searchable"
             );
         if is_elsewhere {
             continue;

@@ -33,7 +33,14 @@ pub fn values(language: Language, change: &Change) -> Vec<PublicValue> {
                 text,
             })
         });
-    values.collect()
+    let reason = change.reason.as_ref().map(|reason| PublicValue {
+        path: "reason".to_owned(),
+        text: language.say(msg!(
+            "publish-reason",
+            reason = crate::labels::withdrawal(language, reason)
+        )),
+    });
+    values.chain(reason).collect()
 }
 
 pub fn is_new_mirror(change: &Change) -> bool {
@@ -57,9 +64,9 @@ pub fn new_words(change: &Change) -> Option<&str> {
 fn shown_fields(change: &Change, language: Language) -> Vec<Difference> {
     let mut fields = Vec::new();
     for mut field in change.fields.iter().cloned() {
-        // The list of files below says more than their digest or their paths.
+        // The list of files says more than their paths, and a warning names the releases of a recall.
         let is_path = field.field.starts_with("files[") && field.field.ends_with(".path");
-        if field.field == "release_digest" || (is_path && change.op == Operation::Add) {
+        if field.field == FieldName::Releases.as_str() || (is_path && change.op == Operation::Add) {
             continue;
         }
         for value in field.before.iter_mut().chain(&mut field.after) {

@@ -1,13 +1,16 @@
 //! Text for recalls and releases.
 
-use kreisnetz_api::InboxEvent;
-use kreisnetz_api::i18n::{Language, Value, msg};
-use kreisnetz_api::{InboxItem, InboxKind, RecallInfo, ShowData, UntrustedText};
+use kreisnetz_api::i18n::{Language, Message, Value, msg};
+use kreisnetz_api::{
+    InboxEvent, InboxItem, InboxKind, RecallInfo, ReleaseInfo, ReleaseLabel, ShowData,
+};
 
 use super::text::{entry_name, join_nonempty, line, quoted};
 
 /// Maximum length of a recall's reason. Equals the limit in the schema.
 const REASON_CHARS_MAX: usize = 500;
+/// Maximum number of releases that a sentence names.
+const NAMED_MAX: usize = 10;
 const NOTES_CHARS_MAX: usize = 400;
 
 /// Returns the notices to show next to an entry: our open warnings, and the recalls of its release.
@@ -28,12 +31,18 @@ pub fn beside_entry(language: Language, data: &ShowData) -> impl Iterator<Item =
             .iter()
             .all(|item| item.event.recall() != Some(recall))
     };
-    // Beside an active recall, the all-clear of another would seem to lift it.
-    let is_recalled = data.recalls.iter().any(|recall| recall.all_clear.is_none());
-    let is_shown = move |recall: &&RecallInfo| recall.all_clear.is_none() || !is_recalled;
-
-    let recalls = data.recalls.iter().filter(is_new).filter(is_shown);
+    let recalls = data.recalls.iter().filter(is_new);
     warnings.chain(recalls.map(move |recall| (text(language, recall), recall.all_clear.is_none())))
+}
+
+/// Describes the recalls that [`beside_entry`] leaves out.
+pub fn of_other_releases(language: Language, data: &ShowData) -> impl Iterator<Item = String> {
+    let others = data.other_recalls.iter().filter(|recall| {
+        data.unresolved
+            .iter()
+            .all(|item| item.event.recall() != Some(recall))
+    });
+    others.map(move |recall| text(language, recall))
 }
 
 /// Describes a recall, or its all-clear.
@@ -60,6 +69,17 @@ pub(crate) fn warning(
         (None, InboxKind::Blocked) => {
             event.unwrap_or_else(|| language.say(msg!("recall-blocked", entry)))
         }
+        (None, InboxKind::Unlisted) => {
+            let name = item
+                .publisher
+                .as_ref()
+                .map(|publisher| line(&publisher.name))
+                .unwrap_or_default();
+            language.say(match item.event {
+                InboxEvent::Unlisted { has_new_keys: true } => msg!("recall-disowned", name, entry),
+                _ => msg!("recall-unlisted", name, entry),
+            })
+        }
         (None, _) => language.say(msg!("recall-vanished", entry)),
     }];
     match item.event.recall() {
@@ -72,11 +92,21 @@ pub(crate) fn warning(
         _ => {}
     }
 
-    let versions = unresolved.versions.iter();
-    let versions = versions.map(|version| version_name(language, version.as_ref()));
-    let versions = Value::list(versions);
+    let versions = Value::list(unresolved.releases.iter().map(ReleaseLabel::name));
     sentences.push(language.say(msg!("recall-unresolved", versions)));
     Some(sentences.join(" "))
+}
+
+/// Returns how to end the open warning of `item`, if it has one.
+pub fn steps(item: &InboxItem) -> Option<Message> {
+    let unresolved = item.unresolved.as_ref()?;
+    // After a block, nothing from that publisher is known to be a fix.
+    let has_fix = unresolved.unaffected.is_some() && item.what() != InboxKind::Blocked;
+    Some(if has_fix {
+        msg!("recall-steps", ref = item.reference)
+    } else {
+        msg!("recall-steps-no-fix", ref = item.reference)
+    })
 }
 
 /// Returns the affected versions and a short text for a row that already names the entry. `None`
@@ -87,18 +117,17 @@ pub fn in_row(language: Language, item: &InboxItem) -> Option<(String, String)> 
         .event
         .recall()
         .filter(|recall| recall.all_clear.is_none())?;
-    let versions = unresolved.versions.iter();
-    let names: Option<Vec<_>> = versions.map(|name| name.as_ref().map(line)).collect();
-    let names = names?;
+    let names = unique_versions(&unresolved.releases)?;
 
-    let is_used = unresolved.versions == [item.version_before.clone()];
-    let holding = if is_used {
+    let is_used = matches!(&unresolved.releases[..], [only] if only.version == item.version_before);
+    let held = if is_used {
         msg!("recall-row-used")
     } else {
         msg!("recall-row-saved", count = names.len())
     };
-    let mut ours = vec![language.say(holding)];
-    if let Some(version) = &unresolved.unaffected {
+    let mut ours = vec![language.say(held)];
+    if let Some(release) = &unresolved.unaffected {
+        let version = short_name(language, release);
         ours.push(language.say(msg!("recall-row-unaffected", version)));
     }
 
@@ -112,12 +141,33 @@ pub fn in_row(language: Language, item: &InboxItem) -> Option<(String, String)> 
     ))
 }
 
-/// Names the version of a release that is recorded here.
-pub fn version_name(language: Language, version: Option<&UntrustedText>) -> String {
-    match version {
-        Some(version) => language.say(msg!("recall-versions", count = 1_usize, versions = version)),
-        None => language.say(msg!("recall-unknown-version")),
+/// Names a release in a list, where its version needs no further word.
+pub fn short_name(language: Language, release: &ReleaseLabel) -> String {
+    release
+        .unique_version()
+        .map_or_else(|| language.say(release.name()), line)
+}
+
+/// Returns the date and the state of a release, for the line after its name.
+pub fn release_facts(language: Language, release: &ReleaseInfo) -> Vec<String> {
+    let mut facts = Vec::new();
+    if release.label.version.is_some()
+        && let Some(day) = release.label.released
+    {
+        facts.push(language.say(msg!("show-release-date", day)));
     }
+    facts.push(language.say(release.state.label()));
+    if release.is_adopted {
+        facts.push(language.say(msg!("show-release-ours")));
+    }
+    facts
+}
+
+fn unique_versions(releases: &[ReleaseLabel]) -> Option<Vec<String>> {
+    releases
+        .iter()
+        .map(|release| release.unique_version().map(line))
+        .collect()
 }
 
 /// Appends "(recalled)" to the name of a solution if it is recalled.
@@ -129,12 +179,14 @@ pub fn marked(language: Language, name: String, is_recalled: bool) -> String {
     }
 }
 
-/// Formats a message about a recall or about changed files. Returns `None` for other messages.
+/// Formats a message about a recall, or about going back to an earlier release. Returns `None` for other messages.
 pub fn message(language: Language, item: &InboxItem) -> Option<String> {
-    let version = item.version_before.as_ref().map(line).unwrap_or_default();
     let entry = entry_name(language, item.title.as_ref(), &item.reference);
-    if item.what() == InboxKind::FilesChanged {
-        return Some(language.say(msg!("notice-files_changed", entry, version)));
+    if let InboxEvent::NewVersion {
+        is_earlier: true, ..
+    } = item.event
+    {
+        return Some(language.say(msg!("notice-earlier_offer", entry)));
     }
 
     let recall = item.event.recall()?;
@@ -153,6 +205,7 @@ pub fn release_notes(language: Language, item: &InboxItem) -> Option<String> {
     let InboxEvent::NewVersion {
         version_after,
         release_notes,
+        ..
     } = &item.event
     else {
         return None;
@@ -196,16 +249,26 @@ fn describe(language: Language, recall: &RecallInfo, entry: &str) -> String {
 }
 
 fn versions(language: Language, recall: &RecallInfo) -> String {
-    let names = recall.versions.iter().map(line);
-    let names: Vec<_> = names
-        .map(|name| name.trim_start_matches('=').to_owned())
-        .collect();
-    if names.is_empty() {
-        return language.say(msg!("recall-all-versions"));
+    if recall.releases.is_empty() {
+        return language.say(msg!("recall-no-release"));
     }
-    language.say(msg!(
-        "recall-versions",
-        count = names.len(),
-        versions = names.join(", ")
-    ))
+    let (named, others) = recall
+        .releases
+        .split_at(recall.releases.len().min(NAMED_MAX));
+    let names = match unique_versions(named) {
+        Some(names) => language.say(msg!(
+            "recall-versions",
+            count = names.len(),
+            versions = names.join(", ")
+        )),
+        None => join_nonempty(
+            named.iter().map(|release| language.say(release.name())),
+            ", ",
+        ),
+    };
+    if others.is_empty() {
+        names
+    } else {
+        format!("{names}, …")
+    }
 }

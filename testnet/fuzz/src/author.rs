@@ -3,12 +3,11 @@
 
 use jiff::civil::{Date, date};
 use kreisnetz_entries::Slug;
-use kreisnetz_entries::draft::{Context, RefError};
+use kreisnetz_entries::draft::{Context, ListedFile, RefError};
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
 use kreisnetz_entries::manifest::ManifestFile;
-use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::reference::Reference;
-use kreisnetz_identity::{Class, Digest, PublisherId};
+use kreisnetz_identity::{Class, PublisherId};
 
 /// A stub context in which drafts are resolved on behalf of a fixed county.
 #[derive(Debug, Default)]
@@ -31,16 +30,18 @@ impl Context for Author {
     }
 
     fn resolve_ref(&self, reference: &Reference, _: &[&str]) -> Result<EntryRef, RefError> {
-        let named = EntryRef::new(
+        Ok(EntryRef::new(
             PublisherId::from_bytes([8; 32]),
             reference.slug().clone(),
-            3,
-            Digest::of(b"entry"),
-        );
-        Ok(named)
+        ))
     }
 
-    fn files(&self, _: &Slug, path: &SafePath) -> Vec<ManifestFile> {
-        vec![ManifestFile::new(path.clone(), 1_000, [7; 32], [8; 32])]
+    fn files(&self, _: &Slug, listed: &ListedFile) -> Vec<ManifestFile> {
+        vec![ManifestFile::new(
+            listed.path.clone(),
+            1_000,
+            [7; 32],
+            [8; 32],
+        )]
     }
 }

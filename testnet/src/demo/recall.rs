@@ -30,9 +30,7 @@ fn fix(story: &mut Story) -> Result<String, StepError> {
         AUTHOR,
         &[
             "recall",
-            showcase::NAME,
-            "--versions",
-            showcase::FAULTY.version,
+            &format!("{}@{}", showcase::NAME, showcase::FAULTY.version),
             "--reason",
             reason,
             "-y",

@@ -67,6 +67,7 @@ fn recall(scenario: &Scenario) -> Result<Option<Duration>, Failure> {
     let command = [
         "recall",
         assets::SLUG,
+        "--all",
         "--reason",
         "Der Film ist fehlerhaft",
         "--yes",

@@ -5,17 +5,16 @@ use std::path::Path;
 
 use jiff::civil::Date;
 use kreisnetz_catalog::Change;
-use kreisnetz_entries::draft::{Context, Draft, RefError};
+use kreisnetz_entries::draft::{Context, Draft, ListedFile, RefError};
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
 use kreisnetz_entries::manifest::ManifestFile;
-use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::{Slug, county};
+use kreisnetz_home::read_file;
 use kreisnetz_identity::Class;
 
 use super::entries::CREATED;
 use super::world::{COESFELD, LUECHOW, UELZEN, World};
-use kreisnetz_home::read_file;
 
 pub const COUNTIES: [&str; 8] = [
     UELZEN, COESFELD, LUECHOW, "07231", "08336", "09374", "12069", "13075",
@@ -109,7 +108,12 @@ impl Context for Author<'_> {
         Ok(self.world.entry_ref(&ags, reference.slug().as_str()))
     }
 
-    fn files(&self, _: &Slug, path: &SafePath) -> Vec<ManifestFile> {
-        vec![ManifestFile::new(path.clone(), 1000, [1; 32], [2; 32])]
+    fn files(&self, _: &Slug, listed: &ListedFile) -> Vec<ManifestFile> {
+        vec![ManifestFile::new(
+            listed.path.clone(),
+            1000,
+            [1; 32],
+            [2; 32],
+        )]
     }
 }

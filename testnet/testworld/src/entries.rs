@@ -2,8 +2,10 @@
 
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::entry::EntryRef;
+use kreisnetz_entries::release::ReleaseId;
 use kreisnetz_entries::text::slugify;
 use kreisnetz_entries::tree::{Tree, TreeMap};
+use kreisnetz_identity::Digest;
 use serde_json::{Value, json};
 
 /// Creation date of all test entries.
@@ -234,8 +236,34 @@ pub fn tree(value: &Value) -> Tree {
 /// The reason that [`recall`] gives.
 pub const REASON: &str = "Die Anmeldung lässt sich umgehen.";
 
-pub fn recall(slug: &str, about: &EntryRef, version: &str) -> Change {
-    let body = json!({ "versions": [version], "reason": { "de": REASON } });
+/// Recalls the [releases](release) with these `versions`, or an entry without releases as a whole.
+pub fn recall(slug: &str, about: &EntryRef, versions: &[&str]) -> Change {
+    let mut body = json!({ "reason": { "de": REASON } });
+    if !versions.is_empty() {
+        body["releases"] = versions
+            .iter()
+            .map(|version| ReleaseId::of(&Digest::of(version.as_bytes())).to_string())
+            .collect();
+    }
     let change = put(slug, &json!({ "kind": "recall", "body": body }));
-    with_field(change, "about", about.clone().with_pin(None).to_tree())
+    with_field(change, "about", about.to_tree())
+}
+
+/// Like [`kuubu`], with files that depend on `version`. Publishing it signs a release.
+pub fn release(version: &str) -> Change {
+    let manifest = [
+        ("digest", Tree::from(Digest::of(version.as_bytes()))),
+        ("bytes", Tree::Uint(1000)),
+        ("files", Tree::Uint(1)),
+    ];
+    let listed = with_field(
+        kuubu(version),
+        "files",
+        tree(&json!([{ "path": ".", "role": "main" }])),
+    );
+    with_field(
+        listed,
+        "manifest",
+        Tree::Map(manifest.into_iter().collect()),
+    )
 }

@@ -9,20 +9,21 @@ use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::{
     Chain, Change, Conflict, Delta, Head, LeafTree, Revision, Since, VerifiedUpdate,
 };
-use kreisnetz_entries::entry::EntryRef;
+use kreisnetz_entries::EntryKey;
+use kreisnetz_entries::entry::{Entry, EntryRef};
+use kreisnetz_home::Home;
 use kreisnetz_identity::{
     Digest, FIRST_EPOCH, PublisherId, Signer, Timestamp, Verified, next_epoch,
 };
+use kreisnetz_query::QueryView;
 use kreisnetz_replica::Snapshot;
+use kreisnetz_replica::derived::{Derived, LocalReleases, derive};
+use kreisnetz_replica::index::{IndexView, index_in_memory};
+use kreisnetz_replica::storage::pinned_versions;
 use kreisnetz_store::{Publication, Store};
 pub use kreisnetz_testkit::DAY;
 use kreisnetz_testkit::{charter, identity, prefixed_key, sign_head, withdraw};
 use tempfile::TempDir;
-
-use kreisnetz_home::Home;
-use kreisnetz_query::QueryView;
-use kreisnetz_replica::derived::{Derived, derive};
-use kreisnetz_replica::index::{IndexView, index_in_memory};
 
 /// Noon on `CREATED`.
 pub const START: Timestamp = Timestamp::from_seconds(1_795_176_000);
@@ -107,11 +108,17 @@ impl World {
     }
 
     pub fn publish_at(&mut self, ags: &str, changes: Vec<Change>, issued: Timestamp) {
+        let changes = changes
+            .into_iter()
+            .flat_map(|change| self.split(ags, change))
+            .collect();
         let signer = &self.publishers[ags];
         if ags == self.own {
+            // Afterwards, a review would record a new adoption as that of an unknown release.
+            let recorded = self.derived().local_releases;
             let publication = Publication { changes, issued };
             kreisnetz_store::publish(&mut self.store, signer, publication).unwrap();
-            self.pin_adopted();
+            self.pin_adopted(recorded);
         } else {
             self.store.put_identity(signer.identity()).unwrap();
             let update = self.sign_next(ags, changes, issued);
@@ -168,17 +175,58 @@ impl World {
         self.store.put(&update).unwrap();
     }
 
-    /// Pins the adopted versions of entries, so that the store keeps them.
-    fn pin_adopted(&mut self) {
-        let derived = derive(self.store.reader()).unwrap();
-        let adopted = kreisnetz_replica::storage::pinned_versions(&derived, self.id(self.own));
-        self.store.set_pinned(&adopted).unwrap();
+    /// Signs the files of an asset as a release, as `publish` does.
+    fn split(&self, ags: &str, change: Change) -> Vec<Change> {
+        let drafted = match &change {
+            Change::Put { entry, .. } => Entry::parse(entry).ok(),
+            Change::Withdraw { .. } => None,
+        };
+        let Some(drafted) =
+            drafted.filter(|entry| entry.asset().is_some() && entry.manifest().is_some())
+        else {
+            return vec![change];
+        };
+        let key = EntryKey::new(self.id(ags), drafted.slug().clone());
+        let listed = self
+            .snapshot(Policy::default())
+            .listed_releases(&key)
+            .unwrap();
+        let (asset, release) = drafted.split(listed.all.last()).unwrap();
+        let put = |entry: Entry| {
+            kreisnetz_testkit::put_encoded(
+                entry.slug().as_str(),
+                entry.kind_name(),
+                entry.bytes().to_vec(),
+            )
+        };
+        std::iter::once(asset).chain(release).map(put).collect()
     }
 
-    /// Recalls all versions of an entry.
+    /// Records and pins what is on offer for each adoption in our newest head, as `adopt --update` does.
+    fn pin_adopted(&mut self, recorded: Arc<LocalReleases>) {
+        let snapshot = self.snapshot(Policy::default());
+        let own = self.id(self.own);
+        let mut derived = Derived::clone(&snapshot.derived);
+        derived.local_releases = recorded;
+        let local = Arc::make_mut(&mut derived.local_releases);
+        for (_, adoption) in snapshot.derived.adoptions_by(own) {
+            if adoption.rev == snapshot.own_head().unwrap().seq
+                && !adoption.names_product()
+                && let Some(live) = snapshot.stored_entry(&adoption.target).unwrap().live()
+            {
+                local.adopt(&adoption.target, &live.to_local());
+                local.save(&self.home()).unwrap();
+            }
+        }
+        self.store
+            .set_pinned(&pinned_versions(&derived, own))
+            .unwrap();
+    }
+
+    /// Recalls an entry without releases.
     pub fn recall(&mut self, ags: &str, slug: &str) {
         let about = self.entry_ref(ags, slug);
-        self.publish(ags, vec![crate::entries::recall("rueckruf", &about, "*")]);
+        self.publish(ags, vec![crate::entries::recall("rueckruf", &about, &[])]);
     }
 
     pub fn withdraw(&mut self, ags: &str, slug: &str, reason: &str) {
@@ -206,7 +254,7 @@ impl World {
         conflict
     }
 
-    /// Returns a reference to the entry's current version.
+    /// Returns a reference to an entry.
     pub fn entry_ref(&self, ags: &str, slug: &str) -> EntryRef {
         let leaf = self
             .store
@@ -216,8 +264,8 @@ impl World {
             .unwrap();
         let digest = leaf.entry().unwrap().0;
         let bytes = self.store.reader().entry(&digest).unwrap().unwrap();
-        let entry = kreisnetz_entries::entry::Entry::parse(&bytes).ok();
-        EntryRef::new(self.id(ags), leaf.slug().clone(), leaf.rev(), digest)
+        let entry = Entry::parse(&bytes).ok();
+        EntryRef::new(self.id(ags), leaf.slug().clone())
             .with_ags(self.publishers[ags].identity().ags())
             .with_product(entry.and_then(|entry| Some(entry.product()?.key())))
     }

@@ -59,6 +59,10 @@ pub enum Purpose {
     Spare {
         is_publisher_silent: bool,
     },
+    /// Like [`Self::Keeper`], for a release that precedes the one on offer.
+    Earlier {
+        rank: u16,
+    },
     /// This node is one of the keepers. `rank` is 0 for the first.
     Keeper {
         rank: u16,
@@ -74,7 +78,7 @@ impl Purpose {
     pub const fn is_copy(self) -> bool {
         matches!(
             self,
-            Self::Retired { .. } | Self::Spare { .. } | Self::Keeper { .. }
+            Self::Retired { .. } | Self::Spare { .. } | Self::Earlier { .. } | Self::Keeper { .. }
         )
     }
 
@@ -85,8 +89,9 @@ impl Purpose {
             Self::Spare {
                 is_publisher_silent,
             } => (1, is_publisher_silent.into()),
-            Self::Keeper { rank } => (2, (u16::MAX - rank).into()),
-            Self::Unassigned | Self::Adopted | Self::Own => (3, 0),
+            Self::Earlier { rank } => (2, (u16::MAX - rank).into()),
+            Self::Keeper { rank } => (3, (u16::MAX - rank).into()),
+            Self::Unassigned | Self::Adopted | Self::Own => (4, 0),
         }
     }
 }

@@ -179,6 +179,20 @@ fn full_store_gives_up_a_fifth_copy_for_a_first() {
 }
 
 #[test]
+fn full_store_gives_up_earlier_releases_before_any_offer() {
+    let earlier = Purpose::Earlier { rank: 0 };
+    let fixture = TestStore::empty();
+    let store = &fixture.store;
+    let old = receive(store, (1, "a"), &content(1, LARGE), earlier);
+    let offered = receive(store, (2, "a"), &content(2, LARGE), FIFTH);
+    let new = receive(store, (3, "a"), &content(3, LARGE), FIFTH);
+
+    let kept = [old, offered, new].map(|id| store.get(&id).is_some());
+    assert_eq!(kept, [false, true, true]);
+    assert!(admit(store, 4, 5_000_000, earlier).is_err());
+}
+
+#[test]
 fn quota_displaces_only_old_files_of_its_publisher() {
     let fixture = TestStore::empty();
     let store = &fixture.store;

@@ -3,8 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use kreisnetz_entries::EntryKey;
-use kreisnetz_entries::Slug;
+use kreisnetz_entries::{EntryKey, Slug};
 use kreisnetz_identity::{Ags, Class, Identity, PublisherId};
 
 pub const TRUSTEES_MAX: usize = 32;
@@ -70,13 +69,9 @@ impl Terms {
             .find(|trustee| trustee.publisher() == *publisher)
     }
 
-    /// Whether the entry is on the charter's list of blocked entries. Does not check whether the
-    /// whole publisher is blocked.
+    /// Whether an entry is blocked. The block of an asset includes its releases.
     pub fn blocks_entry(&self, publisher: &PublisherId, slug: &Slug) -> bool {
-        !self.blocked_entries.is_empty()
-            && self
-                .blocked_entries
-                .contains(&EntryKey::new(*publisher, slug.clone()))
+        EntryKey::new(*publisher, slug.clone()).is_covered_by(&self.blocked_entries)
     }
 
     pub fn add_trustee(&mut self, trustee: Trustee) {

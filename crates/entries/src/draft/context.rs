@@ -7,7 +7,23 @@ use crate::entry::{Entry, EntryRef, Writer};
 use crate::manifest::ManifestFile;
 use crate::path::SafePath;
 use crate::reference::Reference;
+use crate::schema::Path;
 use crate::{LocalNode, Slug};
+
+/// A file or folder that a draft lists.
+#[derive(Clone, Debug)]
+pub struct ListedFile {
+    /// The key that names it, such as `files[0].path`.
+    pub key: Path,
+    pub path: SafePath,
+    /// Its position in `files`.
+    pub index: usize,
+    /// Whether it is the work itself, and no mere attachment.
+    pub is_main: bool,
+    /// Whether pages display it, as a logo or a screenshot.
+    pub is_picture: bool,
+    pub is_licence: bool,
+}
 
 /// The external data needed to convert a draft into an entry.
 pub trait Context {
@@ -17,7 +33,7 @@ pub trait Context {
     /// Returns the current date in UTC.
     fn today(&self) -> Date;
 
-    /// Returns the currently published entry for `slug`, if any.
+    /// Returns the currently published entry for `slug`, if any. An asset comes with its newest release.
     fn previous(&self, slug: &Slug) -> Option<Entry>;
 
     /// Looks up the known entry or other draft that `reference` points to.
@@ -25,13 +41,8 @@ pub trait Context {
     /// `kinds` lists the allowed kinds. An empty list allows all kinds.
     fn resolve_ref(&self, reference: &Reference, kinds: &[&str]) -> Result<EntryRef, RefError>;
 
-    /// Returns the files of the entry `slug` that are at or below `path`.
-    fn files(&self, slug: &Slug, path: &SafePath) -> Vec<ManifestFile>;
-
-    /// Whether a recall of the entry `slug` names `version`.
-    fn is_recalled(&self, _slug: &Slug, _version: &str) -> bool {
-        false
-    }
+    /// Returns the files of the entry `slug` that are at or below the `listed` path.
+    fn files(&self, slug: &Slug, listed: &ListedFile) -> Vec<ManifestFile>;
 
     /// Returns the git commit that the files of the draft come from.
     fn commit(&self) -> Option<&str> {
@@ -64,9 +75,6 @@ pub enum RefError {
     /// Several publishers have this name. Contains their slugs.
     #[error("ambiguous publisher name")]
     Ambiguous(Vec<String>),
-    /// The entry exists, but not in the requested version.
-    #[error("no such version")]
-    Version,
     /// The entry was withdrawn.
     #[error("withdrawn")]
     Withdrawn,

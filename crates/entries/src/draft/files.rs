@@ -1,7 +1,8 @@
 //! Builds the manifest of an asset from the file names in its draft.
 
-use super::context::Context;
+use super::context::{Context, ListedFile};
 use crate::Slug;
+use crate::kind::Kind;
 use crate::manifest::{
     FILE_BYTES_MAX, FILES_MAX, IMAGE_BYTES_MAX, MANIFEST_BYTES_MAX, Manifest, ManifestError,
     ManifestFile,
@@ -14,29 +15,14 @@ use crate::vocabulary::MAIN_ROLES;
 /// File roles that are displayed as images.
 const IMAGE_ROLES: &[&str] = &["screenshot", "logo"];
 
-/// A file or folder that a draft lists.
-#[derive(Clone, Debug)]
-pub struct ListedFile {
-    /// The key that names it, such as `files[0].path`.
-    pub key: Path,
-    pub path: SafePath,
-    /// Its position in `files`.
-    pub index: usize,
-    /// Whether it is the release itself, and no mere attachment.
-    pub is_main: bool,
-    /// Whether pages display it, as a logo or a screenshot.
-    pub is_picture: bool,
-    pub is_licence: bool,
-}
-
 /// Returns the listed files. The schema check reports those with an unsafe path.
-pub(crate) fn listed(body: &TreeMap) -> Vec<ListedFile> {
+pub(super) fn listed(body: &TreeMap) -> Vec<ListedFile> {
     let files = body
         .items("files")
         .iter()
         .enumerate()
-        .filter_map(|(index, file)| {
-            let file = file.as_map()?;
+        .filter_map(|(index, item)| {
+            let file = item.as_map()?;
             Some(ListedFile {
                 key: Path::from_key("files").index(index).key("path"),
                 path: SafePath::parse_listed(file.text("path")?).ok()?,
@@ -45,57 +31,86 @@ pub(crate) fn listed(body: &TreeMap) -> Vec<ListedFile> {
                     .text("role")
                     .is_some_and(|role| MAIN_ROLES.contains(&role)),
                 is_licence: file.text("role") == Some("licence"),
-                is_picture: file
-                    .text("role")
-                    .is_some_and(|role| IMAGE_ROLES.contains(&role)),
+                is_picture: is_picture(item),
             })
         });
     files.collect()
 }
 
-/// Builds the manifest of the draft's files and adds its summary to the entry.
+/// The files of a draft. Only an asset keeps its pictures apart, so that they belong to no release.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Manifests {
+    pub(super) files: Option<Manifest>,
+    pub(super) pictures: Option<Manifest>,
+}
+
+/// Whether `item` of the field `files` is a logo or a screenshot.
+pub(crate) fn is_picture(item: &Tree) -> bool {
+    item.as_map()
+        .and_then(|file| file.text("role"))
+        .is_some_and(|role| IMAGE_ROLES.contains(&role))
+}
+
+/// Builds the manifests of the draft's files and adds their summaries to the entry.
 ///
 /// On failure, a placeholder is added. This keeps the schema check from reporting the same problem
 /// again.
-pub(super) fn add_manifest(
+pub(super) fn add_manifests(
     root: &mut TreeMap,
+    kind: Kind,
     slug: &Slug,
     context: &dyn Context,
     issues: &mut Vec<Issue>,
-) -> Option<Manifest> {
+) -> Manifests {
+    let mut manifests = Manifests::default();
     let Some(Tree::Map(body)) = root.get_mut("body") else {
-        return None;
+        return manifests;
     };
-    body.get("files")?;
+    if body.get("files").is_none() {
+        return manifests;
+    }
 
-    let before = issues.len();
-    let found = find_files(body, slug, context, issues);
-    let is_valid = issues[before..]
-        .iter()
-        .all(|issue| issue.level() != Level::Error);
-    let manifest = if is_valid {
-        build_manifest(found, issues)
-    } else {
-        None
+    let (pictures, files): (Vec<_>, Vec<_>) = listed(body)
+        .into_iter()
+        .partition(|file| file.is_picture && kind == Kind::Asset);
+    let mut add = |key: &str, listed: &[ListedFile]| {
+        let before = issues.len();
+        let found = find_files(listed, slug, context, issues);
+        let is_valid = issues[before..]
+            .iter()
+            .all(|issue| issue.level() != Level::Error);
+        let manifest = if is_valid {
+            build_manifest(found, issues)
+        } else {
+            None
+        };
+        body.insert(
+            key,
+            manifest
+                .as_ref()
+                .map_or_else(placeholder_summary, Manifest::summary),
+        );
+        manifest
     };
-
-    let summary = manifest
-        .as_ref()
-        .map_or_else(placeholder_summary, Manifest::summary);
-    body.insert("manifest", summary);
-    manifest
+    if !files.is_empty() || pictures.is_empty() {
+        manifests.files = add("manifest", &files);
+    }
+    if !pictures.is_empty() {
+        manifests.pictures = add("pictures", &pictures);
+    }
+    manifests
 }
 
-/// Looks up the files that `body` lists. Reports missing files and oversized pictures.
+/// Looks up the `listed` files. Reports missing files and oversized pictures.
 fn find_files(
-    body: &TreeMap,
+    listed: &[ListedFile],
     slug: &Slug,
     context: &dyn Context,
     issues: &mut Vec<Issue>,
 ) -> Vec<ManifestFile> {
     let mut found = Vec::new();
-    for file in listed(body) {
-        let files = context.files(slug, &file.path);
+    for file in listed {
+        let files = context.files(slug, file);
         if files.is_empty() {
             issues.push(Issue::new(
                 file.key.clone(),

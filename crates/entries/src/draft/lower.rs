@@ -6,15 +6,13 @@
 
 use super::context::RefError;
 use super::source::{RawValue, Source};
-use crate::county;
 use crate::entry::EntryRef;
 use crate::reference::Reference;
 use crate::schema::value::type_name;
 use crate::schema::{Field, Issue, Path, Presence, Schema, SetBy, Shape, envelope, licence, slug};
-use crate::task;
 use crate::tree::{Tree, TreeMap};
 use crate::vocabulary::Vocabulary;
-use crate::{lenient, text};
+use crate::{county, lenient, task, text};
 
 /// Callback that resolves a reference in a draft. It also receives the path of the field and the
 /// entry kinds that the field may refer to.
@@ -269,9 +267,11 @@ impl<'r> Lowering<'r> {
         let Ok(reference) = actual.parse::<Reference>() else {
             return self.fail(path, slug::BAD_REF, [("actual", actual)]);
         };
+        if reference.pin().is_some() || reference.slug().release_id().is_some() {
+            return self.fail(path, slug::REF_VERSION, [("actual", actual)]);
+        }
         match (self.resolve)(path, &reference, kinds) {
-            Ok(found) if reference.pin().is_some() => Converted::Tree(found.to_tree()),
-            Ok(found) => Converted::Tree(found.with_pin(None).to_tree()),
+            Ok(found) => Converted::Tree(found.to_tree()),
             Err(error) => self.unresolved(path, actual, kinds, error),
         }
     }
@@ -295,7 +295,6 @@ impl<'r> Lowering<'r> {
                 slug::REF_AMBIGUOUS,
                 [("allowed", slugs.join(", ")), actual],
             ),
-            RefError::Version => self.fail(path, slug::REF_VERSION, [actual]),
             RefError::Withdrawn => self.fail(path, slug::REF_WITHDRAWN, [actual]),
             RefError::Kind(kind) => self.fail(
                 path,

@@ -6,12 +6,11 @@ use jiff::civil::Date;
 use kreisnetz_identity::{Digest, Signature};
 
 use super::EntryRef;
-use crate::ProductKey;
 use crate::language::LangMap;
-use crate::scalar;
 use crate::schema::node::NODES_MAX;
 use crate::tree::{Tree, TreeMap};
 use crate::vocabulary::{AssetType, ReportType, Stage};
+use crate::{ProductKey, scalar};
 
 /// Generates a getter for each listed entry field.
 macro_rules! getters {
@@ -275,6 +274,20 @@ impl<'a> AssetView<'a> {
     }
 }
 
+/// Typed view of a release.
+#[derive(Clone, Copy, Debug)]
+pub struct ReleaseView<'a>(pub(super) &'a TreeMap);
+
+impl<'a> ReleaseView<'a> {
+    getters! {
+        number: uint;
+        version: text;
+        released: date;
+        licence: text;
+        release_notes: lang;
+    }
+}
+
 impl<'a> FileView<'a> {
     getters! {
         path: text;
@@ -286,7 +299,10 @@ impl<'a> FileView<'a> {
 
 impl ManifestSummary {
     pub(super) fn from_body(body: &TreeMap) -> Option<Self> {
-        let manifest = body.map("manifest")?;
+        Self::from_map(body.map("manifest")?)
+    }
+
+    pub(super) fn from_map(manifest: &TreeMap) -> Option<Self> {
         Some(Self {
             digest: Digest::from_bytes(manifest.get("digest")?.as_bytes32()?),
             bytes: manifest.uint("bytes")?,
@@ -348,8 +364,6 @@ impl<'a> AdoptionView<'a> {
     getters! {
         /// Returns the first day of the current stage.
         since: date;
-        /// Returns the version in use, if the adopter chose to publish it.
-        version: text;
         /// Returns the operating model (vocabulary `operating-model`).
         operating_model: text;
         /// Returns the name of the organisation that operates or supplies the solution.
@@ -408,6 +422,7 @@ mod tests {
             (OfferView::GETTERS, fields(Kind::Offer)),
             (ProgrammeView::GETTERS, fields(Kind::Programme)),
             (RecallView::GETTERS, fields(Kind::Recall)),
+            (ReleaseView::GETTERS, fields(Kind::Release)),
             (ReportView::GETTERS, fields(Kind::Report)),
             (Contact::GETTERS, table(Kind::Asset, "contact")),
             (CostsView::GETTERS, table(Kind::Adoption, "costs")),

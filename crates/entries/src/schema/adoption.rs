@@ -75,13 +75,6 @@ pub(super) const ADOPTION: Schema = Schema {
         ),
         FILES,
         MANIFEST,
-        Field::optional(
-            "version",
-            Shape::Version,
-            "Version im Einsatz; wird öffentlich, besser weglassen",
-            "version in use; becomes public, better left out",
-        )
-        .set_by_command(),
     ],
     rules,
     ..Schema::DEFAULT

@@ -2,9 +2,13 @@
 //!
 //! Without a licence, no rights are granted. A strategy is an asset, and its tasks are those that
 //! it plans.
+//!
+//! The schema describes an asset as people see it. If it has files, the fields that `release` has too
+//! are signed there instead (see [`crate::release`]).
 
 use super::check::Check;
 use super::envelope::{ABOUT, COSTS, FILES, MANIFEST, PAGES, PERIOD, SEARCHABLE, WORDS};
+use super::release::{COMMIT, LICENCE, NOTES, RELEASED, VERSION_NAME};
 use super::{
     Facet, Field, Issue, Kind, Label, Listing, Path, Schema, Shape, Targets, licence, mirror, slug,
 };
@@ -36,34 +40,10 @@ pub(super) const ASSET: Schema = Schema {
             "type of asset",
         ),
         Field::optional("state", Shape::Term(&SOLUTION_STATE), "Status", "state"),
-        Field::optional(
-            "licence",
-            Shape::Spdx,
-            "Lizenz, als SPDX-Ausdruck oder „proprietär“",
-            "licence, an SPDX expression or “proprietary”",
-        ),
-        Field::optional("version", Shape::Version, "Version", "version"),
-        RELEASE_DIGEST,
-        Field::optional(
-            "release_notes",
-            Shape::LangText { max: 2000 },
-            "Neuerungen, in dieser Version",
-            "release notes, for this version",
-        ),
-        Field::optional(
-            "earlier_releases",
-            Shape::list(&RELEASE, EARLIER_RELEASES_MAX),
-            "frühere Versionen",
-            "earlier releases",
-        )
-        .set_by_command(),
-        Field::optional(
-            "commit",
-            Shape::Line { max: 64 },
-            "Git-Commit",
-            "git commit",
-        )
-        .set_on_publish(),
+        LICENCE,
+        VERSION_NAME,
+        NOTES,
+        COMMIT,
         Field::optional("repository", Shape::Url, "Quelltext", "source code"),
         Field::optional(
             "maintained_until",
@@ -100,13 +80,18 @@ pub(super) const ASSET: Schema = Schema {
         ),
         FILES,
         MANIFEST,
+        Field {
+            name: "pictures",
+            de: "Verzeichnis der Bilder",
+            en: "manifest of the pictures",
+            ..MANIFEST
+        },
         SEARCHABLE,
         WORDS,
         PAGES,
         mirror::FIELD,
         // The rest is kept for `publiccode.yml`.
-        Field::optional("released", Shape::PastDate, "erschienen am", "released on")
-            .set_by_command(),
+        RELEASED,
         Field::optional(
             "features",
             Shape::list(&Shape::LangLine { max: 100 }, 20),
@@ -121,36 +106,6 @@ pub(super) const ASSET: Schema = Schema {
     change_rules: check_release,
     ..Schema::DEFAULT
 };
-
-/// The field with the digest of a release, in an asset and in each of its earlier releases.
-pub const DIGEST_FIELD: &str = "release_digest";
-/// Maximum number of earlier releases that an entry lists.
-pub(crate) const EARLIER_RELEASES_MAX: usize = 10;
-
-const RELEASE_DIGEST: Field = Field::optional(
-    DIGEST_FIELD,
-    Shape::Digest,
-    "Prüfsumme, der Hauptdateien",
-    "digest, of the main files",
-)
-.set_on_publish();
-
-const RELEASE: Shape = Shape::Table(&[
-    Field::required("version", Shape::Version, "Version", "version"),
-    RELEASE_DIGEST,
-    Field::optional(
-        "commit",
-        Shape::Line { max: 64 },
-        "Git-Commit",
-        "git commit",
-    ),
-    Field::optional(
-        "notes",
-        Shape::LangText { max: 2000 },
-        "Neuerungen",
-        "release notes",
-    ),
-]);
 
 const MAINTENANCE_TABLE: Shape = Shape::Table(&[
     Field::required(

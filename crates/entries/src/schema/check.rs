@@ -187,7 +187,8 @@ impl<'a> Check<'a> {
             self.report_at(Path::from_key("issued"), slug::ISSUED_AFTER_MODIFIED, []);
         }
 
-        if self.body.get("files").is_some() != self.body.get("manifest").is_some() {
+        let manifest = self.body.get("manifest").or(self.body.get("pictures"));
+        if self.body.get("files").is_some() != manifest.is_some() {
             self.report_at(Path::from_key("files"), slug::MANIFEST_MISMATCH, []);
         }
 
@@ -201,6 +202,18 @@ impl<'a> Check<'a> {
                 Path::from_key("period").key("until"),
                 slug::DATES_OUT_OF_ORDER,
                 args,
+            );
+        }
+
+        let own_slug = self.root.text("slug").unwrap_or_default();
+        let has_release_id = own_slug
+            .parse()
+            .is_ok_and(|slug: crate::Slug| slug.release_id().is_some());
+        if has_release_id && self.root.text("kind") != Some(super::Kind::Release.name()) {
+            self.report_at(
+                Path::from_key("slug"),
+                slug::BAD_SLUG,
+                [("actual", own_slug.to_owned())],
             );
         }
 

@@ -28,6 +28,7 @@ macro_rules! field_names {
 
 field_names! {
     About => "about",
+    AllClear => "all_clear",
     Amount => "amount",
     Conditions => "conditions",
     Deadline => "deadline",
@@ -35,9 +36,11 @@ field_names! {
     Licence => "licence",
     MaintainedUntil => "maintained_until",
     Maintenance => "maintenance",
+    Pictures => "pictures",
     Privacy => "privacy",
     Product => "product",
     Recommendation => "recommendation",
+    Releases => "releases",
     Repository => "repository",
     Requirements => "requirements",
     Since => "since",

@@ -1,15 +1,14 @@
-//! `recall`: a publisher's warning against versions of one of its own entries.
+//! `recall`: a publisher's warning against one of its own entries, or against releases of it.
 //!
 //! Each recall has its own slug. It therefore outlives changes to the recalled entry, its
 //! withdrawal, and a merge with a catalog that was restored from before the recall.
 
 use super::check::Check;
 use super::{Field, Label, Listing, Origin, Path, Schema, Shape, Targets, slug};
+use crate::release_id::ID_DIGITS;
 
-/// The field with the digests that a recall covers.
-pub const DIGESTS_FIELD: &str = "release_digests";
-/// Maximum number of digests in a recall.
-pub const DIGESTS_MAX: usize = 32;
+/// Maximum number of releases that one recall names.
+pub const RECALLED_MAX: usize = 1_000;
 
 const TEXT: Shape = Shape::LangText { max: 500 };
 
@@ -20,7 +19,7 @@ pub(super) const RECALL: Schema = Schema {
     has_title: false,
     origin: Origin::Command,
     listing: Listing::Hidden,
-    overview: &["about", "versions", "reason", "all_clear"],
+    overview: &["about", "reason", "all_clear"],
     body: &[
         Field::required(
             "about",
@@ -29,16 +28,10 @@ pub(super) const RECALL: Schema = Schema {
             "concerns, an own entry",
         ),
         Field::optional(
-            "versions",
-            Shape::list(&Shape::Version, 32),
-            "Versionen; ohne Angabe alle",
-            "versions; defaults to all",
-        ),
-        Field::optional(
-            DIGESTS_FIELD,
-            Shape::list(&Shape::Digest, DIGESTS_MAX),
-            "Prüfsummen, der Hauptdateien",
-            "digests, of the main files",
+            "releases",
+            Shape::list(&Shape::Line { max: ID_DIGITS }, RECALLED_MAX),
+            "Fassungen, als Kennungen",
+            "releases, by their IDs",
         )
         .set_on_publish(),
         Field::required("reason", TEXT, "Grund", "reason"),

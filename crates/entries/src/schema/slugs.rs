@@ -101,7 +101,7 @@ problems! {
     REF_NOT_FOUND = "ref_not_found" ["actual"] "No entry is known by this reference.";
     REF_PUBLISHER = "ref_publisher" ["actual"] "No publisher is known by this name.";
     REF_AMBIGUOUS = "ref_ambiguous" ["allowed", "actual"] "Ambiguous publisher name.";
-    REF_VERSION = "ref_version" ["actual"] "The entry has no such version.";
+    REF_VERSION = "ref_version" ["actual"] "A reference must not name a release.";
     REF_WITHDRAWN = "ref_withdrawn" ["actual"] "The entry was withdrawn.";
     REF_KIND = "ref_kind" ["allowed", "actual"] "An entry of another kind.";
     REF_CIRCLE = "ref_circle" ["slugs"] "A reference cycle among new drafts.";
@@ -128,8 +128,6 @@ problems! {
     MANIFEST_TOO_LARGE = "manifest_too_large" ["limit", "actual"] "The manifest exceeds the size limit.";
     MANIFEST_MISMATCH = "manifest_mismatch" [] "Files without a manifest, or the other way round.";
     OWN_ENTRY = "own_entry" [] "An adoption of one's own entry.";
-    #[Warning]
-    VERSION_PUBLIC = "version_public" [] "The draft publishes the version in use.";
     #[Warning]
     NOTES_UNCHANGED = "notes_unchanged" ["before"] "The release notes are those of the previous version.";
     FOREIGN_RECALL = "foreign_recall" [] "A recall of another publisher's entry.";

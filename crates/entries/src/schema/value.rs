@@ -3,15 +3,13 @@
 use super::check::Check;
 use super::issue::PathStep;
 use super::{Shape, licence, slug};
-use crate::contact;
 use crate::language::{LANGUAGES, is_token};
-use crate::scalar;
-use crate::task;
 use crate::text::{self, TextError, TextFormat};
 use crate::tree::{Tree, TreeMap};
 use crate::vocabulary::Vocabulary;
+use crate::{contact, scalar, task};
 
-pub(super) const REF_KEYS: &[&str] = &["publisher", "ags", "slug", "seq", "digest", "product"];
+pub(super) const REF_KEYS: &[&str] = &["publisher", "ags", "slug", "product"];
 
 impl<'a> Check<'a> {
     pub(super) fn value(&mut self, value: &'a Tree, shape: &Shape) {

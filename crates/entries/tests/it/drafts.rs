@@ -155,7 +155,6 @@ fn unchanged_draft_yields_the_same_bytes() {
     let first = uelzen.publish_and_store("kuubu", ASSET);
     assert_eq!(first.issued(), Some(date(2026, 11, 23)));
     uelzen.today = date(2026, 12, 24);
-    uelzen.newest_seq = 99;
     let again = uelzen.publish("kuubu", ASSET);
     assert!(!again.is_changed(), "a new date is not a change");
     assert_eq!(again.entry().bytes(), first.bytes());
@@ -460,18 +459,12 @@ proptest! {
 }
 
 #[test]
-fn warns_when_draft_reveals_installed_version() {
-    for about in [
-        "\"uelzen/kuubu@2.1.0\"",
-        "\"uelzen/kuubu\"\nversion = \"2.0\"",
-    ] {
-        let draft = ADOPTION.replace("\"uelzen/kuubu\"", about);
-        let resolved = county("coesfeld").publish("nutzung", &draft);
-        let slugs: Vec<_> = resolved
-            .warnings()
-            .iter()
-            .map(|warning| warning.slug)
-            .collect();
-        assert_eq!(slugs, ["version_public"], "{about}");
+fn draft_cannot_reveal_installed_version() {
+    let coesfeld = county("coesfeld");
+    for about in ["uelzen/kuubu@2.1.0", "uelzen/kuubu--0123456789abcdef"] {
+        let draft = ADOPTION.replace("uelzen/kuubu", about);
+        coesfeld.assert_problem("nutzung", &draft, "ref_version", "about");
     }
+    let draft = add(ADOPTION, "version = \"2.0\"");
+    coesfeld.assert_problem("nutzung", &draft, "unknown_key", "version");
 }

@@ -1,10 +1,8 @@
 //! Golden test vectors for entries and manifests. These encodings must never change.
 
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
-use kreisnetz_entries::release::DIGEST_FIELD;
-use kreisnetz_entries::tree::Tree;
 
-use crate::examples::{STRATEGY, all_examples};
+use crate::examples::{ASSET, STRATEGY, all_examples};
 
 /// Compares `bytes` with the golden file `name`, or overwrites that file if `UPDATE_GOLDEN` is set.
 #[track_caller]
@@ -30,20 +28,16 @@ fn assert_golden(name: &str, bytes: &[u8]) {
 #[test]
 fn entries_match_golden_files() {
     for (slug, toml, author, _) in all_examples() {
-        let entry = author.publish(slug, toml).entry().clone();
-        // The vectors are older than this optional field, which has its own in `release.rs`.
-        let mut root = entry.root().clone();
-        if let Some(Tree::Map(body)) = root.get_mut("body") {
-            body.remove(DIGEST_FIELD);
+        let (entry, release) = author.publish(slug, toml).entry().split(None).unwrap();
+        let name = if toml == STRATEGY {
+            "strategy"
+        } else {
+            entry.kind_name()
+        };
+        assert_golden(name, entry.bytes());
+        if toml == ASSET {
+            assert_golden("release", release.unwrap().bytes());
         }
-        assert_golden(
-            if toml == STRATEGY {
-                "strategy"
-            } else {
-                entry.kind_name()
-            },
-            &Tree::Map(root).encode(),
-        );
     }
 }
 

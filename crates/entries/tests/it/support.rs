@@ -3,10 +3,9 @@
 use std::collections::BTreeMap;
 
 use jiff::civil::{Date, date};
-use kreisnetz_entries::draft::{Context, Draft, Problem, RefError, Resolved};
+use kreisnetz_entries::draft::{Context, Draft, ListedFile, Problem, RefError, Resolved};
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
 use kreisnetz_entries::manifest::ManifestFile;
-use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::{LocalNode, Slug};
 use kreisnetz_identity::{Class, Digest, PublisherId};
@@ -21,8 +20,6 @@ pub(crate) struct Author {
     pub(crate) published: BTreeMap<String, Entry>,
     /// Size reported for every file, in bytes.
     pub(crate) file_size: u64,
-    /// Sequence number to report for the latest version of every referenced entry.
-    pub(crate) newest_seq: u64,
     /// The local node, if any.
     pub(crate) node: Option<LocalNode>,
 }
@@ -48,7 +45,6 @@ fn author(writer: Writer) -> Author {
         today: TODAY,
         published: BTreeMap::new(),
         file_size: 1000,
-        newest_seq: 17,
         node: None,
     }
 }
@@ -71,22 +67,15 @@ impl Context for Author {
             return Err(RefError::NotFound);
         }
         let publisher = reference.publisher().map_or(self.writer.id(), id_of);
-        let seq = if reference.pin().is_some() {
-            3
-        } else {
-            self.newest_seq
-        };
-        let digest = Digest::of(format!("{} {seq}", reference.slug()).as_bytes());
-        Ok(
-            EntryRef::new(publisher, reference.slug().clone(), seq, digest).with_ags(
-                reference.publisher().map_or(self.writer.ags(), |name| {
-                    Some(kreisnetz_entries::county::find(name).ok()?.ags())
-                }),
-            ),
-        )
+        Ok(EntryRef::new(publisher, reference.slug().clone()).with_ags(
+            reference.publisher().map_or(self.writer.ags(), |name| {
+                Some(kreisnetz_entries::county::find(name).ok()?.ags())
+            }),
+        ))
     }
 
-    fn files(&self, _: &Slug, path: &SafePath) -> Vec<ManifestFile> {
+    fn files(&self, _: &Slug, listed: &ListedFile) -> Vec<ManifestFile> {
+        let path = &listed.path;
         let file = ManifestFile::new(path.clone(), self.file_size, [7; 32], [8; 32]);
         if path.as_str() == "fehlt.pdf" {
             Vec::new()

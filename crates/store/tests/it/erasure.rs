@@ -224,6 +224,39 @@ fn blocked_entry_is_destroyed() {
 }
 
 #[test]
+fn block_of_an_asset_covers_its_releases() {
+    let names = [
+        "kuubu",
+        "kuubu--0000000000000000",
+        "kuubu--ffffffffffffffff",
+    ];
+    let [asset, early, late] = names;
+    let unrelated = "kuubu-2--0000000000000000";
+    let mut replica = Replica::new();
+    replica.receive(vec![
+        put(asset, MARKER),
+        put(early, MARKER),
+        put(unrelated, "1"),
+    ]);
+
+    let blocked = [EntryKey::new(uelzen().id(), slug(asset))].into();
+    let deleted = replica.store.set_blocked(&blocked, Vec::new()).unwrap();
+    assert_eq!(deleted.len(), 2);
+    assert!(replica.sweep());
+    replica.receive(vec![put(late, MARKER)]);
+    assert!(!replica.marker_is_on_disk());
+    assert!(replica.has(unrelated, "1"));
+
+    let received = names.map(|name| entry(name, MARKER)).to_vec();
+    let returned = replica.store.set_blocked(&blocked, received.clone());
+    assert_eq!(returned.unwrap(), []);
+    let returned = replica.store.set_blocked(&BTreeSet::new(), received);
+    assert_eq!(returned.unwrap().len(), 3);
+    assert!(names.iter().all(|name| replica.has(name, MARKER)));
+    assert_eq!(assert_consistent(replica.store.reader(), &uelzen().id()), 2);
+}
+
+#[test]
 fn blocked_entry_does_not_prevent_publishing_others() {
     let uelzen = uelzen();
     let mut owner = store_with(&uelzen, &[put("kuubu", "1")]);

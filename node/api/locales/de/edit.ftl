@@ -2,7 +2,6 @@
 
 edit-add = { $value } hinzufügen
 edit-add-entry = Weiteren Eintrag angeben
-edit-affected = Betroffen
 edit-after = Künftig
 edit-again = Erneut bearbeiten? [J/n]
 edit-answer-we-use = Wir nutzen { $names }.
@@ -51,7 +50,7 @@ edit-done-published = Die Änderung ist veröffentlicht.
 edit-done-recalled = Der Rückruf ist veröffentlicht. Alle Kreise, die ihre Nutzung gemeldet haben, werden automatisch gewarnt.
 edit-done-released = Die neue Version ist veröffentlicht. Die nachnutzenden Kreise erhalten eine Nachricht.
 edit-done-reported = Die Meldung ist veröffentlicht.
-edit-done-withdrawn = Der Eintrag ist zurückgezogen.
+edit-done-withdrawn = Die Rücknahme ist veröffentlicht.
 
 edit-expiry = Ein unveröffentlichter Vorschlag wird { $value } Tage nach dem letzten Speichern gelöscht.
 edit-failed = Ein technischer Fehler ist aufgetreten. Bitte informieren Sie die IT.
@@ -75,8 +74,8 @@ edit-hint-description = Bitte nennen Sie keine Personen.
 edit-hint-files = Etwa die Anleitung als PDF und Bildschirmfotos (PNG oder JPEG). Alle Dateien werden öffentlich.
 edit-hint-licence = Die Lizenz lässt sich später ergänzen. Bis dahin müssen andere Kreise nachfragen.
 edit-hint-recall-reason = Was ist das Problem, und was sollen die Kreise tun? Höchstens 500 Zeichen.
-edit-hint-recall-versions = Zum Beispiel: 2.0, 2.1. Ohne Angabe gilt der Rückruf für alle bisherigen Versionen.
-edit-hint-release-version = Zum Beispiel 2.0 oder 2026. Haben Sie bisher keine Nummer vergeben, kann das Feld leer bleiben: Die Fassungen werden dann fortlaufend nummeriert.
+edit-hint-recall-versions = Die jüngste Fassung, die nicht zurückgerufen ist, bleibt abrufbar.
+edit-hint-release-version = Zum Beispiel 2.0 oder 2026. Ohne Nummer wird das Datum angezeigt.
 edit-hint-report-participants = Bei weniger als fünf lassen Sie das Feld bitte leer.
 edit-hint-report-summary = Ein bis zwei Sätze. Sie werden bei der Lösung zitiert.
 edit-hint-request-deadline = Danach erscheint der Eintrag nicht mehr in der Suche.
@@ -86,6 +85,7 @@ edit-hint-searchable = Wenn Sie nicht „Nein“ wählen, finden andere das Doku
 edit-hint-stage = Auch Interesse oder ein beendeter Einsatz hilft anderen Kreisen.
 edit-hint-summary = Ein Satz mit höchstens 150 Zeichen. Er erscheint in der Suche.
 edit-hint-tasks = Wählen Sie aus der Liste oder geben Sie ein Stichwort ein.
+edit-hint-withdraw-versions = Ohne Auswahl wird der ganze Eintrag zurückgezogen.
 
 edit-hits = Bitte wählen Sie einen Treffer:
 edit-home = Zur Übersicht
@@ -94,7 +94,7 @@ edit-intro-all-clear = Damit ist der Rückruf aufgehoben. Die gewarnten Kreise e
 edit-intro-asset = Beginnen Sie mit der Datei. Titel, Art und Aufgabe werden danach vorgeschlagen.
 edit-intro-close = Die Frage erscheint dann nicht mehr unter den offenen Fragen. Sie bleibt mit ihren Antworten lesbar.
 edit-intro-recall = Alle nachnutzenden Kreise werden gewarnt. Der Eintrag bleibt mit der Warnung sichtbar.
-edit-intro-release = Die nachnutzenden Kreise erhalten eine Nachricht. Die neue Datei ersetzt die bisherige Hauptdatei; Anlagen bleiben erhalten.
+edit-intro-release = Die nachnutzenden Kreise erhalten eine Nachricht. Die neue Datei ersetzt die bisherige Hauptdatei; Anlagen bleiben erhalten. Die frühere Fassung bleibt abrufbar, bis Sie sie zurückziehen.
 edit-intro-reuse = Die Meldung ist öffentlich. Sie erfahren dann von neuen Fassungen und Rückrufen.
 edit-intro-use = Die Meldung ist öffentlich. Wer nur Interesse meldet, geht keine Verpflichtung ein.
 edit-intro-withdraw = Der Eintrag verschwindet bei allen Kreisen aus der Suche. Wird etwas nur nicht mehr angeboten oder genutzt, ändern Sie besser den Eintrag; so bleiben die Erfahrungen erhalten.
@@ -225,8 +225,8 @@ edit-owner = Administration
 
 edit-pointer-all_clear = Für diese Lösung gilt bereits ein Rückruf.
 edit-pointer-all_clear-link = Entwarnung geben
-edit-pointer-edition = Geht es um eine neue Fassung?
-edit-pointer-edition-link = Bisherigen Eintrag auswählen
+edit-pointer-earlier_entry = Geht es um eine neue Fassung?
+edit-pointer-earlier_entry-link = Bisherigen Eintrag auswählen
 edit-pointer-open = Dazu ist bereits ein Vorschlag offen.
 edit-pointer-open-link = Zum Vorschlag
 edit-pointer-recall = Hat die Lösung einen schweren Fehler?

@@ -164,8 +164,7 @@ error-missing_input-like = Dieser Datenordner gehört zu keinem Kreis; für „a
 error-missing_input-neighbours = Dieser Datenordner gehört zu keinem Kreis; für „nachbarn“ fehlt daher der Kreis
 error-missing_input-network = Dieser Rechner ist noch mit keinem Netz verbunden
 
-error-missing_input-recall_unmatched = Keine der bekannten Versionen passt zu dieser Angabe; bitte prüfen Sie die Schreibweise
-error-missing_input-recall_versions = Der Eintrag führt möglicherweise nicht mehr alle früheren Versionen auf; bitte nennen Sie alle betroffenen Versionen
+error-missing_input-recall_versions = Bitte geben Sie an, welche Versionen betroffen sind
 error-missing_input-spreadsheet = Von { $names } würden alle Zeilen und Blätter öffentlich, auch ausgeblendete
 error-moved = der Kreis ist auf einen anderen Rechner umgezogen; dieser signiert nichts mehr
 
@@ -191,6 +190,7 @@ error-not_admitted = Der Herausgeber ist nicht aufgenommen
 error-not_admitted-publisher = { $publisher } ist nicht aufgenommen
 
 error-not_found = Unter diesem Namen wurde nichts gefunden
+error-not_found-adopted_files = { $ref } hat keine Dateien, oder auf diesem Rechner ist nicht vermerkt, welche Sie einsetzen; lassen Sie --to weg oder ergänzen Sie --update
 error-not_found-adopted_version = Die übernommene Version von { $ref } lag diesem Knoten nie vor
 error-not_found-adoption = Dieser Kreis nutzt { $ref } nicht
 error-not_found-bare = Ihr Katalog hat keinen Eintrag „{ $typed }“; Einträge anderer Kreise geben Sie als kreis/name an
@@ -271,7 +271,7 @@ error-recalled = Der Eintrag wurde vom Herausgeber zurückgerufen
 error-recalled-proposal = Der Herausgeber hat diese Lösung zurückgerufen. Bitte lesen Sie den Rückruf und bestätigen Sie im Formular, dass Sie die Lösung dennoch nutzen.
 
 error-recalled-ref = Diese Version von { $ref } wurde vom Herausgeber zurückgerufen
-error-recalled-unresolved = Diese Dateien von { $ref } waren zurückgerufen, gelöscht oder gesperrt, und die Warnung ist hier noch offen
+error-recalled-unresolved = Diese Dateien von { $ref } waren zurückgerufen, zurückgezogen oder gesperrt, und die Warnung ist hier noch offen
 error-seq_exhausted = der Katalog hat die höchstmögliche Nummer erreicht; der Signierschlüssel wurde entwendet und ist nicht mehr verwendbar
 
 error-signature_invalid = Eine Signatur stammt nicht vom Herausgeber
@@ -407,8 +407,6 @@ error-usage-new_kind = Diese Art von Eintrag wird nicht mit „neu“ angelegt
 error-usage-no_value = { $flag } verlangt einen Wert
 error-usage-not_adoptable = { $ref } ist ein Eintrag der Art { TERM($kind, of: "kind") } und lässt sich nicht nachnutzen
 error-usage-not_editable = Dieser Eintrag lässt sich auf diese Weise nicht bearbeiten.
-error-usage-offered = Dateien gibt es nur noch zu Version { $offered }, nicht zu { $version }; wechseln Sie mit --update zu dieser Version
-error-usage-older = Die angebotene Version { $offered } ist älter als Ihre Version { $version }
 error-usage-other_county = --from gilt nur für eine frühere Identität Ihres Kreises, nicht für { $name }
     .form = { $name } ist keine frühere Identität Ihres Kreises.
 error-usage-own_entry = { $ref } ist Ihr eigener Eintrag; nachnutzen können Sie nur Einträge anderer Herausgeber
@@ -421,13 +419,14 @@ error-usage-query_value = „{ $value }“ ist kein gültiger Wert für { $field
 error-usage-query_words = Die Anfrage hat { $number } Wörter; gesucht wird mit höchstens { $limit }
 error-usage-read_only = Hier sind nur GET und HEAD erlaubt
 error-usage-reason = { $reason }
+error-usage-recall_all = Geben Sie entweder einzelne Versionen oder --all an
+    .form = Wählen Sie entweder einzelne oder alle Versionen.
+error-usage-recall_entries = Ein Rückruf betrifft genau einen Eintrag; schreiben Sie jede Version als NAME@VERSION
 error-usage-recall_kind = { $ref } lässt sich nicht nachnutzen und daher nicht zurückrufen; ziehen Sie den Eintrag zurück: { $kreisnetz } zurückziehen NAME
     .form = { $ref } lässt sich nicht nachnutzen und daher nicht zurückrufen; ziehen Sie den Eintrag zurück.
-error-usage-recall_notation = „{ $value }“ ist nicht eindeutig. Schreiben Sie =1.0 für genau eine Version, 2.1 für alle 2.1.x oder einen Bereich wie <2.2 oder >=2.0,<2.2. Datumsangaben zählen Sie bitte einzeln auf
 error-usage-recall_text = Geben Sie entweder den Grund an (--reason TEXT) oder die Entwarnung (--all-clear TEXT)
     .form = Geben Sie entweder den Grund an oder die Entwarnung.
-error-usage-recall_versions = { $ref } hat keine Versionen; lassen Sie --versions weg
-    .form = { $ref } hat keine Versionen.
+error-usage-recall_versions = { $ref } führt keine Fassungen auf und wird als Ganzes zurückgerufen; lassen Sie die Version weg
 error-usage-reference = „{ $ref }“ bezeichnet keinen Eintrag; erwartet wird kreis/name, klein geschrieben
 error-usage-repeated = { $flag } ist doppelt angegeben
 error-usage-resolution = Geben Sie an, ob Sie die betroffene Version entfernt haben (--gone) oder weiter einsetzen (--keep)
@@ -459,4 +458,5 @@ error-withdrawn-copy = { $ref } wurde vom Herausgeber aus Rechts- oder Datenschu
 error-withdrawn-proposal = Der Eintrag wurde zurückgezogen und lässt sich nicht mehr ändern. Sie können einen neuen anlegen.
 error-withdrawn-reason = { $ref } wurde vom Herausgeber zurückgezogen: { TERM($reason, of: "withdraw-reason") }
 error-withdrawn-recall = { $ref } wurde vom Herausgeber zurückgerufen: { $text }
+error-withdrawn-release = Der Herausgeber führt diese Version von { $ref } nicht mehr auf
 error-withdrawn-unblocked = { $ref } war von den Treuhändern gesperrt. Die Sperre ist aufgehoben, der Eintrag liegt hier aber noch nicht wieder vor

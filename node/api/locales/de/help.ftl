@@ -74,9 +74,7 @@ help-command-adopt =
       --covers TEXT        was in den Beträgen enthalten ist
       --effort-days N      aufgewendete Personentage
       -o, --to ORDNER      die Dateien in diesem neuen Ordner speichern
-      --update             die aktuelle Version als eingesetzt vermerken
-      --allow-older        mit --update, auch wenn diese Version älter ist
-      --publish-version[=nein]  die sonst private Version veröffentlichen
+      --update             die angebotene Version als eingesetzt vermerken
       --despite-recall     trotz eines Rückrufs durch den Herausgeber
       --no-files           die Dateien nicht laden
 help-command-adoptions =
@@ -176,6 +174,7 @@ help-command-download =
 
     Veröffentlicht nichts und braucht keine Identität. Jede Version kommt ganz oder
     gar nicht in einen eigenen Ordner. Nach einem Abbruch einfach erneut aufrufen.
+    Eine andere als die angebotene Fassung: EINTRAG@VERSION oder EINTRAG@KENNUNG
 
       -o, --to ORDNER      ein neuer oder leerer Ordner (sonst KURZNAME-VERSION)
       --despite-recall     die Dateien trotz eines Rückrufs speichern
@@ -303,7 +302,7 @@ help-command-publish =
       --searchable=nein    den Text eines Dokuments nicht durchsuchbar machen
       --replace KURZNAME   der Eintrag, dessen neue Fassung das ist
       --allow-secret PFAD  trotz vermuteter Zugangsdaten veröffentlichen
-      --allow-older        eine ältere Version als die aktuelle veröffentlichen
+      --allow-older        auch mit niedrigerer oder schon vergebener Version
       --starter            auch die 264 mitgelieferten Lösungen veröffentlichen
       --wait N             warten, bis N andere Knoten den Stand haben
       --from KREIS         die Einträge Ihrer früheren Identität übernehmen;
@@ -311,18 +310,16 @@ help-command-publish =
 
     Läuft kein Knoten, übergibt der Befehl Änderung und Dateien selbst.
 help-command-recall =
-    kreisnetz rückruf NAME: warnt vor Versionen eines eigenen Eintrags
-
-    Alle nachnutzenden Kreise erhalten den Rückruf. Der Eintrag bleibt bestehen,
-    sodass Sie eine berichtigte Version veröffentlichen können. Nennen Sie die
-    betroffenen Versionen: Sonst gilt jeder Nutzer öffentlich als betroffen.
-
+    kreisnetz rückruf NAME@VERSION…: warnt vor Fassungen eines eigenen Eintrags
+    Gewarnt wird, wer den Eintrag nachnutzt oder eine solche Fassung gespeichert
+    hat. Angeboten wird danach die letzte nicht zurückgerufene Fassung. Ein Eintrag
+    ohne Fassungen wird als Ganzes zurückgerufen.
+    Die Fassungen zeigt: { $kreisnetz } zeige NAME --versions
       --reason TEXT        was nicht stimmt und was zu tun ist
-      --versions LISTE     "=2.1" (nur 2.1), 2.1 (jede 2.1.x) oder ">=2.0,<2.2";
-                           ohne Angabe alle bisherigen
-      --allow-unknown      auch wenn keine bekannte Version dazu passt
+      --before VERSION     die Fassungen, die vor dieser veröffentlicht wurden
+      --all                alle bisherigen Fassungen
       --all-clear TEXT     Entwarnung: hebt die Rückrufe des Eintrags auf, mit
-                           --versions nur die, die diese Versionen nennen
+                           Versionen nur die, die keine weitere nennen
 help-command-recover =
     kreisnetz recover: veröffentlicht Ihren Katalog mit neuen Schlüsseln
 
@@ -334,19 +331,20 @@ help-command-recover =
       --from DATEI         Sicherung oder Bündel; es gilt der neueste Stand,
                            nach einem Diebstahl dieser
       --drop NAME          diesen Eintrag weglassen; 'spam-*' für mehrere
-      --keep NAME          diese neuere Änderung übernehmen; '*' für alle
+      --keep NAME          diese neuere Änderung übernehmen; '*' für alle;
+                           NAME@VERSION behält oder verwirft eine Fassung
       --network DATEI      die Satzung, falls die des Blatts fehlt oder alt ist
       --offline            keinen anderen Knoten fragen
-      --stolen             Schlüssel entwendet: fremde Dateien zurückrufen
+      --stolen             Schlüssel entwendet: keinem neueren Stand trauen
 help-command-resolve =
     kreisnetz erledigen EINTRAG: beendet die Warnung vor einer Version
 
     Wird eine bei Ihnen gespeicherte oder eingesetzte Version zurückgerufen,
-    gelöscht oder gesperrt, bleibt die Warnung, bis Sie sie beenden, auch nach
-    einer Entwarnung. Laden Sie eine berichtigte Version herunter, spielen Sie sie
-    ein und rufen Sie dann diesen Befehl auf. Veröffentlicht wird nichts.
+    zurückgezogen oder gesperrt, bleibt die Warnung, bis Sie sie beenden, auch nach
+    einer Entwarnung. Entfernen oder ersetzen Sie die betroffene Version
+    und rufen Sie dann diesen Befehl auf. Veröffentlicht wird nichts.
 
-    Ein Eintrag oder ein Kreis steht für alle seine Versionen mit offener Warnung,
+    Ein Eintrag steht für alle seine Warnungen, ein Kreis für die wegen Sperren,
     EINTRAG@VERSION für eine Version, auch ohne Warnung.
 
       --gone               Sie haben die Version überall entfernt
@@ -456,6 +454,8 @@ help-command-withdraw =
     rechtlich oder Personenbezug ändern. Nennen Sie dazu den genauen Namen:
     Muster und --all übergehen, was bereits zurückgezogen ist. Vor einer
     fehlerhaften Lösung warnen Sie mit { $kreisnetz } rückruf.
+    NAME@VERSION zieht eine Fassung zurück; wer sie gespeichert hat, wird gewarnt.
+    Mit einem Eintrag entfallen seine Fassungen, außer beim Grund „ersetzt“.
 
       --reason GRUND       Irrtum, ersetzt, rechtlich oder Personenbezug
       --all                alles außer Profil, Knoten, Bürgschaften und Rückrufen
@@ -532,7 +532,7 @@ help-examples-publish =
     { $kreisnetz } veröffentlichen konzept.pdf
     { $kreisnetz } veröffentlichen . --dry-run
 help-examples-recall =
-    { $kreisnetz } rückruf heidehelfer --versions 2.1.0 --reason "Login umgehbar"
+    { $kreisnetz } rückruf heidehelfer@2.1.0 --reason "Login umgehbar"
     { $kreisnetz } rückruf heidehelfer --all-clear "Fehlalarm, der Login ist sicher"
 help-examples-recover =
     { $kreisnetz } wiederherstellen --sheet blatt.txt --dry-run

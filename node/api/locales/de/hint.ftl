@@ -158,8 +158,8 @@ hint-missing_input-network =
     stattdessen mit einer Satzungsdatei: { $kreisnetz } init --network DATEI
     ein neues Netz gründen: { $kreisnetz } init --found
 hint-missing_input-question = geben Sie für eine Frage --title und --task an
-hint-missing_input-recall_unmatched = falls Sie eine nicht mehr aufgeführte Version meinen, ergänzen Sie --allow-unknown
-hint-missing_input-recall_versions = zählen Sie sie mit --versions auf, etwa "=r11,=r12"
+hint-missing_input-recall_versions = geben Sie { $ref }@VERSION, --before VERSION oder --all an; eine Übersicht zeigt: { $kreisnetz } zeige { $ref } --versions
+    .form = Kreuzen Sie mindestens eine an.
 hint-missing_input-sheet = die Datei des Wiederherstellungsblatts mit --sheet DATEI angeben oder den Befehl im Terminal ausführen
 
 hint-missing_input-spreadsheet = um alles zu teilen, nennen Sie die Art: --type Datensatz, Vorlage oder Software
@@ -237,8 +237,11 @@ hint-not_found-task_words = versuchen Sie ein anderes Stichwort, oder wählen Si
 hint-not_found-topic = kreisnetz hilfe
 hint-not_found-undo = Was aus rechtlichen Gründen oder wegen personenbezogener Daten zurückgezogen wurde, bleibt zurückgezogen
 hint-not_found-undo_recall = wie Sie Entwarnung geben oder erneut zurückrufen, erklärt: kreisnetz hilfe rückruf
+hint-not_found-unlisted = Eine zurückgezogene Version lässt sich nur über ihre Kennung angeben; zuletzt zurückgezogen: { $last }
 hint-not_found-unpublished = zuerst veröffentlichen: { $kreisnetz } publish
 hint-not_found-unresolved = den Namen prüfen oder die öffentliche IP-Adresse angeben
+hint-not_found-version = eine Übersicht zeigt: { $kreisnetz } zeige { $ref } --versions
+    .form = Die Seite des Eintrags führt die Versionen auf.
 hint-not_found-vouch = Ihre Bürgschaften: { $kreisnetz } vouch
 hint-not_found-words = danach suchen: { $kreisnetz } suche { $words }
 
@@ -390,7 +393,6 @@ hint-usage-name_alike = wählen Sie einen Namen mit Rechtsform: Zweckverband …
 hint-usage-name_invalid = 3 bis 100 Zeichen in lateinischer Schrift, in einer Zeile
 hint-usage-nearest = meinten Sie „{ $nearest }“?
 hint-usage-new_kind = verwenden Sie { $kreisnetz } bearbeiten county, { $kreisnetz } bearbeiten node, { $kreisnetz } bürgen oder { $kreisnetz } rückruf
-hint-usage-older = trotzdem zu ihr wechseln: --allow-older
 hint-usage-other_county =
     um eine Lösung zu übernehmen, laden Sie ihre Dateien: { $kreisnetz } herunterladen { $old }/NAME
     veröffentlichen Sie sie als eigenen Eintrag: { $kreisnetz } neu Lösung
@@ -398,6 +400,7 @@ hint-usage-other_county =
     alle Nachnutzer erhalten dann eine Nachricht mit dem Befehl zum Umstellen
 hint-usage-page_url = die Seite eines Eintrags endet auf /entries/KREIS/NAME; die Kataloge einer öffentlichen Seite lesen: { $kreisnetz } verbinden ADRESSE
 hint-usage-read_only = Änderungen erfolgen über die Kommandozeile: kreisnetz hilfe
+hint-usage-recover_limit = Lassen Sie Einträge mit --drop weg. Mit --offline bleibt unberücksichtigt, was ein Dieb an andere Knoten geschickt hat
 hint-usage-row = suchen Sie erneut (die Nummern gelten zehn Minuten), oder nennen Sie den Eintrag als kreis/name
 hint-usage-sheet_in_home = einen anderen Speicherort angeben, etwa einen USB-Stick
 hint-usage-sync_dry_run = er ruft nur Daten ab; den bisherigen Stand zeigt: { $kreisnetz } status

@@ -64,8 +64,9 @@ change-added = { $label } ergänzt: { $value }
 change-files = Die Dateien haben sich geändert.
 change-item-file = Datei
 change-item-node = Knoten
-change-removed = { $label } entfernt: { $value }
+change-pictures = Die Bilder wurden geändert
 
+change-removed = { $label } entfernt: { $value }
 choice-number = Auswahl [1]:
 command-line = { $command }
 # Localised name of a suggested command.
@@ -465,10 +466,9 @@ report-settings = Geänderte Einstellungen
 
 resolve-gone = { $ref }: { $version } ist als entfernt vermerkt
 resolve-kept = { $ref }: { $version } bleibt im Einsatz; bei einem weiteren Rückruf werden Sie erneut gewarnt
-resolve-nothing = Es ist keine Warnung offen. Um eine Version ohne Warnung auszutragen, geben Sie EINTRAG@VERSION an.
+resolve-nothing = Es wurde keine Warnung beendet. Der Name eines Kreises steht nur für Warnungen wegen einer Sperre; nennen Sie sonst den Eintrag oder eine Version als EINTRAG@VERSION.
 resolve-open = { $ref }: Für { $version } ist die Warnung noch offen
 resolve-recorded = Bei künftigen Rückrufen werden Sie gewarnt: { $ref }, { $version }.
-resolve-stated = Ihre veröffentlichte Nachnutzung nennt noch { $version }. Berichtigen: { $kreisnetz } nachnutzen { $ref } --update
 resolve-would = Erledigt würde { $ref }, { $version }.
 row-answer = { $files ->
         [0] Antwort
@@ -552,9 +552,8 @@ update-added = neu
 update-changed = geändert
 update-files = Dateien: { $added } neu, { $changed } geändert, { $removed } entfernt.
 update-files-unknown = Die Dateien lassen sich nicht vergleichen, weil eine der beiden Listen nicht erreichbar ist.
-update-gap = Die Liste reicht nicht bis zu Ihrer Version zurück; dazwischen kann es weitere geben.
-update-release = Version { $version }, laut Herausgeber:
-update-release-bare = Version { $version }: ohne Hinweise.
+update-release = { $version } laut Herausgeber:
+update-release-bare = Zu { $version } gibt es keine Hinweise.
 update-removed = entfernt
 use-ended =
     { $count ->

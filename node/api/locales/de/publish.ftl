@@ -38,6 +38,7 @@ publish-nothing = Nichts zu veröffentlichen; der Katalog von { $name } bleibt a
 publish-nothing-ever = Nichts zu veröffentlichen; der Katalog von { $name } hat noch keine Einträge.
 publish-older-go-on = Die neuere Version ersetzen? [j/N]
 publish-profile-contact = Öffentlicher Kontakt (aus Ihrem Profil): { $contact }
+publish-reason = Grund: { $reason }
 publish-secrets = Diese Dateien enthalten möglicherweise Kennwörter, Schlüssel oder Zugangstoken:
 publish-secrets-go-on = Haben Sie jede geprüft, und dürfen alle öffentlich werden? [j/N]
 publish-shared = Für jede dieser Lösungen gilt:

@@ -1,11 +1,14 @@
-recall-all-versions = alle Versionen
 recall-blocked = { $entry } oder der Herausgeber wurde gesperrt.
 recall-check = Bitte prüfen Sie, ob Sie selbst oder ein mitgenutzter Dienst betroffen sind.
 recall-cleared = Entwarnung vom { $day } zum Rückruf von { $entry } ({ $versions }): { $text }
 recall-confirm = Bitte lassen Sie sich die Entwarnung vom Herausgeber bestätigen; sie könnte auch von Unbefugten stammen.
+recall-dated = Fassung vom { $day }
+recall-disowned = { $name } verwendet neue Schlüssel und führt diese Fassung von { $entry } nicht mehr auf. Bitte fragen Sie nach, ob sie wirklich von dort stammt.
 recall-erased = Der Herausgeber hat { $entry } aus Rechts- oder Datenschutzgründen zurückgezogen.
 recall-go-on = Alle Mitglieder können das lesen; wer den Eintrag nachnutzt, wird benachrichtigt. Signieren? [j/N]
 recall-marked = { $name } (zurückgerufen)
+recall-no-release = ohne Angabe einer Version
+recall-numbered = { $name }, Nr. { $number }
 recall-of-base = Dieser Eintrag unseres Kreises baut auf { $entry } auf.
 recall-other = Der Rückruf nennt keine der bei Ihnen vermerkten Versionen. Bitte prüfen Sie, ob Sie weitere einsetzen.
 recall-reversed = Das gilt inzwischen nicht mehr; bitte erfragen Sie den Grund.
@@ -16,12 +19,17 @@ recall-row-saved = { $count ->
 recall-row-unaffected = { $version } ist nicht betroffen
 recall-row-used = Sie nutzen diese Version
 recall-steps =
-    1. Korrektur abrufen, falls vorhanden: { $kreisnetz } herunterladen { $ref }
+    1. Angebotene Version abrufen: { $kreisnetz } herunterladen { $ref }
     2. Diese einspielen und die betroffene Version entfernen.
     3. Warnung beenden: { $kreisnetz } erledigen { $ref } --gone
     Soll die betroffene Version im Einsatz bleiben, geben Sie stattdessen --keep an.
+recall-steps-no-fix =
+    Sobald die betroffene Version entfernt ist: { $kreisnetz } erledigen { $ref } --gone
+    Soll sie im Einsatz bleiben, geben Sie stattdessen --keep an.
 recall-text = RÜCKRUF: { $name } hat { $entry } ({ $versions }) am { $day } zurückgerufen. { $reason }
 recall-unknown-version = eine nicht näher bekannte Version
+recall-unlisted = { $name } führt eine bei Ihnen gespeicherte Fassung von { $entry } nicht mehr auf. Bitte erfragen Sie den Grund.
+recall-unlisted-version = eine zurückgezogene Fassung
 recall-unresolved = Bei Ihnen betroffen: { $versions }.
 recall-vanished = { $entry } wurde ZURÜCKGERUFEN. Der Rückruf ist inzwischen zurückgezogen oder hier nicht einsehbar; eine Entwarnung ist das nicht.
 recall-versions =
@@ -29,4 +37,3 @@ recall-versions =
         [one] Version { $versions }
        *[other] Versionen { $versions }
     }
-recall-which = Der Eintrag führt möglicherweise nicht mehr alle früheren Versionen auf. Welche sind betroffen (etwa =r11,=r12)?

@@ -2,7 +2,6 @@
 
 edit-add = Add: { $value }
 edit-add-entry = Name another entry
-edit-affected = Affected
 edit-after = After
 edit-again = Edit it again? [Y/n]
 edit-answer-we-use = We use { $names }.
@@ -51,7 +50,7 @@ edit-done-published = The change has been published.
 edit-done-recalled = The recall has been published. All counties that reported using the solution are warned automatically.
 edit-done-released = The new version has been published. The counties that use it are notified.
 edit-done-reported = The report has been published.
-edit-done-withdrawn = The entry has been withdrawn.
+edit-done-withdrawn = The withdrawal has been published.
 
 edit-expiry = An unpublished proposal is deleted { $value } days after it was last saved.
 edit-failed = A technical error occurred. Please tell the IT department.
@@ -75,8 +74,8 @@ edit-hint-description = Please name no persons.
 edit-hint-files = For example the manual as a PDF and screenshots (PNG or JPEG). All files become public.
 edit-hint-licence = The licence can be added later. Until then, others have to ask us.
 edit-hint-recall-reason = What is the problem, and what should the counties do? Up to 500 characters.
-edit-hint-recall-versions = For example: 2.0, 2.1. If left empty, the recall applies to all versions so far.
-edit-hint-release-version = For example 2.0 or 2026. If you have never given a number, you can leave this empty: the editions are then numbered automatically.
+edit-hint-recall-versions = The latest version that is not recalled stays available.
+edit-hint-release-version = For example 2.0 or 2026. Without a number, the date is shown.
 edit-hint-report-participants = Leave it out if there were fewer than five.
 edit-hint-report-summary = One or two sentences. They are quoted beside the solution.
 edit-hint-request-deadline = After this day, the entry no longer appears in search results.
@@ -86,6 +85,7 @@ edit-hint-searchable = Unless you choose “No”, others also find the document
 edit-hint-stage = Interest, or a use that has ended, helps other counties too.
 edit-hint-summary = One sentence of up to 150 characters. It appears in search results.
 edit-hint-tasks = Choose from the list, or type a keyword.
+edit-hint-withdraw-versions = If you choose none, the whole entry is withdrawn.
 
 edit-hits = Please choose a hit:
 edit-home = Back to the overview
@@ -94,8 +94,8 @@ edit-intro-all-clear = This lifts the recall. The counties that were warned are 
 edit-intro-asset = Begin with the file. Title, type and task are then suggested.
 edit-intro-close = The question then no longer appears among the open ones. It stays readable with its answers.
 edit-intro-recall = All counties that use the solution are warned. The entry stays visible with the warning.
-edit-intro-release = The counties that reuse it get a message. The new file replaces the main file; attachments stay.
-edit-intro-reuse = The report is public. You then hear of new editions and recalls.
+edit-intro-release = The counties that use it are notified. The new file takes the place of the main file, and attachments are kept. The earlier version stays available until you withdraw it.
+edit-intro-reuse = The report is public. You then hear of new versions and recalls.
 edit-intro-use = The report is public. Stating interest commits us to nothing.
 edit-intro-withdraw = The entry disappears from the search of all counties. If something is merely no longer offered or used, change the entry instead, so that the experience is kept.
 
@@ -225,8 +225,8 @@ edit-owner = Administrator
 
 edit-pointer-all_clear = A recall of this solution is already in force.
 edit-pointer-all_clear-link = Give the all-clear
-edit-pointer-edition = Is it a new edition of something that you have shared?
-edit-pointer-edition-link = Choose the entry to replace
+edit-pointer-earlier_entry = Is it a new version of something that you have shared?
+edit-pointer-earlier_entry-link = Choose the entry to replace
 edit-pointer-open = A proposal for this is already open.
 edit-pointer-open-link = View the proposal
 edit-pointer-recall = Does the solution have a serious defect?

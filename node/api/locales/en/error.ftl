@@ -164,8 +164,7 @@ error-missing_input-like = this data folder belongs to no county, so "others" ne
 error-missing_input-neighbours = this data folder belongs to no county, so "neighbours" needs one
 error-missing_input-network = this machine is not connected to a network yet
 
-error-missing_input-recall_unmatched = none of the known releases has one of these versions; please check the spelling
-error-missing_input-recall_versions = the entry may have had more releases than it lists; please name all affected versions
+error-missing_input-recall_versions = please say which versions are affected
 error-missing_input-spreadsheet = every row and every sheet of { $names } would become public, also hidden ones
 error-moved = the county has moved to another machine; this one signs nothing
 
@@ -191,6 +190,7 @@ error-not_admitted = the publisher is not admitted
 error-not_admitted-publisher = { $publisher } is not admitted
 
 error-not_found = nothing was found by this name
+error-not_found-adopted_files = { $ref } has no files, or this machine has no record of those that you use; leave out --to, or add --update
 error-not_found-adopted_version = the version of { $ref } that was adopted was never held by this node
 error-not_found-adoption = this county does not use { $ref }
 error-not_found-bare = your catalog has no entry "{ $typed }"; entries of other counties are written county/name
@@ -271,7 +271,7 @@ error-recalled = the entry was recalled by its publisher
 error-recalled-proposal = The publisher has recalled this solution. Please read the recall, and confirm in the form that you use it nevertheless.
 
 error-recalled-ref = this version of { $ref } was recalled by its publisher
-error-recalled-unresolved = these files of { $ref } were recalled, erased or blocked earlier, and the warning is still open here
+error-recalled-unresolved = these files of { $ref } were recalled, withdrawn or blocked earlier, and the warning is still open here
 error-seq_exhausted = the catalog has reached the highest possible number; the signing key was stolen and can sign nothing more
 
 error-signature_invalid = a signature is not its publisher's
@@ -390,8 +390,6 @@ error-usage-new_kind = this kind of entry is not written with new
 error-usage-no_value = { $flag } needs a value
 error-usage-not_adoptable = { $ref } is of the kind { TERM($kind, of: "kind") }, which cannot be adopted
 error-usage-not_editable = This entry cannot be edited in this way.
-error-usage-offered = files are offered for version { $offered } only, not for { $version }; add --update to adopt that version
-error-usage-older = the version on offer, { $offered }, is older than your { $version }
 error-usage-other_county = --from is only for an earlier identity of your county, and { $name } is not one
     .form = { $name } is not an earlier identity of your county.
 error-usage-own_entry = { $ref } is your own; you can only adopt entries of others
@@ -404,13 +402,14 @@ error-usage-query_value = "{ $value }" is not a valid value for { $field }
 error-usage-query_words = the query has { $number } words; the limit is { $limit }
 error-usage-read_only = only GET and HEAD are allowed here
 error-usage-reason = { $reason }
+error-usage-recall_all = give either single versions or --all
+    .form = Choose either single versions or all.
+error-usage-recall_entries = a recall concerns one entry; write each of its versions as SLUG@VERSION
 error-usage-recall_kind = { $ref } cannot be adopted, so it cannot be recalled; withdraw it: { $kreisnetz } withdraw SLUG
     .form = { $ref } cannot be adopted, so it cannot be recalled; withdraw it.
-error-usage-recall_notation = "{ $value }" could be misread. Write =1.0 for exactly one version, 2.1 for all of 2.1.x, or a range such as <2.2 or >=2.0,<2.2. List dates one by one
 error-usage-recall_text = give either the reason (--reason TEXT) or the all-clear (--all-clear TEXT)
     .form = Give either the reason or the all-clear.
-error-usage-recall_versions = { $ref } has no versions; leave out --versions
-    .form = { $ref } has no versions.
+error-usage-recall_versions = { $ref } lists no releases and is recalled as a whole; leave out the version
 error-usage-reference = "{ $ref }" does not name an entry; write county/name in lower case
 error-usage-repeated = { $flag } was given twice
 error-usage-resolution = say whether you have removed the affected version (--gone) or go on using it (--keep)
@@ -438,4 +437,5 @@ error-withdrawn-copy = { $ref } was withdrawn by its publisher for legal or data
 error-withdrawn-proposal = The entry has been withdrawn and can no longer be changed. You can create a new one.
 error-withdrawn-reason = { $ref } was withdrawn by its publisher: { TERM($reason, of: "withdraw-reason") }
 error-withdrawn-recall = { $ref } was recalled by its publisher: { $text }
+error-withdrawn-release = the publisher no longer lists this version of { $ref }
 error-withdrawn-unblocked = { $ref } was blocked by the trustees. The block has ended, but the entry has not arrived here again

@@ -71,9 +71,7 @@ help-command-adopt =
       --covers T           what the amounts cover
       --effort-days N      effort in person-days
       -o, --to DIR         save the files in this new or empty folder
-      --update             record the current version as the one in use
-      --allow-older        with --update, even if that version is older
-      --publish-version[=no]  publish the version, which is otherwise private
+      --update             record the version on offer as the one in use
       --despite-recall     adopt even though the publisher recalled it
       --no-files           do not download the files
 help-command-adoptions =
@@ -171,6 +169,7 @@ help-command-download =
 
     Publishes nothing and needs no identity. Each version gets a folder of its own,
     completely or not at all. Run it again to resume an interrupted download.
+    REF@VERSION or REF@ID saves another release than the one on offer.
 
       -o, --to DIR         a new or empty folder (default: SLUG-VERSION)
       --despite-recall     save the files even though they are recalled
@@ -296,7 +295,7 @@ help-command-publish =
       --searchable=no      do not publish the words of a document for the search
       --replace SLUG       the entry that this is a new version of
       --allow-secret PATH  publish this file or folder despite suspected secrets
-      --allow-older        publish a version that is older than the current one
+      --allow-older        publish a version that is lower, or already in use
       --starter            also publish the built-in list of 264 solutions
       --wait N             wait until N other nodes have the new catalog
       --from COUNTY        take the entries of your county's previous identity;
@@ -304,18 +303,15 @@ help-command-publish =
 
     If no node runs, the command itself hands the change and its files over.
 help-command-recall =
-    kreisnetz recall SLUG: warn against versions of one of your entries
-
-    Every adopter gets the recall. The entry stays, so that you can publish a fixed
-    version. Name the affected versions: otherwise every user is publicly known to
-    be affected.
-
+    kreisnetz recall SLUG@VERSION…: warn against releases of one of your entries
+    Adopters, and all who have saved such a release, are warned. The last release
+    that is not recalled is then on offer. An entry without releases is recalled
+    as a whole. To see the releases: { $kreisnetz } show SLUG --versions
       --reason TEXT        what is wrong, and what to do
-      --versions LIST      "=2.1" (only 2.1), 2.1 (every 2.1.x) or ">=2.0,<2.2";
-                           default: all so far
-      --allow-unknown      accept versions that match no known release
-      --all-clear TEXT     lift the entry's recalls; with --versions, only those
-                           that name these versions
+      --before VERSION     the releases that were published before this one
+      --all                all releases so far
+      --all-clear TEXT     lift the entry's recalls; with versions, only those
+                           that name no other release
 help-command-recover =
     kreisnetz recover: revoke your keys and publish your catalog under new ones
 
@@ -326,18 +322,19 @@ help-command-recover =
       --from FILE          a backup or bundle; the newest copy is published,
                            but after a theft this one
       --drop SLUG          omit this entry; 'spam-*' matches a prefix
-      --keep SLUG          keep this change from a newer catalog; '*' keeps all
+      --keep SLUG          keep this change from a newer catalog; '*' keeps all;
+                           SLUG@VERSION keeps or drops one release
       --network FILE       charter, if the one on the sheet is missing or outdated
       --offline            do not contact other nodes
-      --stolen             the key was stolen: recall the files of the thief
+      --stolen             the key was stolen: trust no newer catalog
 help-command-resolve =
     kreisnetz resolve REF: end the warning about a version that you have
 
-    If a version that you have saved or use is recalled, erased or blocked, the
-    warning stays until you end it, even after an all-clear. Download a corrected
-    version, install it, and then run this command. It publishes nothing.
+    If a version that you have saved or use is recalled, withdrawn or blocked, the
+    warning stays until you end it, even after an all-clear. Remove or replace
+    that version, and then run this command. It publishes nothing.
 
-    REF is an entry or a county, and stands for all its versions with a warning.
+    An entry stands for all its warnings, and a county for those about blocks.
     REF@VERSION is one version, with or without a warning.
 
       --gone               you have removed the version everywhere
@@ -445,6 +442,8 @@ help-command-withdraw =
     A note with the reason stays public. You can later change the reason to legal
     or personal-data. Give the exact slug for that: patterns and --all skip what is
     already withdrawn. To warn the users of a faulty entry, use { $kreisnetz } recall.
+    SLUG@VERSION withdraws one release. Whoever has saved a withdrawn release is
+    warned. An entry takes its releases along, unless the reason is replaced.
 
       --reason CODE        mistake, replaced, legal or personal-data
       --all                everything but your profile, node, vouches and recalls
@@ -521,7 +520,7 @@ help-examples-publish =
     { $kreisnetz } publish konzept.pdf
     { $kreisnetz } publish . --dry-run
 help-examples-recall =
-    { $kreisnetz } recall heidehelfer --versions 2.1.0 --reason "Login is unsafe"
+    { $kreisnetz } recall heidehelfer@2.1.0 --reason "Login is unsafe"
     { $kreisnetz } recall heidehelfer --all-clear "False alarm, the login is safe"
 help-examples-recover =
     { $kreisnetz } recover --sheet sheet.txt --dry-run
@@ -790,6 +789,8 @@ help-topic-recovery =
     not sign. On a new machine, add --from with a backup from before the theft, or
     omit the thief's entries with --drop.
 
+    You are asked about each release and recall that differs. Without an answer,
+    a release must be in both catalogs, and recalls and erasures stay.
     Review the list that recover shows: it may contain entries of the thief.
 
     If the sheet is lost or stolen, run { $kreisnetz } init INVITATION --new-identity in

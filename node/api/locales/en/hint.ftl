@@ -158,8 +158,8 @@ hint-missing_input-network =
     with a charter file instead: { $kreisnetz } init --network FILE
     to found a new network: { $kreisnetz } init --found
 hint-missing_input-question = for a question, give --title and --task
-hint-missing_input-recall_unmatched = if you mean a release that is no longer listed, add --allow-unknown
-hint-missing_input-recall_versions = list them with --versions, such as "=r11,=r12"
+hint-missing_input-recall_versions = give { $ref }@VERSION, --before VERSION or --all; for a list: { $kreisnetz } show { $ref } --versions
+    .form = Tick at least one.
 hint-missing_input-sheet = name the file of the recovery sheet with --sheet FILE, or run the command in a terminal
 
 hint-missing_input-spreadsheet = to share it all, say what it is: --type dataset, template or software
@@ -237,8 +237,11 @@ hint-not_found-task_words = try another keyword, or choose "Other"
 hint-not_found-topic = kreisnetz help
 hint-not_found-undo = a withdrawal for legal reasons or for personal data is final
 hint-not_found-undo_recall = to give the all-clear, or to recall again, see: kreisnetz help recall
+hint-not_found-unlisted = a withdrawn release is named only by its ID; the last one that you withdrew is { $last }
 hint-not_found-unpublished = backups begin after the first: { $kreisnetz } publish
 hint-not_found-unresolved = check the name, or give the public IP address
+hint-not_found-version = for a list: { $kreisnetz } show { $ref } --versions
+    .form = The entry's page lists the versions.
 hint-not_found-vouch = your vouches: { $kreisnetz } vouch
 hint-not_found-words = to search for it: { $kreisnetz } search { $words }
 
@@ -390,7 +393,6 @@ hint-usage-name_alike = choose a name that includes your legal form: Zweckverban
 hint-usage-name_invalid = use 3 to 100 characters in Latin script, on one line
 hint-usage-nearest = did you mean "{ $nearest }"?
 hint-usage-new_kind = use { $kreisnetz } edit county, { $kreisnetz } edit node, { $kreisnetz } vouch or { $kreisnetz } recall
-hint-usage-older = to change to it all the same: --allow-older
 hint-usage-other_county =
     to take over a solution, get its files: { $kreisnetz } download { $old }/SLUG
     publish it as your own entry: { $kreisnetz } new asset
@@ -398,6 +400,7 @@ hint-usage-other_county =
     all its users get a message with the command that follows it
 hint-usage-page_url = the page of an entry ends in /entries/COUNTY/NAME; to read the catalogs of a public page: { $kreisnetz } connect URL
 hint-usage-read_only = changes are made with the command line: kreisnetz help
+hint-usage-recover_limit = leave entries out with --drop; to ignore what a thief has sent to other nodes, give --offline
 hint-usage-row = search again (numbers are valid for ten minutes), or name the entry as county/name
 hint-usage-sheet_in_home = name a file elsewhere, such as on a USB stick
 hint-usage-sync_dry_run = it only fetches data; to see how old yours is: { $kreisnetz } status

@@ -64,8 +64,9 @@ change-added = { $label } added: { $value }
 change-files = The files have changed.
 change-item-file = File
 change-item-node = Node
-change-removed = { $label } removed: { $value }
+change-pictures = the pictures have changed
 
+change-removed = { $label } removed: { $value }
 choice-number = Your choice [1]:
 command-line = { $command }
 # Localised name of a suggested command.
@@ -444,10 +445,9 @@ report-settings = Changed settings
 
 resolve-gone = { $ref }: { $version } is recorded as removed
 resolve-kept = { $ref }: { $version } stays in use; a further recall warns you again
-resolve-nothing = There is no open warning. To remove a version without one from the record, give REF@VERSION.
+resolve-nothing = No warning was ended. A county's name stands only for warnings about blocks; otherwise name the entry, or one version as REF@VERSION.
 resolve-open = { $ref }: the warning about { $version } is still open
 resolve-recorded = You will be warned of later recalls of { $ref }, { $version }.
-resolve-stated = Your published adoption still names { $version }. To correct it: { $kreisnetz } adopt { $ref } --update
 resolve-would = Would resolve { $ref }, { $version }.
 row-answer = { $files ->
         [0] answer
@@ -528,9 +528,8 @@ update-added = added
 update-changed = changed
 update-files = Files: { $added } added, { $changed } changed, { $removed } removed.
 update-files-unknown = The files cannot be compared, because nobody reachable has both lists.
-update-gap = The entry's list does not reach back to your version, so there may be further releases.
-update-release = Version { $version }, as its publisher describes it:
-update-release-bare = Version { $version } has no notes.
+update-release = { $version }, as its publisher describes it:
+update-release-bare = { $version } has no notes.
 update-removed = removed
 use-ended =
     { $count ->

@@ -38,6 +38,7 @@ publish-nothing = Nothing to publish; the catalog of { $name } stays at revision
 publish-nothing-ever = Nothing to publish; the catalog of { $name } has no entries yet.
 publish-older-go-on = Replace the newer version? [y/N]
 publish-profile-contact = Public contact (from your profile): { $contact }
+publish-reason = Reason: { $reason }
 publish-secrets = These files look as if they hold passwords, keys or access tokens:
 publish-secrets-go-on = Have you checked each one, and may all of them become public? [y/N]
 publish-shared = For each of these assets:

@@ -1,11 +1,14 @@
-recall-all-versions = all versions
 recall-blocked = { $entry } or its publisher was blocked.
 recall-check = Please check whether you, or a service that you use, are affected.
 recall-cleared = All-clear of { $day } for the recall of { $entry } ({ $versions }): { $text }
 recall-confirm = Please have the publisher confirm this, because an all-clear can also be signed with a stolen key.
+recall-dated = version of { $day }
+recall-disowned = { $name } has new keys and no longer lists this release of { $entry }; ask whether it was theirs.
 recall-erased = Its publisher withdrew { $entry } for legal or data protection reasons.
 recall-go-on = All members can read this, and every adopter is notified. Sign? [y/N]
 recall-marked = { $name } (recalled)
+recall-no-release = no particular version named
+recall-numbered = { $name }, no. { $number }
 recall-of-base = This entry of ours builds on { $entry }.
 recall-other = It names no version that is recorded here. Please check that you use no other one.
 recall-reversed = That no longer applies; please find out why.
@@ -16,12 +19,17 @@ recall-row-saved = { $count ->
 recall-row-unaffected = { $version } is not affected
 recall-row-used = You use this version
 recall-steps =
-    1. Get the fix, if available: { $kreisnetz } download { $ref }
+    1. Get the version on offer: { $kreisnetz } download { $ref }
     2. Install it and remove the affected version.
     3. End the warning: { $kreisnetz } resolve { $ref } --gone
     If you decide to go on using the affected version, give --keep instead.
+recall-steps-no-fix =
+    Once you have removed the affected version: { $kreisnetz } resolve { $ref } --gone
+    If you decide to go on using it, give --keep instead.
 recall-text = RECALL of { $entry } ({ $versions }) by { $name } on { $day }: { $reason }
 recall-unknown-version = an unknown version
+recall-unlisted = { $name } no longer lists a release of { $entry } that you have saved; ask why.
+recall-unlisted-version = a withdrawn version
 recall-unresolved = Affected here: { $versions }.
 recall-vanished = { $entry } was RECALLED. The recall has since been withdrawn or cannot be shown here, which is no all-clear.
 recall-versions =
@@ -29,4 +37,3 @@ recall-versions =
         [one] version { $versions }
        *[other] versions { $versions }
     }
-recall-which = The entry may have had more releases than it lists. Which versions are affected (such as =r11,=r12)?

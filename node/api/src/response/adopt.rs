@@ -16,17 +16,13 @@ pub struct AdoptData {
     pub reference: EntryName,
     /// Name of the product, if the adoption names one instead of an entry.
     pub product: Option<UntrustedText>,
-    /// The version in use, if known.
-    pub version: Option<UntrustedText>,
-    /// Whether the adoption publicly states which version is in use.
-    #[serde(default)]
-    pub version_public: bool,
-
-    /// The publisher's current version, if it differs from the one in use.
-    pub offered: Option<UntrustedText>,
-    /// SHA-256 of the adopted entry; empty if it is not known.
-    pub digest: String,
-
+    /// The release in use. It is not published.
+    #[serde(flatten)]
+    pub release: crate::ReleaseLabel,
+    /// The release on offer, if it is another one.
+    pub offered: Option<crate::ReleaseLabel>,
+    /// SHA-256 of the list of the adopted files, if they are known.
+    pub manifest: Option<String>,
     pub stage: Stage,
     /// Whether the adopted entry is a document. Its stage `operation` then means "reused".
     #[serde(default)]
@@ -61,11 +57,16 @@ pub struct AdoptData {
 }
 
 impl AdoptData {
+    /// Whether files must be fetched before the planned `adoption` is signed.
+    pub const fn needs_files(&self, adoption: &crate::AdoptRequest) -> bool {
+        !adoption.no_files && self.total_bytes > 0
+    }
+
     /// Returns the request for the files of the version that `adoption` has planned.
     pub fn fetch_request(&self, adoption: &crate::AdoptRequest) -> crate::FetchRequest {
         crate::FetchRequest {
             reference: self.reference.to_string(),
-            entry: Some(self.digest.clone()),
+            manifest: self.manifest.clone(),
             despite_recall: adoption.despite_recall,
             path: None,
             dry_run: adoption.dry_run,

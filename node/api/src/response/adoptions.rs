@@ -6,8 +6,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
-use crate::Costs;
-use crate::{Day, InboxItem, Moment, Publisher, UntrustedText};
+use crate::{Costs, Day, InboxItem, Moment, Publisher, UntrustedText};
 
 /// The entries that this county has adopted.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
@@ -43,8 +42,7 @@ pub struct AdoptionItem {
     pub stage: Stage,
     /// Day on which this stage began.
     pub since: Option<Day>,
-    /// The version that this county uses, if known. Other counties see it only if this county
-    /// published it.
+    /// The version that this county uses, if known. Other counties do not see it.
     pub version: Option<UntrustedText>,
     /// The publisher's current version.
     pub latest_version: Option<UntrustedText>,

@@ -108,20 +108,12 @@ fn compare_lists(field: &str, before: &[Value], after: &[Value], changes: &mut V
 /// What lies between the adopted release of an asset and the current one.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Update {
-    /// SHA-256 of the adopted entry, if its files differ from the current ones.
+    /// SHA-256 of the list of the adopted files, if they differ from those on offer.
     pub earlier_files: Option<String>,
     /// The later releases, newest first.
-    pub releases: Vec<Release>,
-    /// Whether further releases may lie between, which the entry does not list.
-    pub has_gap: bool,
+    pub releases: Vec<crate::ReleaseInfo>,
     /// The files that differ. Only the command line fetches both lists and fills this in.
     pub files: Option<Vec<FileChange>>,
-}
-
-#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
-pub struct Release {
-    pub version: UntrustedText,
-    pub notes: Option<UntrustedText>,
 }
 
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::Document;
 use crate::failure::{Cause, ErrorCode, Failure};
 use crate::i18n::{Message, Value, msg};
-use crate::{File, Publisher, UntrustedText};
+use crate::{File, Publisher};
 
 /// Result of fetching an asset's files.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
@@ -15,14 +15,12 @@ pub struct FetchData {
     /// `county/slug` of the asset.
     #[serde(rename = "ref")]
     pub reference: EntryName,
-    /// The publisher's version string for the entry.
-    pub version: Option<UntrustedText>,
+    #[serde(flatten)]
+    pub release: crate::ReleaseLabel,
     /// Whether the files are available only because of `despite_recall`.
     #[serde(default)]
     pub recalled: bool,
     pub origin: FileOrigin,
-    /// SHA-256 of the entry, if a revision other than the current one was requested.
-    pub entry: Option<String>,
     /// SHA-256 of the list of files; `null` for an entry without files.
     pub manifest: Option<String>,
     pub dry_run: bool,

@@ -189,8 +189,11 @@ events! {
         /// The last day on which the publisher signed before its silence.
         last_day: Day,
     },
-    /// The files of an adopted entry changed, but its version did not.
-    "files_changed" => FilesChanged,
+    /// The publisher no longer lists a release that this home has saved.
+    "unlisted" => Unlisted {
+        /// Whether the publisher has changed its keys since it listed the release.
+        has_new_keys: bool,
+    },
     /// A local entry is invalid, so no node indexes it.
     "refused" => Refused {
         problems: Vec<Problem>,
@@ -248,10 +251,13 @@ events! {
     "all_clear" => AllClear {
         recall: RecallInfo,
     },
-    /// An adopted entry has a new version.
+    /// An adopted entry offers another release than the one in use.
     "new_version" => NewVersion {
         /// The version that is on offer now.
         version_after: Option<UntrustedText>,
+        /// Whether it was published before the one in use, which is recalled or withdrawn.
+        #[serde(default)]
+        is_earlier: bool,
         #[serde(default, skip_serializing_if = "Option::is_none")]
         release_notes: Option<UntrustedText>,
     },

@@ -72,8 +72,11 @@ pub struct Change {
     pub adopts_document: bool,
     /// Combined size of the entry and its files.
     pub bytes: u64,
-    /// SHA-256 of the new entry; `null` for a withdrawal.
+    /// SHA-256 of the new entry, for an asset together with its newest release; `null` for a withdrawal.
     pub digest: Option<String>,
+    /// The reason code of a withdrawal.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
     /// Every value that is added, changed or removed.
     pub fields: Vec<crate::Difference>,
     /// The licence of the new entry, even if it is unchanged.

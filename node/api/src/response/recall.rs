@@ -1,10 +1,85 @@
-//! Recalls, as shown with an entry and in the inbox, and the warnings that they raise.
+//! Releases, their recalls, and the warnings about them.
 
 use kreisnetz_entries::reference::EntryName;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::i18n::{Label, Message, msg};
 use crate::{Day, UntrustedText};
+
+/// How a release is named. The default stands for an unknown one.
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default)]
+pub struct ReleaseLabel {
+    /// 16 hex digits; `null` for an entry without releases.
+    pub release_id: Option<String>,
+    pub version: Option<UntrustedText>,
+    pub released: Option<Day>,
+    /// Its place in the order of publication. Omitted unless another release has the same name.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub number: Option<u64>,
+}
+
+impl ReleaseLabel {
+    /// Returns the version, if that tells this release from all others.
+    pub fn unique_version(&self) -> Option<&UntrustedText> {
+        if self.number.is_some() {
+            return None;
+        }
+        self.version.as_ref()
+    }
+
+    /// Returns what selects this release after `@`. It may be foreign text.
+    pub fn pin(&self) -> &str {
+        let version = self.unique_version().map(UntrustedText::as_untrusted);
+        version
+            .or(self.release_id.as_deref())
+            .unwrap_or(UNKNOWN_VERSION)
+    }
+
+    pub const fn is_known(&self) -> bool {
+        self.release_id.is_some() || self.version.is_some()
+    }
+
+    /// Names the release inside a sentence.
+    pub fn name(&self) -> Message {
+        let name = match (&self.version, self.released, &self.release_id) {
+            (Some(version), ..) => msg!("recall-versions", count = 1_usize, versions = version),
+            (None, Some(day), _) => msg!("recall-dated", day),
+            (None, None, Some(_)) => msg!("recall-unlisted-version"),
+            (None, None, None) => msg!("recall-unknown-version"),
+        };
+        match self.number {
+            Some(number) => msg!("recall-numbered", name, number),
+            None => name,
+        }
+    }
+}
+
+/// One line in the list of an asset's releases.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct ReleaseInfo {
+    #[serde(flatten)]
+    pub label: ReleaseLabel,
+    /// In Markdown.
+    pub notes: Option<UntrustedText>,
+    pub state: ReleaseState,
+    /// Whether this county has recorded it as the one in use.
+    pub is_adopted: bool,
+}
+
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Label, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[label(label = "show-version-{}")]
+pub enum ReleaseState {
+    /// The last release without an objection.
+    Offered,
+    Earlier,
+    Recalled,
+    Blocked,
+    /// Its publisher no longer lists it. It is shown because this home has recorded it.
+    Unlisted,
+}
 
 /// A recall: a publisher's warning not to use certain versions of its entry.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
@@ -17,8 +92,9 @@ pub struct RecallInfo {
     /// Name of the publisher that signed the recall.
     pub by: UntrustedText,
     pub day: Day,
-    /// The recalled versions or version ranges. An empty list means all versions.
-    pub versions: Vec<UntrustedText>,
+    /// The releases that it names. It also covers those that are unknown or no longer listed, and so an
+    /// entry without releases as a whole.
+    pub releases: Vec<ReleaseLabel>,
     pub reason: UntrustedText,
     /// The statement that lifted the recall; `null` while the recall is in force.
     pub all_clear: Option<AllClear>,
@@ -34,13 +110,12 @@ pub struct AllClear {
 /// A warning about releases that this home has saved or uses. Only `resolve` ends it.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Unresolved {
-    /// The affected versions; `null` stands for an unknown one.
-    pub versions: Vec<Option<UntrustedText>>,
-    /// Whether the recall, erasure or block that raised the warning is still known to apply.
+    pub releases: Vec<ReleaseLabel>,
+    /// Whether the objection that raised the warning is still known to apply.
     pub is_in_force: bool,
-    /// The version on offer, if it is neither recalled nor the subject of a warning.
+    /// The release on offer, unless it is the subject of a warning.
     #[serde(default)]
-    pub unaffected: Option<UntrustedText>,
+    pub unaffected: Option<ReleaseLabel>,
 }
 
 /// The version by which `resolve` selects an unknown release.
@@ -62,17 +137,15 @@ pub struct HeldRelease {
     /// The entry, as `county/slug`.
     #[serde(rename = "ref")]
     pub reference: EntryName,
-    /// `null` if the version is unknown.
-    pub version: Option<UntrustedText>,
+    #[serde(flatten)]
+    pub label: ReleaseLabel,
     pub has_warning: bool,
 }
 
 impl HeldRelease {
     /// Returns the name by which `resolve` selects this release. It contains foreign text.
     pub fn selector(&self) -> String {
-        let version = self.version.as_ref();
-        let version = version.map_or(UNKNOWN_VERSION, UntrustedText::as_untrusted);
-        format!("{}@{version}", self.reference)
+        format!("{}@{}", self.reference, self.label.pin())
     }
 }
 

@@ -39,7 +39,9 @@ pub struct RecoverData {
     /// Members that lose their membership because of the recovery; `null` if unknown.
     pub lapsing: Option<Vec<crate::Publisher>>,
     /// Recent catalog changes that the recovery reverts.
-    pub ignored: Vec<IgnoredChange>,
+    pub ignored: Vec<RecentChange>,
+    /// Recent changes that nobody has confirmed. They stay, because that is safer for other counties.
+    pub unconfirmed: Vec<RecentChange>,
     /// The node's new libp2p peer id; `null` in a preview.
     pub peer_id: Option<String>,
     /// Commands to run next.
@@ -78,11 +80,13 @@ pub struct RecoveredEntry {
     pub withdrawn: Option<String>,
 }
 
-/// A change that the recovery reverts. To keep the change, pass its slug to `--keep`.
+/// A difference between the trusted catalog and the newest one. `--keep` and `--drop` take its slug.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-pub struct IgnoredChange {
+pub struct RecentChange {
     /// Slug of the changed entry.
     pub slug: String,
+    /// The version and the date of a release, or the reason of a recall.
+    pub detail: Option<UntrustedText>,
     /// How the entry changed in the newest known catalog.
     pub change: LeafChange,
     /// Reason code of a withdrawal.
@@ -97,6 +101,8 @@ pub enum LeafChange {
     Added,
     /// The entry's content differs.
     Changed,
+    /// A recall has got an all-clear.
+    Cleared,
     /// The entry was withdrawn.
     Withdrawn,
     /// The slug is not listed any more.

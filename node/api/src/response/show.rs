@@ -72,8 +72,12 @@ pub struct ShowData {
     /// The releases and files behind `diff`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub update: Option<crate::Update>,
-    /// Versions seen by this node, newest first.
-    pub versions: Vec<VersionInfo>,
+    /// The releases of an asset, newest first.
+    #[serde(default)]
+    pub releases: Vec<crate::ReleaseInfo>,
+    /// The ID of the release that is shown, if the request has named one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pinned: Option<String>,
     /// The signed head of the catalog that contains the entry.
     pub signed: SigningHead,
     /// Why the signature counts.
@@ -81,6 +85,14 @@ pub struct ShowData {
 }
 
 impl ShowData {
+    /// Returns the reference with the release that the request has named, if any.
+    pub fn pinned_reference(&self) -> String {
+        match &self.pinned {
+            Some(id) => format!("{}@{id}", self.entry.reference),
+            None => self.entry.reference.to_string(),
+        }
+    }
+
     pub fn field(&self, name: FieldName) -> Option<&Value> {
         self.body.get(name.as_str())
     }
@@ -238,10 +250,7 @@ pub struct Adopter {
     pub is_document: bool,
     /// Day on which this stage began.
     pub since: Option<Day>,
-    /// The version in use, if the adopter published it.
-    pub version: Option<UntrustedText>,
-    /// Whether the county may be using a recalled version. If its version is unknown, a recall of
-    /// any version counts.
+    /// Whether the entry has an open recall. Which release the county uses is not public.
     pub recalled: bool,
     /// Operating model, such as `it-provider`.
     pub operating_model: Option<String>,
@@ -329,17 +338,6 @@ pub struct DistanceComponents {
     pub density: f64,
     /// Extra distance that applies if the counties are in different federal states.
     pub land: f64,
-}
-
-/// A version of an entry.
-#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
-pub struct VersionInfo {
-    /// The publisher's version string.
-    pub version: Option<UntrustedText>,
-    /// Sequence number of the catalog in which this version appeared.
-    pub seq: u64,
-    /// Time at which this version of the entry was signed.
-    pub at: Option<Moment>,
 }
 
 /// The signed head of the catalog that contains an entry.

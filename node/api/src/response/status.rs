@@ -151,7 +151,7 @@ pub struct Replica {
     pub publishers: u64,
     /// Number of entries, as a list without filters shows them. A product counts once.
     pub entries: u64,
-    /// Number of signed records, including addresses, vouches and each use of a product.
+    /// Number of signed records, including addresses, vouches, releases and each use of a product.
     pub records: u64,
     /// Size of all live entries in bytes.
     pub bytes: u64,
@@ -203,9 +203,7 @@ pub struct KeptFiles {
     pub damaged: u64,
     /// Number of sets that were repaired since startup.
     pub repairs: u64,
-    /// Ids of the adopted sets that are no longer on offer. A backup takes their files.
-    pub irreplaceable: Vec<String>,
-    /// Ids of the adopted sets. A backup lists them, so that a restored node fetches them again.
+    /// Ids of the adopted sets. A backup takes them.
     pub adopted: Vec<String>,
 }
 

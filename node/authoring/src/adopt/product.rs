@@ -8,11 +8,10 @@ use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::Entry;
-use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_replica::LiveEntry;
 use toml::Table;
 
-use super::Selection;
+use super::{Selection, initial_values};
 use crate::editing::Values;
 use crate::planner::Planner;
 
@@ -39,7 +38,7 @@ pub(super) fn select(
     } else {
         return Ok(None);
     };
-    reject_version_flags(request)?;
+    reject_update(request)?;
 
     let mut selection = Selection {
         before,
@@ -55,32 +54,29 @@ pub(super) fn select(
             fields.insert("vendor".into(), vendor.into());
         }
         selection.product = Some(fields);
-        selection.defaults = defaults(&entry, values);
+        selection.defaults = initial_values(snapshot, key);
+        selection.defaults.extend(inherited_tasks(&entry, values));
     }
     Ok(Some(selection))
 }
 
-/// Returns the values that a new use of `mirror` starts with.
-fn defaults(mirror: &Entry, given: &Values) -> Values {
-    let mut defaults = Values::new();
-    defaults.insert("stage".into(), Stage::Interest.value().into());
-    if !given.contains_key("tasks[0]") {
-        for (index, task) in mirror.tasks().enumerate() {
-            defaults.insert(format!("tasks[{index}]"), task.to_owned());
-        }
+/// Returns the tasks of `mirror`, unless the user has `given` some.
+fn inherited_tasks(mirror: &Entry, given: &Values) -> Values {
+    if given.contains_key("tasks[0]") {
+        return Values::new();
     }
-    defaults
+    let tasks = mirror.tasks().enumerate();
+    tasks
+        .map(|(index, task)| (format!("tasks[{index}]"), task.to_owned()))
+        .collect()
 }
 
-/// Rejects the flags that concern a version, which is not tracked for a product.
-fn reject_version_flags(request: &AdoptRequest) -> Result<(), Failure> {
-    let flag = if request.update {
-        "--update"
-    } else if request.publish_version.is_some() {
-        "--publish-version"
-    } else {
+/// Rejects `--update`, because no version is tracked for a product.
+fn reject_update(request: &AdoptRequest) -> Result<(), Failure> {
+    if !request.update {
         return Ok(());
-    };
+    }
+    let flag = "--update";
     Err(
         Failure::new(ErrorCode::Usage, msg!("error-usage-product_version", flag)).with_cause(
             Cause::Flag {

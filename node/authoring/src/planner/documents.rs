@@ -106,7 +106,7 @@ impl Planner<'_> {
 
     /// Returns the files at a listed path. Of a folder of software, that is only its README.
     fn readable_files(&self, draft: &Draft, listed: &ListedFile) -> Vec<ManifestFile> {
-        let mut files = self.files(draft.slug(), &listed.path);
+        let mut files = self.files(draft.slug(), listed);
         files.retain(|file| !matches!(file.mode(), FileMode::Link(_)));
         if draft.is_software() {
             files.retain(|file| {
@@ -185,7 +185,7 @@ fn kept_content(draft: &Draft, before: &Entry) -> Option<Content> {
     })
 }
 
-/// Warns if the summary or the description still quotes what a new edition has removed, such as a name.
+/// Warns if the summary or the description still quotes what a new version has removed, such as a name.
 pub(super) fn outdated_quotes(draft: &Draft, before: &Entry, entry: &Entry) -> Option<Problem> {
     if entry.manifest() == before.manifest() {
         return None;

@@ -82,7 +82,7 @@ pub(super) fn preview(
         version_in_use: set
             .versions
             .first()
-            .and_then(|version| version.local_release.release().version),
+            .and_then(|version| Some(version.local_release.version()?.to_owned())),
         digest: is_ready.then(|| digest.to_string()),
         profile_contact: plan.profile_contact(sources),
         contact_details: plan.contact_details(),
@@ -101,33 +101,26 @@ fn with_input(failure: Failure) -> Failure {
             .with_cause(Cause::Flag {
                 flag: "--despite-recall".to_owned(),
             }),
+        ErrorCode::MissingInput => failure.with_cause(Cause::Flag {
+            flag: "versions".to_owned(),
+        }),
         _ => failure,
     }
 }
 
 /// Describes the changes of `plan` in terms of form values.
 fn entry_changes(sources: &PlanSources, plan: &Plan) -> Result<Vec<EntryChange>, Failure> {
-    let set = &plan.set;
     let values = |entry: &Option<Entry>| {
         entry.as_ref().map_or_else(Values::new, |entry| {
-            let mut values = values_of(&sources.store_view.db, entry);
-            // A form lacks the number of an edition, but it becomes public too.
-            if let Some(version) = entry.content_version() {
-                values.insert("version".to_owned(), version.to_owned());
-            }
-            values
+            values_of(&sources.store_view.db, entry)
         })
     };
-    let changes = set
-        .changes
+    let changes = plan
+        .shown
         .iter()
         .zip(plan.describe(sources)?)
         .map(|(change, planned)| {
-            let files = set
-                .files
-                .get(change.slug())
-                .map(|(manifest, _)| manifest.files().to_vec());
-            let files = files.unwrap_or_else(|| sources.published_files(change.after.as_ref()));
+            let files = plan.files_of(change, sources);
             EntryChange {
                 planned,
                 values_before: values(&change.before),
@@ -157,20 +150,22 @@ fn planner_for(record: &Record, target: &Target, folder: PathBuf) -> Result<Make
         Action::Recall { slug } => {
             let request = RecallRequest {
                 reason: Some(required(values, "reason")?),
-                ..recall_request(slug, values)
+                slugs: ticked_releases(slug, values),
+                ..RecallRequest::default()
             };
             Box::new(move |sources, next| recall::plan(sources, &request, next))
         }
         Action::AllClear { slug } => {
             let request = RecallRequest {
                 all_clear: Some(required(values, "all_clear")?),
-                ..recall_request(slug, values)
+                slugs: ticked_releases(slug, values),
+                ..RecallRequest::default()
             };
             Box::new(move |sources, next| recall::plan(sources, &request, next))
         }
         Action::Withdraw { slug } => {
             let request = WithdrawRequest {
-                slugs: vec![slug.clone()],
+                slugs: ticked_releases(slug, values),
                 reason: required(values, "reason")?,
                 ..WithdrawRequest::default()
             };
@@ -298,18 +293,16 @@ fn required(values: &Values, input: &str) -> Result<String, Failure> {
         .ok_or_else(|| missing(input))
 }
 
-fn recall_request(slug: &str, values: &Values) -> RecallRequest {
-    let versions = values.get("versions").into_iter();
-    let versions = versions
-        .flat_map(|list| list.split([',', ';', '\n']))
-        .map(str::trim)
-        .filter(|version| !version.is_empty());
-    RecallRequest {
-        slug: slug.to_owned(),
-        versions: versions.map(str::to_owned).collect(),
-        // A form has no flags. Its preview warns, and somebody approves that.
-        allow_unknown: true,
-        ..RecallRequest::default()
+/// Returns the references of the releases that the form has chosen, or else that of the entry.
+fn ticked_releases(slug: &str, values: &Values) -> Vec<String> {
+    let ticked = values
+        .iter()
+        .filter(|(name, _)| field_of(name) == "versions");
+    let references: Vec<_> = ticked.map(|(_, id)| format!("{slug}@{id}")).collect();
+    if references.is_empty() {
+        vec![slug.to_owned()]
+    } else {
+        references
     }
 }
 

@@ -1,7 +1,7 @@
 //! Proposals, from the saved form to the signed entry.
 
 use crate::editing::{Action, Edit, Preview, Proposal, ProposalService, User, Values, field_of};
-use kreisnetz_api::i18n::Message;
+use kreisnetz_api::i18n::{Language, Message};
 use kreisnetz_home::config::Config;
 use kreisnetz_query::{Context, HomeView, QueryView};
 use tokio::runtime::Runtime;
@@ -245,7 +245,19 @@ impl Office {
     fn version_in_use(&self) -> Option<String> {
         let view = self.node.authoring.sources.snapshot();
         let (_, adoption) = view.derived.adoptions_by(view.own_id()).next().unwrap();
-        view.derived.local_releases.version_in_use(adoption).name
+        let adopted = view.derived.local_releases.adopted(adoption)?;
+        adopted.version().map(str::to_owned)
+    }
+
+    /// Returns the ID of a release of the guide.
+    fn release_id(&self, version: &str) -> String {
+        let releases = self
+            .node
+            .authoring
+            .sources
+            .releases(&"termine".parse().unwrap())
+            .unwrap();
+        releases.select(version).unwrap().id().to_string()
     }
 }
 
@@ -276,10 +288,14 @@ fn entry_lifecycle_can_be_managed_through_proposals() {
         .map(|file| (file.op, file.path.as_str()));
     assert_eq!(files.collect::<Vec<_>>(), [(Operation::Add, "anhang.txt")]);
     let corrected = [("leitfaden.pdf", "%PDF 22")];
-    for values in [&[][..], &[("version", "")]] {
-        let (_, unnamed) = office.propose(&change("termine"), values, &corrected);
-        assert_eq!(errors(&unnamed), ["version"]);
-    }
+    let (_, unnamed) = office.propose(&change("termine"), &[], &corrected);
+    assert!(errors(&unnamed).is_empty());
+    assert!(
+        unnamed
+            .problems
+            .iter()
+            .any(|problem| problem.slug == "version_used")
+    );
     office.publish(&change("termine"), &[("version", "2.1")], &corrected);
     let removal = [("files[1].path", ""), ("files[1].role", "")];
     office.publish(&change("termine"), &removal, &[]);
@@ -287,14 +303,22 @@ fn entry_lifecycle_can_be_managed_through_proposals() {
 
     let slug = || "termine".to_owned();
     let recall = Action::Recall { slug: slug() };
-    let (_, unexplained) = office.propose(&recall, &[("versions", "1.0")], &[]);
+    let ids = ["1.0", "2.0"].map(|version| office.release_id(version));
+    let (_, unexplained) = office.propose(&recall, &[("versions[0]", ids[0].as_str())], &[]);
     assert_eq!(errors(&unexplained), ["reason"]);
     let reason = [
         ("reason", "Die Fristen stimmen nicht."),
-        ("versions", "1.0, 2.0"),
+        ("versions[0]", ids[0].as_str()),
+        ("versions[1]", ids[1].as_str()),
     ];
+    let (_, unselected) = office.propose(&recall, &reason[..1], &[]);
+    assert_eq!(errors(&unselected), ["versions"]);
     let recalled = office.publish(&recall, &reason, &[]);
-    assert_eq!(recalled.changes[0].values_after["versions"], "1.0\n2.0");
+    let covered = Language::English.say(&recalled.warnings[0].message);
+    assert_eq!(
+        ["1.0", "2.0", "2.1"].map(|version| covered.contains(version)),
+        [true, true, false]
+    );
     let all_clear = [("all_clear", "Die Fristen stimmen doch.")];
     office.publish(&Action::AllClear { slug: slug() }, &all_clear, &[]);
 
@@ -344,7 +368,7 @@ fn proposals_can_update_a_usage_record() {
     maker.publish(
         &change("termine"),
         &[("version", "2.0")],
-        &[("leitfaden.pdf", "%PDF 1")],
+        &[("leitfaden.pdf", "%PDF 2")],
     );
     maker.send_to(&user);
     user.publish(&action, &[("effort_days", "12")], &[]);
@@ -359,7 +383,15 @@ fn proposals_can_update_a_usage_record() {
     let recall = Action::Recall {
         slug: "termine".into(),
     };
-    maker.publish(&recall, &[("reason", "Die Fristen stimmen nicht.")], &[]);
+    let id = maker.release_id("2.0");
+    maker.publish(
+        &recall,
+        &[
+            ("reason", "Die Fristen stimmen nicht."),
+            ("versions[0]", id.as_str()),
+        ],
+        &[],
+    );
     maker.send_to(&user);
     user.publish(
         &action,

@@ -1,10 +1,10 @@
-//! Recalls with words.
+//! The words of a recall, and the releases that it names.
 
 use kreisnetz_api::RecallRequest;
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_entries::EntryKey;
-use kreisnetz_entries::release::Release;
 
+use super::releases::{SLUG, listed, maker_of, publish_files};
 use super::*;
 
 const ASSET: &str = r#"
@@ -30,11 +30,10 @@ async fn maker() -> TestNode {
     uelzen
 }
 
-fn request(version: &str) -> RecallRequest {
+fn request(name: &str) -> RecallRequest {
     RecallRequest {
-        slug: "wahlfix".to_owned(),
+        slugs: vec![name.to_owned()],
         reason: Some("Die Summen stimmen nicht.".to_owned()),
-        versions: vec![version.to_owned()],
         ..RecallRequest::default()
     }
 }
@@ -48,7 +47,7 @@ async fn signs_any_reason_and_lists_its_numbers() {
         let uelzen = maker().await;
         let recall = RecallRequest {
             reason: Some(reason.to_owned()),
-            ..request("2.1.0")
+            ..request("wahlfix")
         };
         let data = uelzen.authoring.recall(recall).await.unwrap().data;
         assert!(data.seq_after > data.seq_before);
@@ -59,11 +58,11 @@ async fn signs_any_reason_and_lists_its_numbers() {
 #[tokio::test]
 async fn all_clear_lists_its_addresses() {
     let uelzen = maker().await;
-    uelzen.authoring.recall(request("2.1.0")).await.unwrap();
+    uelzen.authoring.recall(request("wahlfix")).await.unwrap();
     let all_clear = RecallRequest {
         reason: None,
         all_clear: Some("Fragen an meier@uelzen.example.".to_owned()),
-        ..request("2.1.0")
+        ..request("wahlfix")
     };
     let data = uelzen.authoring.recall(all_clear).await.unwrap().data;
     assert_eq!(data.contact_details, ["meier@uelzen.example"]);
@@ -72,66 +71,195 @@ async fn all_clear_lists_its_addresses() {
 #[tokio::test]
 async fn undo_after_a_recall_leaves_the_entry_alone() {
     let uelzen = maker().await;
-    uelzen.authoring.recall(request("2.1.0")).await.unwrap();
+    uelzen.authoring.recall(request("wahlfix")).await.unwrap();
 
     let refusal = uelzen.undo().await.unwrap_err();
     assert_eq!(*refusal.message(), msg!("error-not_found-undo_recall"));
 }
 
-#[tokio::test]
-async fn refuses_versions_that_look_mistyped() {
-    let uelzen = maker().await;
-    let recall = |request| uelzen.authoring.recall(request);
-    let warnings = recall(request("2.0-2.1.3")).await.unwrap().warnings;
-    assert_eq!(warnings[0].slug, "recall_covers");
-    assert!(recall(request("bis2.2")).await.is_err());
+/// Returns the numbers of the listed releases that have an objection.
+fn recalled(node: &TestNode) -> Vec<u64> {
+    let snapshot = node.authoring.sources.snapshot();
+    let asset = EntryKey::new(snapshot.own_id(), SLUG.parse().unwrap());
+    let mut releases = listed(node);
+    releases.retain(|release| {
+        !snapshot
+            .objections(&asset, Some(release.manifest))
+            .unwrap()
+            .is_empty()
+    });
+    releases.iter().map(|release| release.number).collect()
+}
 
-    let mut unknown = request("2.10");
-    assert_eq!(
-        recall(unknown.clone()).await.unwrap_err().code(),
-        ErrorCode::MissingInput
-    );
-    unknown.allow_unknown = true;
-    assert_eq!(
-        recall(unknown).await.unwrap().warnings[0].slug,
-        "recall_unmatched"
-    );
+fn lifting(name: &str) -> RecallRequest {
+    RecallRequest {
+        reason: None,
+        all_clear: Some("Fehlalarm".to_owned()),
+        ..request(name)
+    }
 }
 
 #[tokio::test]
-async fn recall_reaches_editions_that_have_left_the_history() {
-    let [uelzen] = network(["uelzen"]);
-    for edition in 0..=12 {
-        share_document(&uelzen, &format!("Fassung {edition}")).await;
-    }
-    let so_far = RecallRequest {
-        slug: "konzept".to_owned(),
-        versions: Vec::new(),
-        ..request("")
-    };
-    let range = RecallRequest {
-        versions: vec!["<5".to_owned()],
-        ..so_far.clone()
-    };
-    uelzen.authoring.recall(so_far).await.unwrap();
+async fn asset_without_files_is_recalled_as_a_whole() {
+    let uelzen = maker().await;
+    let refusal = uelzen
+        .authoring
+        .recall(request("wahlfix@2.1.0"))
+        .await
+        .unwrap_err();
+    assert_eq!(refusal.code(), ErrorCode::Usage);
+    let response = uelzen.authoring.recall(request("wahlfix")).await.unwrap();
+    assert_eq!(response.warnings[0].slug, "recall_unlimited");
+}
 
-    let view = uelzen.authoring.sources.snapshot();
-    let entry_key = EntryKey::new(view.own_id(), "konzept".parse().unwrap());
-    for edition in 0..=13 {
-        let release = Release {
-            digest: None,
-            version: Some(edition.to_string()),
-        };
+#[tokio::test]
+async fn refuses_an_unclear_selection() {
+    let uelzen = maker_of(&["2.1.0"]).await;
+    for (request, code) in [
+        (request("plan"), ErrorCode::MissingInput),
+        (request("plan@2.10"), ErrorCode::NotFound),
+        (
+            RecallRequest {
+                before: Some("3.0".into()),
+                ..request("plan")
+            },
+            ErrorCode::NotFound,
+        ),
+        (
+            RecallRequest {
+                all: true,
+                ..request("plan@2.1.0")
+            },
+            ErrorCode::Usage,
+        ),
+        (
+            RecallRequest {
+                slugs: vec!["plan@2.1.0".into(), "county".into()],
+                ..request("plan")
+            },
+            ErrorCode::Usage,
+        ),
+    ] {
         assert_eq!(
-            view.derived
-                .is_recalled(&entry_key, &release, &view.membership),
-            edition <= 12
+            uelzen.authoring.recall(request).await.unwrap_err().code(),
+            code
         );
     }
+    assert_eq!(uelzen.seq(), 1);
+}
 
-    // The next edition pushes a recalled one out of the history.
-    uelzen.authoring.recall(range.clone()).await.unwrap();
-    share_document(&uelzen, "Berichtigt").await;
-    let repeated = uelzen.authoring.recall(range).await.unwrap();
+#[tokio::test]
+async fn preview_names_the_releases_and_the_offer() {
+    let uelzen = maker_of(&["1.0", "2.0", "3.0"]).await;
+    let both = RecallRequest {
+        slugs: vec!["plan@1.0".into(), "plan@3.0".into()],
+        ..request("plan")
+    };
+    let warnings = uelzen.authoring.recall(both).await.unwrap().warnings;
+    assert_eq!(recalled(&uelzen), [1, 3]);
+
+    let slugs: Vec<_> = warnings
+        .iter()
+        .map(|warning| warning.slug.as_str())
+        .collect();
+    assert_eq!(slugs, ["recall_covers", "recall_offer", "backup_advised"]);
+    let mentions = |index: usize| {
+        let text = Language::English.say(&warnings[index].message);
+        ["1.0", "2.0", "3.0"].map(|version| text.contains(version))
+    };
+    assert_eq!(mentions(0), [true, false, true]);
+    assert_eq!(mentions(1), [false, true, false]);
+}
+
+#[tokio::test]
+async fn before_means_published_earlier() {
+    let uelzen = maker_of(&["21.0", "2.2", "1.9"]).await;
+    let earlier = RecallRequest {
+        before: Some("2.2".into()),
+        ..request("plan")
+    };
+    uelzen.authoring.recall(earlier.clone()).await.unwrap();
+    assert_eq!(recalled(&uelzen), [1]);
+
+    publish_files(&uelzen, "Berichtigt", "2.0").await.unwrap();
+    let repeated = uelzen.authoring.recall(earlier).await.unwrap();
     assert!(repeated.data.changes.is_empty());
+}
+
+#[tokio::test]
+async fn all_means_every_release_so_far() {
+    let [uelzen] = network(["uelzen"]);
+    for number in 1..=12 {
+        publish_files(&uelzen, &format!("Fassung {number}"), &number.to_string())
+            .await
+            .unwrap();
+    }
+    uelzen
+        .authoring
+        .recall(RecallRequest {
+            all: true,
+            ..request("plan")
+        })
+        .await
+        .unwrap();
+    publish_files(&uelzen, "Berichtigt", "12").await.unwrap();
+    assert_eq!(recalled(&uelzen), (1..=12).collect::<Vec<u64>>());
+}
+
+#[tokio::test]
+async fn ambiguous_version_lists_the_ids() {
+    let uelzen = maker_of(&["1.0", "1.0"]).await;
+    let names: Vec<_> = listed(&uelzen)
+        .iter()
+        .map(|release| format!("plan@{}", release.id()))
+        .collect();
+    let refusal = uelzen
+        .authoring
+        .recall(request("plan@1.0"))
+        .await
+        .unwrap_err();
+    assert_eq!(refusal.code(), ErrorCode::Ambiguous);
+    let text = Language::English.say(refusal.message());
+    assert!(
+        names.iter().all(|name| text.contains(name.as_str())),
+        "{text}"
+    );
+
+    uelzen.authoring.recall(request(&names[1])).await.unwrap();
+    assert_eq!(recalled(&uelzen), [2]);
+}
+
+#[tokio::test]
+async fn recall_covers_unlisted_and_unknown_releases() {
+    let uelzen = maker_of(&["1.0", "2.0"]).await;
+    let unlisted = listed(&uelzen)[0].manifest;
+    withdraw(&uelzen, "plan@1.0", "mistake").await;
+    uelzen.authoring.recall(request("plan@2.0")).await.unwrap();
+
+    let snapshot = uelzen.authoring.sources.snapshot();
+    let asset = EntryKey::new(snapshot.own_id(), SLUG.parse().unwrap());
+    for manifest in [Some(unlisted), None] {
+        let objections = snapshot.objections(&asset, manifest).unwrap();
+        assert!(objections.first().unwrap().is_recall());
+    }
+}
+
+#[tokio::test]
+async fn all_clear_lifts_only_the_named_recall() {
+    let uelzen = maker_of(&["1.0", "2.0", "3.0"]).await;
+    let recall = |request| uelzen.authoring.recall(request);
+    recall(RecallRequest {
+        before: Some("3.0".into()),
+        ..request("plan")
+    })
+    .await
+    .unwrap();
+    recall(request("plan@3.0")).await.unwrap();
+
+    let partial = recall(lifting("plan@1.0")).await.unwrap_err();
+    assert_eq!(partial.code(), ErrorCode::NotFound);
+    recall(lifting("plan@3.0")).await.unwrap();
+    assert_eq!(recalled(&uelzen), [1, 2]);
+    recall(lifting("plan")).await.unwrap();
+    assert!(recalled(&uelzen).is_empty());
 }

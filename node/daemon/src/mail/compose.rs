@@ -7,10 +7,8 @@ use std::borrow::Borrow;
 use std::collections::BTreeSet;
 use std::time::SystemTime;
 
-use kreisnetz_api::InboxEvent;
-use kreisnetz_api::InboxRef;
 use kreisnetz_api::i18n::{self, Installation, Language, SuggestedCommand, msg};
-use kreisnetz_api::{Check, InboxItem, InboxKind, encode_path, terminal};
+use kreisnetz_api::{Check, InboxEvent, InboxItem, InboxKind, InboxRef, encode_path, terminal};
 use kreisnetz_entries::contact::is_email;
 use kreisnetz_entries::county;
 use kreisnetz_entries::reference::EntryName;
@@ -164,9 +162,8 @@ impl Composer {
             };
             details.push(self.say(versions));
         }
-        if item.unresolved.is_some() {
-            let steps = self.say(msg!("recall-steps", ref = item.reference));
-            details.extend(steps.lines().map(str::to_owned));
+        if let Some(steps) = kreisnetz_wording::recalls::steps(item) {
+            details.extend(self.say(steps).lines().map(str::to_owned));
         } else if let Some(to_do) = item.what().to_do() {
             details.push(self.say(to_do));
         }
@@ -266,7 +263,7 @@ fn heading(kind: InboxKind, county: &str) -> i18n::Message {
         InboxKind::Charter => msg!("mail-heading-charter"),
         InboxKind::Blocked => msg!("mail-heading-blocked"),
         InboxKind::PublisherReturned => msg!("mail-heading-publisher_returned", county),
-        InboxKind::FilesChanged => msg!("mail-heading-files_changed", county),
+        InboxKind::Unlisted => msg!("mail-heading-unlisted", county),
         InboxKind::Refused => msg!("mail-heading-refused"),
         InboxKind::Withdrawn => msg!("mail-heading-withdrawn", county),
         InboxKind::Discontinued => msg!("mail-heading-discontinued", county),

@@ -5,9 +5,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kreisnetz_api::InboxEvent;
 use kreisnetz_api::health::CheckId;
-use kreisnetz_api::{Check, InboxItem, InboxKind, Level};
+use kreisnetz_api::{Check, InboxEvent, InboxItem, InboxKind, Level};
 use serde::{Deserialize, Serialize};
 
 use super::compose::Composer;
@@ -248,7 +247,7 @@ const fn is_urgent(item: &InboxItem) -> bool {
                 | InboxKind::Blocked
                 | InboxKind::Charter
                 | InboxKind::PublisherReturned
-                | InboxKind::FilesChanged
+                | InboxKind::Unlisted
         )
 }
 

@@ -12,7 +12,7 @@ use kreisnetz_api::{
 };
 use kreisnetz_entries::readme;
 use kreisnetz_entries::reference::Reference;
-use kreisnetz_files::{Archive, FileSelection, entry_changed};
+use kreisnetz_files::{Archive, FileSelection};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_query::{PermittedAsset, Requester};
 use kreisnetz_replica::Scope;
@@ -42,8 +42,8 @@ impl Handler for ResolveRequest {
             Ok(ResolveData {
                 dry_run: self.dry_run,
                 resolution,
-                resolved: view.describe_local_releases(&selected),
-                recorded: view.describe_local_releases(&view.local_releases_named(name)),
+                resolved: view.describe_local_releases(&selected)?,
+                recorded: view.describe_local_releases(&view.local_releases_named(name))?,
             })
         });
         Ok(node.respond(data.await?))
@@ -71,7 +71,7 @@ impl Node {
             .try_acquire()
             .map_err(|_| ErrorCode::NodeBusy)?;
         let asset = self
-            .asset(request.reference, request.entry, requester)
+            .asset(request.reference, request.manifest, requester)
             .await?;
         // Somebody who has only read the README has nothing to remove after a recall.
         let is_saved = !request.dry_run && readme::pick(request.path.as_deref()).is_none();
@@ -106,9 +106,8 @@ impl Node {
         requester: Requester,
     ) -> Result<Cbor, Failure> {
         let asset = self
-            .asset(request.reference, request.entry, requester)
+            .asset(request.reference, request.manifest, requester)
             .await?;
-        require_manifest(&asset, request.manifest)?;
         self.assets.encoded_manifest(&asset).await.map(Cbor)
     }
 
@@ -119,9 +118,8 @@ impl Node {
         requester: Requester,
     ) -> Result<(File, u64), Failure> {
         let asset = self
-            .asset(request.reference, request.entry, requester)
+            .asset(request.reference, request.manifest, requester)
             .await?;
-        require_manifest(&asset, request.manifest)?;
         self.assets.open_file(&asset, &request.path).await
     }
 
@@ -140,23 +138,22 @@ impl Node {
         requester: Requester,
     ) -> Result<Archive, Failure> {
         let asset = self
-            .asset(request.reference, request.entry, requester)
+            .asset(request.reference, request.manifest, requester)
             .await?;
-        require_manifest(&asset, request.manifest)?;
         let archive = self.assets.archive(&asset).await?;
         spawn_blocking(move || archive.verify().map(|()| archive))
             .await
             .map_err(Failure::internal)?
     }
 
-    /// Looks up an asset by `reference`. If given, `entry` is the digest of the revision to use.
+    /// Looks up an asset by `reference`. If given, `manifest` selects its files.
     async fn asset(
         &self,
         reference: String,
-        entry: Option<String>,
+        manifest: Option<String>,
         requester: Requester,
     ) -> Result<PermittedAsset, Failure> {
-        let digest = entry
+        let digest = manifest
             .map(|digest| {
                 digest.parse().map_err(|_| {
                     Failure::new(
@@ -172,16 +169,4 @@ impl Node {
         })
         .await
     }
-}
-
-/// Fails if the entry has got other files since a client `fetched` it.
-fn require_manifest(asset: &PermittedAsset, fetched: Option<String>) -> Result<(), Failure> {
-    let current = asset
-        .files
-        .as_ref()
-        .map(|files| files.summary.digest.to_string());
-    if fetched.is_some() && fetched != current {
-        return Err(entry_changed(&asset.reference));
-    }
-    Ok(())
 }

@@ -1,13 +1,14 @@
 //! `publish --from`: fetches the files of the originals, and signs the copies.
 
+use std::collections::BTreeMap;
+
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResult, PublishData, PublishRequest};
-use kreisnetz_entries::EntryKey;
-use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::{EntryKey, Slug};
 use kreisnetz_files::FileSelection;
 use kreisnetz_home::blocking::spawn_blocking;
-use kreisnetz_replica::files::{AssetFiles, OwnFiles};
+use kreisnetz_replica::files::{AssetFiles, Demand, OwnFiles, file_sets};
 use tokio::sync::watch;
 
 use super::Node;
@@ -28,9 +29,24 @@ pub(super) async fn run(
     }
 
     let mut missing = Vec::new();
-    for (original, entry) in planned {
-        if let Err(failure) = copy_files(node, original, &entry).await {
-            let slug = entry.slug();
+    let originals: BTreeMap<Slug, EntryKey> = planned
+        .iter()
+        .map(|(key, _)| (key.slug.asset(), key.asset()))
+        .collect();
+    let sets = file_sets(
+        node.store_view.membership().own,
+        planned.into_iter().map(|(_, copy)| copy),
+    );
+    for (files, demand) in sets
+        .into_iter()
+        .filter(|(_, demand)| *demand > Demand::Past)
+    {
+        let slug = files.entry_key.slug.clone();
+        // Keepers need not have a recalled release.
+        if let Err(failure) = copy_files(node, originals[&slug].clone(), files).await
+            && demand > Demand::Recalled
+            && !missing.contains(&slug.to_string())
+        {
             tracing::warn!(event = "files_not_taken_over", %slug, %failure, "failed to copy an entry's files");
             missing.push(slug.to_string());
         }
@@ -43,12 +59,8 @@ pub(super) async fn run(
     Ok(response)
 }
 
-/// Fetches the files of `original`, and stores them as those of `copy`.
-async fn copy_files(node: &Node, original: EntryKey, copy: &Entry) -> Result<(), Failure> {
-    let Some(own) = AssetFiles::from_entry(node.store_view.membership().own, copy) else {
-        return Ok(());
-    };
-
+/// Fetches the files of `original`, and stores them as our `own`.
+async fn copy_files(node: &Node, original: EntryKey, own: AssetFiles) -> Result<(), Failure> {
     let store = node.assets.store().clone();
     // After an earlier run, the files are ours already.
     let entry_key = if store.get(&own.id()).is_some() {

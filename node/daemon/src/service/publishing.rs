@@ -72,7 +72,7 @@ impl Handler for AcknowledgeRequest {
 impl Handler for AdoptRequest {
     async fn handle(self, node: &Node) -> ApiResult<AdoptData> {
         node.home.require_publisher()?;
-        if self.dry_run || self.no_files {
+        if self.dry_run {
             return node.authoring.adopt(self).await;
         }
 
@@ -81,7 +81,7 @@ impl Handler for AdoptRequest {
             ..self.clone()
         };
         let plan = node.authoring.adopt(preview).await?.data;
-        if plan.total_bytes == 0 {
+        if !plan.needs_files(&self) {
             return node.authoring.adopt(self).await;
         }
 

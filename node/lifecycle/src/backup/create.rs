@@ -10,7 +10,7 @@ use kreisnetz_api::{BackupData, KeptFiles, Moment};
 use kreisnetz_home::Home;
 use kreisnetz_home::identity_file;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_replica::files::AssetFiles;
+use kreisnetz_replica::files::{AssetFiles, Demand};
 
 use super::access::access;
 use super::archive::Writer;
@@ -50,8 +50,11 @@ pub fn create(
 
     // `catalog` is on the disk of `target`.
     let disk = rustix::fs::fstatvfs(&catalog).map_err(|error| io_failure(target, &error.into()))?;
-    let own_bytes: u64 = assets.iter().map(|asset| asset.summary.bytes).sum();
-    let own_members: u64 = assets.iter().map(|asset| asset.summary.files + 1).sum();
+    let own_bytes: u64 = assets.iter().map(|(asset, _)| asset.summary.bytes).sum();
+    let own_members: u64 = assets
+        .iter()
+        .map(|(asset, _)| asset.summary.files + 1)
+        .sum();
     let room = Room {
         bytes: (disk.f_bavail * disk.f_frsize)
             .saturating_sub(own_bytes + loaded.config.assets.free_min.bytes()),
@@ -101,7 +104,7 @@ pub fn create(
 }
 
 /// Returns the files that the entries of `own` in the bundle `catalog` declare.
-fn declared_assets(catalog: &File, own: PublisherId) -> Result<Vec<AssetFiles>, Failure> {
+fn declared_assets(catalog: &File, own: PublisherId) -> Result<Vec<(AssetFiles, Demand)>, Failure> {
     let mut bundle =
         kreisnetz_bundle::Reader::open(BufReader::new(catalog)).map_err(Failure::internal)?;
     let found = bundle.find(&own).map_err(Failure::internal)?;

@@ -15,20 +15,21 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::manifest::{MANIFEST_BYTES_MAX, Manifest};
 use kreisnetz_home::{io_failure, open_file};
 use kreisnetz_identity::{Digest, PublisherId};
-use kreisnetz_replica::files::{AssetFiles, write_failure};
+use kreisnetz_replica::files::{AssetFiles, Demand, file_sets, write_failure};
 
 use super::FILES_PREFIX;
 use super::archive::{Writer, parse_sums, read_bytes};
 use super::foreign::ForeignSet;
 use super::verify::{VerifiedBackup, WalkError};
 
-/// Returns the files that the encoded `entries` of `own` declare.
+/// Returns the files that the encoded `entries` of `own` declare, without past releases.
 pub(crate) fn assets<'a>(
     own: PublisherId,
     entries: impl Iterator<Item = &'a Vec<u8>>,
-) -> Vec<AssetFiles> {
-    let files = entries.filter_map(|bytes| AssetFiles::from_entry(own, &Entry::parse(bytes).ok()?));
-    files.collect()
+) -> Vec<(AssetFiles, Demand)> {
+    let mut sets = file_sets(own, entries.filter_map(|bytes| Entry::parse(bytes).ok()));
+    sets.retain(|(_, demand)| *demand > Demand::Past);
+    sets
 }
 
 /// A file set that belongs in a backup.
@@ -37,19 +38,24 @@ pub(super) struct SavedSet {
     /// The purpose that a restore gives it.
     purpose: Purpose,
     with_files: bool,
+    /// Whether it is a fault if the node has nothing of this set. A recall can put a release among the
+    /// last three that nobody has had to keep until then.
+    is_required: bool,
 }
 
-pub(super) fn saved_sets(own: &[AssetFiles], foreign: &[ForeignSet]) -> Vec<SavedSet> {
-    let own = own.iter().map(|asset| SavedSet {
+pub(super) fn saved_sets(own: &[(AssetFiles, Demand)], foreign: &[ForeignSet]) -> Vec<SavedSet> {
+    let own = own.iter().map(|(asset, demand)| SavedSet {
         set: asset.set(),
         purpose: Purpose::Own,
         with_files: true,
+        is_required: *demand == Demand::Current,
     });
     let foreign = foreign.iter().filter_map(|foreign| {
         Some(SavedSet {
             set: foreign.set()?,
             purpose: Purpose::Adopted,
             with_files: foreign.with_files,
+            is_required: true,
         })
     });
     own.chain(foreign).collect()
@@ -113,21 +119,29 @@ fn append_blobs(
 
 impl VerifiedBackup {
     /// Returns the files that the backup's `catalog` declares.
-    pub(super) fn assets(&self, catalog: &VerifiedUpdate) -> Vec<AssetFiles> {
+    pub(super) fn assets(&self, catalog: &VerifiedUpdate) -> Vec<(AssetFiles, Demand)> {
         assets(self.identity.publisher(), catalog.entries().values())
     }
 
     /// Names the files of `assets`, and of the foreign sets, that the backup should have and lacks.
-    pub(super) fn lacking_files(&self, assets: &[AssetFiles]) -> Result<Vec<String>, Failure> {
+    pub(super) fn lacking_files(
+        &self,
+        assets: &[(AssetFiles, Demand)],
+    ) -> Result<Vec<String>, Failure> {
         let mut sets = saved_sets(assets, &self.foreign);
         sets.retain(|saved| saved.with_files);
         let manifests = self.read_manifests(&sets)?;
         let present: BTreeSet<&str> = parse_sums(&self.sums).map(|(_, sum)| sum).collect();
 
         let mut lacking = Vec::new();
-        for SavedSet { set, .. } in sets {
+        for SavedSet {
+            set, is_required, ..
+        } in sets
+        {
             let Some(manifest) = manifests.get(&set.manifest) else {
-                lacking.push(set.slug.to_string());
+                if is_required {
+                    lacking.push(set.slug.to_string());
+                }
                 continue;
             };
             let absent = manifest
@@ -144,7 +158,7 @@ impl VerifiedBackup {
     pub(crate) fn import_files(
         &self,
         store: &BlobStore,
-        assets: &[AssetFiles],
+        assets: &[(AssetFiles, Demand)],
     ) -> Result<(), Failure> {
         let failed = |error| write_failure(&error);
         let sets = saved_sets(assets, &self.foreign);
@@ -155,6 +169,7 @@ impl VerifiedBackup {
             set,
             purpose,
             with_files,
+            ..
         } in sets
         {
             let Some(manifest) = manifests.get(&set.manifest) else {

@@ -55,7 +55,7 @@ impl Room {
 }
 
 /// Returns the adopted sets of `files` that fit into `room`, and the slugs of the
-/// irreplaceable ones that do not.
+/// complete ones that do not.
 pub(super) fn select(
     blobs: &Path,
     files: &KeptFiles,
@@ -74,7 +74,7 @@ pub(super) fn select(
     let mut selected = Vec::new();
     let mut left_out = Vec::new();
     for (id, kept) in records {
-        let with_files = files.irreplaceable.contains(&id.to_string());
+        let with_files = kept.valid == Some(true);
         let Some(manifest) = read_manifest(blobs, &id).map_err(|error| write_failure(&error))?
         else {
             continue;

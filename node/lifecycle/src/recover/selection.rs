@@ -5,17 +5,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Language, msg};
-use kreisnetz_api::{IgnoredChange, LeafChange, RecoveredEntry};
-use kreisnetz_authoring::{forged_releases, theft_recall};
-use kreisnetz_catalog::{CatalogLimits, ENTRIES_MAX};
-use kreisnetz_catalog::{Content, Leaf, Ranked, Revision};
+use kreisnetz_api::{LeafChange, RecentChange, RecoveredEntry, UntrustedText};
+use kreisnetz_catalog::{CatalogLimits, Content, ENTRIES_MAX, Leaf, Ranked, Revision};
 use kreisnetz_entries::entry::Entry;
-use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::reference::{Parts, Reference};
+use kreisnetz_entries::release::Release;
 use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_entries::{Slug, Vouch};
-use kreisnetz_identity::Identity;
+use kreisnetz_replica::KnownReleases;
 
 use super::Catalog;
 
@@ -28,6 +27,7 @@ const REPORTED_SLUGS_MAX: usize = 20;
 type Leaves<'a> = BTreeMap<&'a Slug, &'a Leaf>;
 
 /// What a pattern does to the entries that it matches.
+#[derive(Clone, Copy)]
 enum Action {
     Keep,
     Drop,
@@ -40,6 +40,8 @@ pub(super) struct Selection<'a> {
     chosen: Leaves<'a>,
     base: Leaves<'a>,
     newest: Leaves<'a>,
+    /// The differences about releases and recalls that the user has not answered.
+    unanswered: BTreeSet<&'a Slug>,
     catalogs: Vec<&'a Catalog>,
     /// The entries that the recovery writes itself.
     added: &'a [(Leaf, Vec<u8>)],
@@ -51,6 +53,8 @@ impl<'a> Selection<'a> {
     /// - Entries that match `drop` are left out, and so are blocked ones of which no copy is left.
     /// - Entries that match `keep` are taken from the newest known catalog.
     /// - If several patterns match, the most specific one wins.
+    /// - For each other release or recall that differs, `is_own` says whether the change is the county's.
+    ///   Without an answer, the side wins that is safer for other counties.
     ///
     /// Fails if the content of a selected entry is missing. Skipping the entry instead would let
     /// any peer remove it by withholding the content.
@@ -60,9 +64,18 @@ impl<'a> Selection<'a> {
         drop: &[String],
         keep: &[String],
         is_blocked: impl Fn(&Slug) -> bool,
+        is_own: impl FnMut(&RecentChange) -> Result<Option<bool>, Failure>,
     ) -> Result<Self, Failure> {
         let mut selection = Self::unchanged(base, known);
+        for slug in selection.differing() {
+            if selection.needs_caution(slug) {
+                selection.choose(slug, selection.cautious(slug));
+                selection.unanswered.insert(slug);
+            }
+        }
         selection.apply_patterns(keep, drop)?;
+        selection.ask(is_own)?;
+
         for slug in selection.absent() {
             if is_blocked(slug) {
                 selection.chosen.remove(slug);
@@ -84,6 +97,7 @@ impl<'a> Selection<'a> {
             base: leaves_of(base),
             newest: leaves_of(newest),
             catalogs: base.into_iter().chain(known.iter().copied()).collect(),
+            unanswered: BTreeSet::new(),
             added: &[],
         }
     }
@@ -99,19 +113,172 @@ impl<'a> Selection<'a> {
         });
 
         for (pattern, action) in rules {
+            // A prefix stands for changes. A release that is named is kept even if it was withdrawn since.
+            let names_releases =
+                !pattern.ends_with('*') || Reference::split(pattern).version.is_some();
             for slug in self.matching(pattern)? {
-                let kept = match action {
-                    Action::Keep => self.newest.get(slug).copied(),
-                    Action::Drop => None,
-                };
-                if let Some(leaf) = kept {
-                    self.chosen.insert(slug, leaf);
-                } else {
-                    self.chosen.remove(slug);
-                }
+                self.apply(action, slug, names_releases);
             }
         }
         Ok(())
+    }
+
+    fn apply(&mut self, action: Action, slug: &'a Slug, is_named: bool) {
+        let [trusted, newest] = self.sides(slug);
+        let is_release = slug.release_id().is_some();
+        let leaf = match action {
+            Action::Keep if is_named && (is_release || self.is_recall(slug)) => {
+                live(newest).or(live(trusted)).or(newest)
+            }
+            Action::Keep => newest,
+            // Dropping a thief's all-clear must not drop the recall.
+            Action::Drop if self.is_recall(slug) && self.differs(slug) => trusted,
+            Action::Drop if is_release => erasure(trusted).or(erasure(newest)),
+            Action::Drop => None,
+        };
+        self.answer(slug, leaf);
+
+        if is_named && is_release {
+            self.keep_asset_of(slug);
+        }
+        // If they stayed listed, their holders would not be warned.
+        if leaf.is_none() && !is_release {
+            let releases = [&self.base, &self.newest]
+                .into_iter()
+                .flat_map(|leaves| leaves.range::<Slug, _>(slug.releases()));
+            for release in releases.map(|(slug, _)| *slug).collect::<Vec<_>>() {
+                self.apply(Action::Drop, release, false);
+            }
+        }
+    }
+
+    /// Asks about the differences that no pattern has answered.
+    fn ask(
+        &mut self,
+        mut is_own: impl FnMut(&RecentChange) -> Result<Option<bool>, Failure>,
+    ) -> Result<(), Failure> {
+        for slug in self.unanswered.clone() {
+            let [trusted, newest] = self.sides(slug);
+            let change = self.change(slug);
+            let Some(is_own) = is_own(&change)? else {
+                continue;
+            };
+            // The answer is about the all-clear. The recall may be ours, and newer than the backup.
+            if !is_own && change.change == LeafChange::Cleared && live(trusted).is_none() {
+                continue;
+            }
+            self.answer(slug, if is_own { newest } else { trusted });
+            // After a fork, an erased asset can still have a listed release.
+            if !self.is_confirmed_erasure(&slug.asset()) {
+                self.keep_asset_of(slug);
+            }
+        }
+        Ok(())
+    }
+
+    fn is_confirmed_erasure(&self, slug: &Slug) -> bool {
+        let [_, newest] = self.sides(slug);
+        erasure(newest).is_some() && self.takes_newest(slug) && !self.unanswered.contains(slug)
+    }
+
+    fn answer(&mut self, slug: &'a Slug, leaf: Option<&'a Leaf>) {
+        self.choose(slug, leaf);
+        self.unanswered.remove(slug);
+    }
+
+    fn choose(&mut self, slug: &'a Slug, leaf: Option<&'a Leaf>) {
+        match leaf {
+            Some(leaf) => self.chosen.insert(slug, leaf),
+            None => self.chosen.remove(slug),
+        };
+    }
+
+    /// Keeps the asset of `release` if that is chosen. The trusted version of the asset comes first.
+    fn keep_asset_of(&mut self, release: &Slug) {
+        let is_chosen = |slug: &Slug| live(self.chosen.get(slug).copied()).is_some();
+        let asset = release.asset();
+        let [trusted, newest] = self.sides(&asset);
+        if is_chosen(release)
+            && !is_chosen(&asset)
+            && let Some(leaf) = live(trusted).or(live(newest))
+        {
+            self.answer(leaf.slug(), Some(leaf));
+        }
+    }
+
+    /// Returns the leaves of `slug` in the trusted catalog and in the newest one.
+    fn sides(&self, slug: &Slug) -> [Option<&'a Leaf>; 2] {
+        [&self.base, &self.newest].map(|leaves| leaves.get(slug).copied())
+    }
+
+    fn differs(&self, slug: &Slug) -> bool {
+        let [trusted, newest] = self.sides(slug);
+        trusted.map(Leaf::content) != newest.map(Leaf::content)
+    }
+
+    fn differing(&self) -> BTreeSet<&'a Slug> {
+        self.base
+            .keys()
+            .chain(self.newest.keys())
+            .copied()
+            .filter(|slug| self.differs(slug))
+            .collect()
+    }
+
+    fn is_recall(&self, slug: &Slug) -> bool {
+        self.sides(slug)
+            .into_iter()
+            .flatten()
+            .any(|leaf| leaf.kind() == Kind::Recall.name())
+    }
+
+    /// Whether undoing the change of `slug` could make bad files count as fine, or bring erased ones back.
+    fn needs_caution(&self, slug: &Slug) -> bool {
+        let [trusted, newest] = self.sides(slug);
+        if slug.release_id().is_some() || self.is_recall(slug) {
+            return live(trusted).or(live(newest)).or(erasure(newest)).is_some();
+        }
+        erasure(newest).is_some() && self.base.range::<Slug, _>(slug.releases()).next().is_some()
+    }
+
+    /// Returns the side of a difference that is safer for other counties.
+    fn cautious(&self, slug: &Slug) -> Option<&'a Leaf> {
+        let [trusted, newest] = self.sides(slug);
+        if self.is_recall(slug) && slug.release_id().is_none() {
+            // `rewritten` removes an all-clear that only the newest catalog has.
+            return live(trusted).or(live(newest)).or(newest);
+        }
+        let listed_in_both = if live(newest).is_some() {
+            trusted
+        } else {
+            newest
+        };
+        erasure(trusted).or(listed_in_both)
+    }
+
+    /// Returns the chosen entries that cannot stay as they are: a recall whose all-clear nobody has
+    /// confirmed, and an asset whose search words may come from an erased release.
+    pub(super) fn rewritten(&self) -> BTreeSet<Vec<u8>> {
+        let without = |slug: &Slug, field| {
+            Some(
+                self.entry_of(self.chosen.get(slug)?)?
+                    .without(field)?
+                    .bytes()
+                    .to_vec(),
+            )
+        };
+        let mut entries = BTreeSet::new();
+        for slug in self.differing() {
+            let [trusted, _] = self.sides(slug);
+            if live(trusted).is_none() {
+                if self.unanswered.contains(slug) {
+                    entries.extend(without(slug, FieldName::AllClear));
+                }
+            } else if erasure(self.chosen.get(slug).copied()).is_some() {
+                entries.extend(without(&slug.asset(), FieldName::Words));
+            }
+        }
+        entries
     }
 
     /// Removes tombstones if a thief may have filled the catalog with them. Erasures go last.
@@ -142,6 +309,7 @@ impl<'a> Selection<'a> {
                     ErrorCode::Usage,
                     msg!("error-usage-reason", reason = %error),
                 )
+                .hint(msg!("hint-usage-recover_limit"))
             })
     }
 
@@ -180,56 +348,6 @@ impl<'a> Selection<'a> {
             .cloned()
     }
 
-    /// Returns recalls of the files that the newest catalog has in place of ours, and of the assets that
-    /// only it has or had. Our own entries come first, if there is no room for all.
-    pub(super) fn recalls(&self, own: &Identity, today: Date) -> Vec<Vec<u8>> {
-        let forged = self
-            .newest
-            .values()
-            .copied()
-            .filter(|leaf| self.is_forged(leaf));
-        let (replaced, added): (Vec<&Leaf>, Vec<&Leaf>) =
-            forged.partition(|leaf| self.chosen.contains_key(leaf.slug()));
-
-        let recall = |leaf: &Leaf| {
-            let about = EntryRef::any_version(own.publisher(), leaf.slug().clone());
-            let theirs = self.entry_of(leaf);
-            let ours = self
-                .chosen
-                .get(leaf.slug())
-                .and_then(|ours| self.entry_of(ours));
-            theft_recall(
-                &about.with_ags(own.ags()),
-                theirs.as_ref(),
-                ours.as_ref(),
-                today,
-            )
-        };
-        let room = ENTRIES_MAX - CatalogLimits::ORDINARY.entries;
-        replaced
-            .into_iter()
-            .chain(added)
-            .take(room / 2)
-            .map(recall)
-            .collect()
-    }
-
-    /// Whether `leaf` of the newest catalog has, or may have had, files that are not ours.
-    fn is_forged(&self, leaf: &Leaf) -> bool {
-        let theirs = self.entry_of(leaf);
-        let their_files = theirs.as_ref().and_then(Entry::manifest);
-        let Some(ours) = self.chosen.get(leaf.slug()) else {
-            let was_asset = theirs.is_none() && leaf.kind() == Kind::Asset.name();
-            return their_files.is_some() || was_asset;
-        };
-        let ours = self.entry_of(ours);
-        let our_files = ours.as_ref().and_then(Entry::manifest);
-        // The thief may have gone back to our files after others had saved the forged ones.
-        let forged = forged_releases(theirs.as_ref(), ours.as_ref());
-        let had_other_files = forged.iter().any(|release| release.digest.is_some());
-        had_other_files || (their_files.is_some() && their_files != our_files)
-    }
-
     fn entry_of(&self, leaf: &Leaf) -> Option<Entry> {
         Entry::parse(self.bytes_of(leaf)?).ok()
     }
@@ -265,10 +383,32 @@ impl<'a> Selection<'a> {
             .iter()
             .flat_map(|catalog| catalog.leaves.iter().map(Leaf::slug));
         let mut slugs: BTreeSet<&Slug> = slugs.collect();
-        slugs.retain(|slug| match pattern.strip_suffix('*') {
-            Some(prefix) => slug.as_str().starts_with(prefix),
-            None => slug.as_str() == pattern,
-        });
+        let Parts {
+            slug: name,
+            version,
+            ..
+        } = Reference::split(pattern);
+        match (version, name.strip_suffix('*')) {
+            (Some(version), _) => {
+                slugs.retain(|slug| slug.release_id().is_some() && slug.asset().as_str() == name);
+                if version != "*" {
+                    let all = slugs
+                        .iter()
+                        .filter_map(|slug| Release::from_entry(&self.latest_entry(slug)?))
+                        .collect();
+                    let id = KnownReleases {
+                        asset: name.to_owned(),
+                        all,
+                    }
+                    .select(version)?
+                    .id();
+                    slugs.retain(|slug| slug.release_id() == Some(id));
+                }
+            }
+            (None, Some(prefix)) => slugs.retain(|slug| slug.as_str().starts_with(prefix)),
+            (None, None) => slugs.retain(|slug| slug.as_str() == name),
+        }
+
         if slugs.is_empty() {
             return Err(Failure::new(
                 ErrorCode::NotFound,
@@ -304,7 +444,7 @@ impl<'a> Selection<'a> {
     pub(super) fn entries(&self, language: Language) -> Vec<RecoveredEntry> {
         let title = |leaf: &Leaf| {
             let entry = self.entry_of(leaf)?;
-            Some(entry.title()?.best(language.tag())?.1.into())
+            detail(&entry).or_else(|| Some(entry.title()?.best(language.tag())?.1.into()))
         };
         let entry = |leaf: &&Leaf| RecoveredEntry {
             slug: leaf.slug().to_string(),
@@ -331,31 +471,55 @@ impl<'a> Selection<'a> {
     }
 
     /// Returns the catalog changes that the recovery discards.
-    pub(super) fn ignored(&self) -> Vec<IgnoredChange> {
-        let slugs: BTreeSet<&Slug> = self
-            .base
-            .keys()
-            .chain(self.newest.keys())
-            .copied()
-            .collect();
+    pub(super) fn ignored(&self) -> Vec<RecentChange> {
+        let ignored = self
+            .differing()
+            .into_iter()
+            .filter(|slug| !self.takes_newest(slug));
+        ignored.map(|slug| self.change(slug)).collect()
+    }
 
-        let change = |slug: &Slug| {
-            let [chosen, base, newest] = [&self.chosen, &self.base, &self.newest]
-                .map(|leaves| leaves.get(slug).map(|leaf| leaf.content()));
-            let change = match newest {
-                _ if newest == chosen || newest == base => return None,
-                None => LeafChange::Removed,
-                Some(Content::Withdrawn { .. }) => LeafChange::Withdrawn,
-                Some(Content::Live { .. }) if base.is_none() => LeafChange::Added,
-                Some(Content::Live { .. }) => LeafChange::Changed,
-            };
-            Some(IgnoredChange {
-                slug: slug.to_string(),
-                change,
-                reason: self.newest.get(slug).and_then(|leaf| reason(leaf)),
-            })
+    /// Returns the changes that stay without an answer.
+    pub(super) fn unconfirmed(&self) -> Vec<RecentChange> {
+        let taken = self
+            .unanswered
+            .iter()
+            .filter(|slug| self.takes_newest(slug));
+        taken.map(|slug| self.change(slug)).collect()
+    }
+
+    fn takes_newest(&self, slug: &Slug) -> bool {
+        let [chosen, newest] =
+            [&self.chosen, &self.newest].map(|leaves| leaves.get(slug).map(|leaf| leaf.content()));
+        chosen == newest
+    }
+
+    /// Describes what the newest catalog has done to `slug`.
+    fn change(&self, slug: &Slug) -> RecentChange {
+        let [trusted, newest] = self.sides(slug);
+        let entry = self.latest_entry(slug);
+        let is_cleared = entry
+            .as_ref()
+            .and_then(|entry| entry.recall()?.all_clear())
+            .is_some();
+        let change = match newest.map(Leaf::content) {
+            None => LeafChange::Removed,
+            Some(Content::Withdrawn { .. }) => LeafChange::Withdrawn,
+            Some(Content::Live { .. }) if is_cleared => LeafChange::Cleared,
+            Some(Content::Live { .. }) if live(trusted).is_none() => LeafChange::Added,
+            Some(Content::Live { .. }) => LeafChange::Changed,
         };
-        slugs.into_iter().filter_map(change).collect()
+        RecentChange {
+            slug: slug.to_string(),
+            detail: entry.as_ref().and_then(detail),
+            change,
+            reason: newest.and_then(reason),
+        }
+    }
+
+    fn latest_entry(&self, slug: &Slug) -> Option<Entry> {
+        let [trusted, newest] = self.sides(slug);
+        self.entry_of(live(newest).or(trusted)?)
     }
 }
 
@@ -369,6 +533,28 @@ pub(super) fn with_leaf(bytes: Vec<u8>) -> Option<(Leaf, Vec<u8>)> {
         &bytes,
     );
     Some((leaf, bytes))
+}
+
+fn live(leaf: Option<&Leaf>) -> Option<&Leaf> {
+    leaf.filter(|leaf| leaf.entry().is_some())
+}
+
+fn erasure(leaf: Option<&Leaf>) -> Option<&Leaf> {
+    leaf.filter(|leaf| leaf.is_erased())
+}
+
+/// Returns what the maker recognises a release or a recall by.
+fn detail(entry: &Entry) -> Option<UntrustedText> {
+    if let Some(recall) = entry.recall() {
+        return Some(recall.reason()?.best("de")?.1.into());
+    }
+    let release = Release::from_entry(entry)?;
+    let commit = entry.commit().map(|commit| format!("git {commit:.8}"));
+    let parts: Vec<_> = [release.version, Some(release.date.to_string()), commit]
+        .into_iter()
+        .flatten()
+        .collect();
+    Some(parts.join(", ").into())
 }
 
 fn leaves_of(catalog: Option<&Catalog>) -> Leaves<'_> {

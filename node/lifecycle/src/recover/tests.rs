@@ -1,5 +1,7 @@
 #![allow(clippy::unwrap_used)]
 
+mod releases;
+
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 
@@ -17,8 +19,12 @@ use kreisnetz_home::store;
 struct ScriptedOperator(Vec<RecoveryKey>, bool);
 
 impl Operator for ScriptedOperator {
-    fn was_key_stolen(&mut self, _: &[IgnoredChange]) -> Result<bool, Failure> {
+    fn was_key_stolen(&mut self, _: &[RecentChange]) -> Result<bool, Failure> {
         Ok(false)
+    }
+
+    fn is_own_change(&mut self, _: &RecentChange) -> Result<Option<bool>, Failure> {
+        Ok(None)
     }
 
     fn prompt_key(&mut self, _: usize) -> Result<RecoveryKey, Failure> {
@@ -276,9 +282,14 @@ fn recovery_fails_if_a_required_entry_is_missing() {
         .entries
         .remove(&catalog.leaves[0].entry().unwrap().0);
     let blocking = |blocked| {
-        Selection::new(Some(&catalog), &[], &[], &[], |slug| {
-            slug.as_str() == blocked
-        })
+        Selection::new(
+            Some(&catalog),
+            &[],
+            &[],
+            &[],
+            |slug| slug.as_str() == blocked,
+            |_| Ok(None),
+        )
     };
     assert_eq!(blocking("a").unwrap().dropped(), ["a"]);
     assert_eq!(blocking("b").unwrap_err().code(), ErrorCode::ImportInvalid);
@@ -356,7 +367,14 @@ fn missing_entries_are_filled_from_other_peers() {
     newest.entries.remove(&b.unwrap().entry().unwrap().0);
     let mut fetched = Fetched::default();
     let select = |fetched: &Fetched| {
-        let selection = Selection::new(fetched.catalog.as_ref(), &[], &[], &[], |_| false);
+        let selection = Selection::new(
+            fetched.catalog.as_ref(),
+            &[],
+            &[],
+            &[],
+            |_| false,
+            |_| Ok(None),
+        );
         selection
             .map(|selection| selection.bytes().count())
             .map_err(|failure| failure.code())
@@ -638,7 +656,15 @@ fn recovery_limits_the_number_of_tombstones() {
         catalog
             .leaves
             .extend((0..9_000).map(|number| tombstone(format!("{reason}-{number}"), reason)));
-        let selection = Selection::new(Some(&catalog), &[&catalog], &[], &[], |_| false).unwrap();
+        let selection = Selection::new(
+            Some(&catalog),
+            &[&catalog],
+            &[],
+            &[],
+            |_| false,
+            |_| Ok(None),
+        )
+        .unwrap();
         assert_eq!(selection.leaves().len(), remaining);
     }
 }
@@ -652,6 +678,7 @@ fn explicitly_kept_entries_are_not_dropped() {
         &["*".into()],
         &["b".into()],
         |_| false,
+        |_| Ok(None),
     )
     .unwrap();
     assert_eq!(selection.dropped(), ["a", "evil"]);

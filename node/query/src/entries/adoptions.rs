@@ -8,14 +8,13 @@ use kreisnetz_api::{
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::AdoptionView;
 use kreisnetz_entries::reference::EntryName;
-use kreisnetz_entries::release::Release;
 use kreisnetz_entries::vocabulary::{STAGE, Stage};
+use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::LiveEntry;
+use kreisnetz_replica::derived::{Adoption, LocalRelease};
 
 use crate::solutions::item::best_text;
 use crate::{Context, Query, QueryView};
-use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{Adoption, LocalRelease};
 
 /// Preferred language for adoption notes.
 const LANGUAGE: &str = "de";
@@ -93,12 +92,12 @@ impl QueryView {
         let own_entry = own.as_ref().map(|own| &own.entry);
         let view = own_entry.and_then(|entry| entry.adoption());
 
-        let version = self.own_version(adoption)?;
+        let version = self.own_version(adoption);
         let held = self.derived.local_releases.adopted(adoption);
-        let release = held.map_or(Release::UNKNOWN, LocalRelease::release);
-        let is_recalled = self.is_release_recalled(entry_key, &release)?;
+        let release = held.and_then(LocalRelease::digest);
+        let is_recalled = self.is_release_recalled(&adoption.target, release)?;
         let newer = match upstream {
-            Some(upstream) => self.is_newer(upstream, adoption)?,
+            Some(upstream) => self.has_other_offer(upstream, adoption)?,
             None => false,
         };
         let latest_version = upstream.and_then(|upstream| upstream.entry.content_version());

@@ -6,10 +6,11 @@ use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{EntryBytesRequest, HeadRequest, InceptionRequest, LeavesRequest};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::entry::Entry;
+use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::Digest;
+use kreisnetz_replica::storage::pinned_versions;
 
 use crate::{Context, Query, QueryView};
-use kreisnetz_home::store::read_failure;
 
 impl Query for HeadRequest {
     fn run(&self, context: &Context<'_>) -> Result<Cbor, Failure> {
@@ -78,14 +79,17 @@ impl QueryView {
         Ok(self.publisher(county)?.identity.bytes().to_vec())
     }
 
-    /// Whether the entry is current, or a version that we refer to, at a publisher that is not blocked.
+    /// Whether the entry is current, or a version that we have adopted, at a publisher that is not blocked.
     fn is_visible(&self, bytes: &[u8]) -> Result<bool, Failure> {
         let Ok(entry) = Entry::parse(bytes) else {
             return Ok(true);
         };
+        let pinned = pinned_versions(&self.derived, self.own_id());
         let publishers = self.derived.publishers.keys();
         for id in publishers.filter(|id| !self.membership.blocks_catalog(id)) {
-            if self.is_current(id, &entry)? || self.is_pinned(id, &entry) {
+            if self.is_current(id, &entry)?
+                || pinned.contains(&(*id, entry.slug().clone(), entry.digest()))
+            {
                 return Ok(true);
             }
         }

@@ -2,13 +2,13 @@
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{Difference, Release, Update};
+use kreisnetz_api::{Difference, Update};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_replica::LiveEntry;
+use kreisnetz_replica::derived::{LocalRelease, in_use};
 use serde_json::{Map, Value};
 
 use crate::QueryView;
-use kreisnetz_replica::derived::in_use;
 
 /// Bookkeeping fields excluded from the diff.
 const IGNORED: [&str; 2] = ["modified", "v"];
@@ -41,34 +41,34 @@ impl QueryView {
         let before = self
             .adopted_entry(adoption)?
             .ok_or_else(|| missing(msg!("error-not_found-adopted_version", ref = name)))?;
-        let has_other_files = before.manifest() != found.entry.manifest();
-        let earlier_files = has_other_files.then(|| before.digest().to_string());
-        let before = before.read(&found.known.writer()).entry;
-
-        let in_use = self.own_version(adoption)?;
-        let in_use = in_use.as_ref().map(|version| version.as_untrusted());
-        let listed = found.entry.releases();
-        let later = listed
-            .iter()
-            .take_while(|(version, _)| Some(*version) != in_use);
-        let releases: Vec<Release> = later
-            .map(|(version, notes)| Release {
-                version: (*version).into(),
-                notes: notes.and_then(|notes| Some(notes.best(lang)?.1.into())),
-            })
+        let files = self
+            .derived
+            .local_releases
+            .adopted(adoption)
+            .and_then(LocalRelease::manifest);
+        let earlier_files = if files == found.to_local().manifest() {
+            None
+        } else {
+            files.map(|digest| digest.to_string())
+        };
+        let shown = found.release_id().map(|id| id.to_string());
+        let later = self
+            .release_list(found, lang)?
+            .into_iter()
+            .take_while(|release| !release.is_adopted);
+        let releases: Vec<_> = later
+            .skip_while(|release| release.label.release_id != shown)
             .collect();
 
         let [before, after] = [&before, &found.entry].map(|entry| {
             let mut fields = self.diffed_fields(entry);
-            if !releases.is_empty() {
+            if earlier_files.is_some() {
                 fields.remove("release_notes");
-                fields.remove("earlier_releases");
             }
             fields
         });
         let update = Update {
             earlier_files,
-            has_gap: in_use.is_some() && !listed.is_empty() && releases.len() == listed.len(),
             releases,
             files: None,
         };

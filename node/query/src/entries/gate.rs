@@ -4,7 +4,6 @@ use std::ops::Deref;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_identity::Digest;
-use kreisnetz_replica::EntryState;
 use kreisnetz_replica::Resolved;
 use kreisnetz_replica::files::NamedAsset;
 
@@ -50,31 +49,19 @@ impl QueryView {
     pub fn open_asset(
         &self,
         resolved: &Resolved,
-        digest: Option<Digest>,
+        manifest: Option<Digest>,
         requester: Requester,
     ) -> Result<PermittedAsset, Failure> {
-        let asset = match self.asset(resolved, digest) {
-            // An erasure may be the work of a thief, and what a county has adopted is its own.
-            Err(failure)
-                if requester != Requester::Anybody && self.is_gone(resolved, digest)? =>
-            {
-                self.adopted_copy(resolved, digest)?.ok_or(failure)?
-            }
-            found => found?,
-        };
-        self.permit(asset, requester)
-    }
-
-    /// Whether no member offers the named revision any more.
-    fn is_gone(&self, resolved: &Resolved, digest: Option<Digest>) -> Result<bool, Failure> {
-        Ok(match self.entry(&resolved.key)? {
-            EntryState::Live(found) => {
-                !found.matches(resolved.pin())
-                    || digest.is_some_and(|digest| digest != found.entry.digest())
-            }
-            EntryState::Damaged => false,
-            _ => true,
-        })
+        let listed = self.asset(resolved, manifest);
+        let has_files = listed.as_ref().is_ok_and(|asset| asset.files.is_some());
+        // An erasure may be the work of a thief, and what a county has adopted is its own.
+        if !has_files
+            && requester != Requester::Anybody
+            && let Some(copy) = self.adopted_copy(resolved, manifest)?
+        {
+            return self.permit(copy, requester);
+        }
+        self.permit(listed?, requester)
     }
 
     pub(crate) fn permit(

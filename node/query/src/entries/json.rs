@@ -1,7 +1,6 @@
 //! Converts entry fields to JSON. Field names are unchanged and digests are hex-encoded.
 
 use kreisnetz_entries::entry::EntryRef;
-use kreisnetz_entries::release::{DIGEST_FIELD, DIGESTS_FIELD};
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use serde_json::{Map, Value};
 
@@ -12,8 +11,6 @@ impl QueryView {
     pub(crate) fn body(&self, body: &TreeMap) -> Map<String, Value> {
         let mut fields: Map<String, Value> = body
             .iter()
-            // These digests follow from files and versions, and tell a reader nothing more.
-            .filter(|(key, _)| ![DIGEST_FIELD, DIGESTS_FIELD].contains(key))
             .map(|(key, value)| (key.to_owned(), self.tree_to_json(value)))
             .collect();
         if let Some(reference) = EntryRef::from_map(body) {

@@ -57,11 +57,12 @@ pub enum PictureRole {
 pub struct PictureSource {
     /// Cache key for the pictures. It changes with the files and their roles.
     pub key: Digest,
-    pub files: AssetFiles,
+    pub entry_key: EntryKey,
+    pub pictures: Option<AssetFiles>,
     /// The role and path of each picture file or folder, in the author's order.
     pub paths: Vec<(PictureRole, SafePath)>,
-    /// Whether this is software without a description, whose README is kept with the pictures.
-    pub shows_readme: bool,
+    /// The release of software without a description. Its README is kept with the pictures.
+    pub readme: Option<AssetFiles>,
 }
 
 impl QueryView {
@@ -100,14 +101,8 @@ impl QueryView {
         let Some(found) = found else {
             return Ok(None);
         };
-        let Some(files) = AssetFiles::from_entry(entry_key.publisher, &found.entry) else {
-            return Ok(None);
-        };
 
-        let mut key = format!(
-            "{}/{}\n{}",
-            entry_key.publisher, entry_key.slug, files.summary.digest
-        );
+        let mut key = String::new();
         let mut paths = Vec::new();
         for file in found.entry.files() {
             let (Some(name), Some(path)) = (file.role(), file.path()) else {
@@ -127,17 +122,29 @@ impl QueryView {
         let asset_type = found.entry.asset().and_then(|asset| asset.asset_type());
         let shows_readme =
             asset_type == Some(AssetType::Software) && found.entry.description().is_none();
-        if shows_readme {
-            key += "\nreadme";
-        } else if paths.is_empty() {
+        let publisher = entry_key.publisher;
+        let readme = if shows_readme {
+            AssetFiles::from_entry(publisher, &found.entry)
+        } else {
+            None
+        };
+        let pictures = if paths.is_empty() {
+            None
+        } else {
+            AssetFiles::attached_to(publisher, &found.entry)
+        };
+        if readme.is_none() && pictures.is_none() {
             return Ok(None);
         }
-
+        for files in pictures.iter().chain(&readme) {
+            key += &format!("\n{}", files.id());
+        }
         Ok(Some(PictureSource {
             key: Digest::of(key.as_bytes()),
-            files,
+            entry_key: entry_key.clone(),
+            pictures,
             paths,
-            shows_readme,
+            readme,
         }))
     }
 

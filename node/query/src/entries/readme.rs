@@ -5,11 +5,11 @@
 
 use kreisnetz_api::Readme;
 use kreisnetz_blobs::{accept_manifest, read_complete, read_record};
-use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::manifest::{MANIFEST_BYTES_MAX, Manifest, ManifestFile};
 use kreisnetz_entries::{encoding, readme};
 use kreisnetz_home::read_file;
 use kreisnetz_identity::Digest;
+use kreisnetz_replica::files::AssetFiles;
 
 use super::gate::PermittedAsset;
 use super::pictures::{MANIFEST_FILE, PictureSource, README_FILE};
@@ -19,7 +19,7 @@ impl QueryView {
     /// Returns the README of the current release `asset`, if it is to be shown and is stored here.
     pub(crate) fn readme(&self, asset: &PermittedAsset) -> Option<Readme> {
         let source = self.picture_source(&asset.entry_key).ok()??;
-        if !source.shows_readme || asset.files.as_ref() != Some(&source.files) {
+        if asset.files != source.readme {
             return None;
         }
         self.kept_readme(&source)
@@ -27,7 +27,7 @@ impl QueryView {
     }
 
     fn kept_readme(&self, source: &PictureSource) -> Option<Readme> {
-        let (kept, manifest) = read_record(&self.blobs, &source.files.id()).ok()??;
+        let (kept, manifest) = read_record(&self.blobs, &source.readme.as_ref()?.id()).ok()??;
         let file = readme::shown(&manifest)?;
         // Otherwise an entry could show another entry's file just by naming its checksum.
         if !kept.holds(&file.into()) {
@@ -40,7 +40,7 @@ impl QueryView {
     fn prefetched_readme(&self, source: &PictureSource) -> Option<Readme> {
         let path = self.picture_folder(source).join(README_FILE);
         let bytes = read_file(&path, readme::BYTES_MAX).ok()?;
-        let manifest = self.prefetched_manifest(&source.files.entry_key)?;
+        let manifest = self.prefetched_manifest(source.readme.as_ref()?)?;
         let file = readme::shown(&manifest)?;
         if Digest::of(&bytes).as_bytes() != file.sha256() {
             return None;
@@ -49,11 +49,11 @@ impl QueryView {
     }
 
     /// Returns the list of files that was fetched with the README.
-    pub(super) fn prefetched_manifest(&self, entry_key: &EntryKey) -> Option<Manifest> {
-        let source = self.picture_source(entry_key).ok()??;
+    pub(super) fn prefetched_manifest(&self, files: &AssetFiles) -> Option<Manifest> {
+        let source = self.picture_source(&files.entry_key).ok()??;
         let path = self.picture_folder(&source).join(MANIFEST_FILE);
         let bytes = read_file(&path, MANIFEST_BYTES_MAX as u64).ok()?;
-        accept_manifest(&bytes, &source.files.summary).ok()
+        accept_manifest(&bytes, &files.summary).ok()
     }
 }
 

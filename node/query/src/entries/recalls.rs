@@ -5,22 +5,24 @@
 use std::cmp::Reverse;
 
 use jiff::ToSpan;
-use kreisnetz_api::InboxEvent;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::SuggestedCommand;
-use kreisnetz_api::{AllClear, InboxItem, Moment, RecallInfo, UntrustedText, moment_of};
-use kreisnetz_entries::EntryKey;
-use kreisnetz_entries::Slug;
+use kreisnetz_api::{
+    AllClear, InboxEvent, InboxItem, Moment, RecallInfo, UntrustedText, moment_of,
+};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::language::LangMap;
-use kreisnetz_entries::release::Release;
+use kreisnetz_entries::release::ReleaseId;
 use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_entries::{EntryKey, Slug};
+use kreisnetz_identity::Digest;
 use kreisnetz_replica::LiveEntry;
+use kreisnetz_replica::derived::update::readable_entry;
+use kreisnetz_replica::derived::{Objection, Recall, in_use};
 
 use crate::QueryView;
 use crate::news::inbox::message_id;
 use crate::solutions::item::title;
-use kreisnetz_replica::derived::{Objection, Recall, in_use};
 
 /// Maximum number of recalls reported for one entry.
 const RECALLS_MAX: usize = 5;
@@ -35,17 +37,17 @@ struct Listed {
 }
 
 impl QueryView {
-    /// Whether the release on offer is recalled.
+    /// Whether the release that is shown is recalled.
     pub(crate) fn is_recalled(&self, found: &LiveEntry<'_>) -> bool {
-        let release = found.entry.release();
+        let release = found.release_id();
         self.derived
-            .is_recalled(&found.key(), &release, &self.membership)
+            .is_recalled(&found.key(), release, &self.membership)
     }
 
     pub(crate) fn is_release_recalled(
         &self,
         entry_key: &EntryKey,
-        release: &Release,
+        release: Option<Digest>,
     ) -> Result<bool, Failure> {
         let objections = self.objections(entry_key, release)?;
         Ok(objections.iter().any(Objection::is_recall))
@@ -60,7 +62,7 @@ impl QueryView {
         let entry_key = found.key();
         let mut relevant = Vec::new();
         let mut others = Vec::new();
-        for listed in self.list_recalls(&entry_key, &[found.entry.release()]) {
+        for listed in self.list_recalls(&entry_key, &[found.release_id()]) {
             match self.read_recall(&entry_key, &listed.slug, lang)? {
                 Some((info, _)) if listed.is_relevant => relevant.push(info),
                 Some((info, _)) => others.push(info),
@@ -70,25 +72,10 @@ impl QueryView {
         Ok((relevant, others))
     }
 
-    /// Returns the reason for the newest active recall.
-    pub(crate) fn recall_reason(
-        &self,
-        entry_key: &EntryKey,
-    ) -> Result<Option<UntrustedText>, Failure> {
-        for listed in self.list_recalls(entry_key, &[Release::UNKNOWN]) {
-            if let Some((info, _)) = self.read_recall(entry_key, &listed.slug, "de")?
-                && info.all_clear.is_none()
-            {
-                return Ok(Some(info.reason));
-            }
-        }
-        Ok(None)
-    }
-
     /// Lists the active and the recently lifted recalls that matter most to a user of `releases`.
-    fn list_recalls(&self, entry_key: &EntryKey, releases: &[Release]) -> Vec<Listed> {
+    fn list_recalls(&self, entry_key: &EntryKey, releases: &[Option<ReleaseId>]) -> Vec<Listed> {
         let is_relevant =
-            |recall: &Recall| releases.iter().any(|release| recall.names_release(release));
+            |recall: &Recall| releases.iter().any(|release| recall.concerns(*release));
         let recent = Some(self.today().saturating_sub(ALL_CLEAR_DAYS.days()));
         let mut recalls: Vec<&Recall> = self
             .derived
@@ -103,8 +90,14 @@ impl QueryView {
             )
         });
 
+        // Beside an open recall, the all-clear of another would seem to lift it.
+        recalls.truncate(RECALLS_MAX);
+        if recalls.first().is_some_and(|recall| !recall.is_cleared) {
+            recalls.retain(|recall| !recall.is_cleared);
+        }
+
         let mut listed = Vec::new();
-        for recall in recalls.into_iter().take(RECALLS_MAX) {
+        for recall in recalls {
             listed.push(Listed {
                 slug: recall.entry.slug.clone(),
                 is_relevant: is_relevant(recall),
@@ -121,24 +114,26 @@ impl QueryView {
         slug: &Slug,
         lang: &str,
     ) -> Result<Option<(RecallInfo, Moment)>, Failure> {
-        let mut recalls = self.derived.recalls_of(entry_key, &self.membership);
-        let Some(recall) = recalls.find(|recall| recall.entry.slug == *slug) else {
+        // A blocked publisher's recalls are not loaded, but one of them may explain an open warning.
+        let mut loaded = self.derived.recalls_of(entry_key, &self.membership);
+        let author = loaded
+            .find(|recall| recall.entry.slug == *slug)
+            .map_or(entry_key.publisher, |recall| recall.entry.publisher);
+        let key = EntryKey::new(author, slug.clone());
+        let Some(known) = self.derived.publisher(&author) else {
             return Ok(None);
         };
-        let Some(known) = self.derived.publisher(&recall.entry.publisher) else {
+        let Some((leaf, entry)) = readable_entry(known, &key, &self.db)? else {
             return Ok(None);
         };
-        let Some(live) = self
-            .stored_entry(&EntryKey::new(known.identity.publisher(), slug.clone()))?
-            .live()
-        else {
+        let Some((view, recall)) = entry.recall().zip(Recall::from_entry(author, &entry)) else {
             return Ok(None);
         };
-        let Some(view) = live.entry.recall() else {
+        if self.membership.blocks_entry(&key) {
             return Ok(None);
-        };
+        }
 
-        let at = moment_of(known.updated_at(live.leaf.rev(), Some(&live.entry)));
+        let at = moment_of(known.updated_at(leaf.rev(), Some(&entry)));
         let best = |text: Option<LangMap<'_>>| Some(UntrustedText::from(text?.best(lang)?.1));
         let Some(reason) = best(view.reason()) else {
             return Ok(None);
@@ -150,15 +145,11 @@ impl QueryView {
                 .live_entry(entry_key)?
                 .map(|found| self.title(&found, lang)),
             by: known.name().into_owned().into(),
-            day: day(live.entry.issued()),
-            versions: recall
-                .versions
-                .iter()
-                .map(|name| name.as_str().into())
-                .collect(),
+            day: day(entry.issued()),
+            releases: self.known_releases(entry_key)?.labels(&recall.releases),
             reason,
             all_clear: best(view.all_clear()).map(|text| AllClear {
-                day: day(live.entry.modified()),
+                day: day(entry.modified()),
                 text,
             }),
         };
@@ -175,7 +166,7 @@ impl QueryView {
             for base in derived.bases_of(row) {
                 items.extend(self.user_messages(
                     &base,
-                    &self.held_releases(&base),
+                    &self.held_releases(&base)?,
                     &row.entry_key,
                     lang,
                 )?);
@@ -189,7 +180,7 @@ impl QueryView {
             let about = EntryKey::new(own, adoption.slug.clone());
             items.extend(self.user_messages(
                 entry_key,
-                &self.held_releases(entry_key),
+                &self.held_releases(entry_key)?,
                 &about,
                 lang,
             )?);
@@ -198,19 +189,19 @@ impl QueryView {
             let row = derived.model.row(entry_key);
             let service = row.filter(|row| row.kind == Some(Kind::Service));
             for base in service.into_iter().flat_map(|row| derived.bases_of(row)) {
-                items.extend(self.user_messages(&base, &[Release::UNKNOWN], &about, lang)?);
+                items.extend(self.user_messages(&base, &[None], &about, lang)?);
             }
         }
         Ok(items)
     }
 
-    fn held_releases(&self, entry_key: &EntryKey) -> Vec<Release> {
+    fn held_releases(&self, entry_key: &EntryKey) -> Result<Vec<Option<ReleaseId>>, Failure> {
         let held = self
             .derived
             .local_releases
             .of_entry(entry_key, &self.derived);
         held.into_iter()
-            .map(|local_release| local_release.release())
+            .map(|local_release| self.recall_id(entry_key, local_release.digest()))
             .collect()
     }
 
@@ -218,7 +209,7 @@ impl QueryView {
     fn user_messages(
         &self,
         entry_key: &EntryKey,
-        releases: &[Release],
+        releases: &[Option<ReleaseId>],
         about: &EntryKey,
         lang: &str,
     ) -> Result<Vec<InboxItem>, Failure> {
@@ -270,7 +261,7 @@ impl QueryView {
             )
         };
         if let Some(adoption) = in_use(&self.derived, self.membership.own, entry_key) {
-            item.version_before = self.own_version(adoption)?;
+            item.version_before = self.own_version(adoption);
             if item.title.is_none() && !self.membership.blocks(entry_key) {
                 item.title = self
                     .adopted_entry(adoption)?

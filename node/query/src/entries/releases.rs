@@ -1,15 +1,15 @@
-//! Compares the version that this county runs with the one on offer.
+//! Lists the releases of an asset, and compares the one that this county runs with the one on offer.
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::SuggestedCommand;
-use kreisnetz_api::{InboxEvent, InboxItem, UntrustedText, moment_of};
+use kreisnetz_api::{InboxEvent, InboxItem, ReleaseInfo, ReleaseState, UntrustedText, moment_of};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_replica::LiveEntry;
+use kreisnetz_replica::derived::{Adoption, LocalRelease, Objection, in_use};
 
 use crate::QueryView;
 use crate::solutions::item::{best_text, title};
-use kreisnetz_replica::derived::{Adoption, in_use, pinned_entry};
 
 /// Fields whose change is no revision: they only describe an entry, or have a message of their own.
 const WORDING: [&str; 15] = [
@@ -17,8 +17,8 @@ const WORDING: [&str; 15] = [
     "pages",
     "searchable",
     "commit",
-    "release_digest",
-    "earlier_releases",
+    "files",
+    "pictures",
     "successor",
     "modified",
     "title",
@@ -38,70 +38,94 @@ struct Change {
 }
 
 impl QueryView {
-    /// Returns which version of an adopted product our county uses. The version may be confidential
-    /// and must not be published.
-    pub(crate) fn own_version(
-        &self,
-        adoption: &Adoption,
-    ) -> Result<Option<UntrustedText>, Failure> {
-        let private = || {
+    /// Returns the version that our county uses. It must not be published.
+    pub(crate) fn own_version(&self, adoption: &Adoption) -> Option<UntrustedText> {
+        Some(
             self.derived
                 .local_releases
-                .version_in_use(adoption)
-                .name
-                .map(Into::into)
-        };
-        Ok(self.version_in_use(adoption)?.or_else(private))
+                .adopted(adoption)?
+                .version()?
+                .into(),
+        )
     }
 
     /// Returns the entry as it was when we adopted it, if it is known and stored.
     pub(crate) fn adopted_entry(&self, adoption: &Adoption) -> Result<Option<Entry>, Failure> {
-        pinned_entry(
-            self.derived.local_releases.version_in_use(adoption).pin,
-            &self.db,
-        )
+        match self.derived.local_releases.adopted(adoption) {
+            Some(held) => self.recorded_entry(&adoption.target, held),
+            None => Ok(None),
+        }
     }
 
-    /// Whether `upstream` offers an update to the version that we use. A recalled or discontinued
-    /// entry never does.
-    pub(crate) fn is_newer(
+    /// Describes the releases of `found` that are listed or recorded here, newest first.
+    pub(crate) fn release_list(
+        &self,
+        found: &LiveEntry<'_>,
+        lang: &str,
+    ) -> Result<Vec<ReleaseInfo>, Failure> {
+        let key = found.key();
+        let known = self.known_releases(&key)?;
+        let shown = self
+            .shown_release(&key)?
+            .map(|listed| listed.release.manifest);
+        let adopted = in_use(&self.derived, self.own_id(), &key)
+            .and_then(|adoption| self.derived.local_releases.adopted(adoption)?.digest());
+
+        let label = known.labeller();
+        let mut list = Vec::new();
+        for release in known.all.iter().rev() {
+            // Every recall covers an unlisted release, so the later objections say more about it.
+            let state = match self.objections(&key, Some(release.manifest))?.last() {
+                None if shown == Some(release.manifest) => ReleaseState::Offered,
+                None => ReleaseState::Earlier,
+                Some(Objection::Recall(_)) => ReleaseState::Recalled,
+                Some(Objection::Erasure | Objection::Unlisted { .. }) => ReleaseState::Unlisted,
+                Some(Objection::EntryBlock | Objection::PublisherBlock | Objection::Hidden) => {
+                    ReleaseState::Blocked
+                }
+            };
+            let live = self.stored_entry(&key.of_release(release.id()))?.live();
+            list.push(ReleaseInfo {
+                label: label(release),
+                notes: live.and_then(|live| best_text(live.entry.release()?.release_notes(), lang)),
+                state,
+                is_adopted: adopted == Some(release.manifest),
+            });
+        }
+        Ok(list)
+    }
+
+    /// Whether `upstream` offers something else than what we use. A discontinued entry never does.
+    pub(crate) fn has_other_offer(
         &self,
         upstream: &LiveEntry<'_>,
         adoption: &Adoption,
     ) -> Result<bool, Failure> {
-        if self.is_recalled(upstream) || upstream.entry.is_discontinued() {
+        let Some(offer) = self.offer(upstream)? else {
+            return Ok(false);
+        };
+        let is_empty = offer.manifest().is_none() && offer.version().is_none();
+        if is_empty || upstream.entry.is_discontinued() {
             return Ok(false);
         }
-
-        let offered = upstream.entry.content_version();
-        if let Some((in_use, offered)) = self.own_version(adoption)?.zip(offered) {
-            let in_use = in_use.as_untrusted();
-            return Ok(in_use != offered && !upstream.entry.is_older(offered, in_use));
-        }
-        Ok(match self.adopted_entry(adoption)? {
-            Some(before) if offered.is_none() => before.manifest() != upstream.entry.manifest(),
-            Some(before) => before.content_version() != offered,
-            None => {
-                let released = upstream.entry.asset().and_then(|asset| asset.released());
-                offered.is_some() && released.or(upstream.entry.modified()) > adoption.modified
+        Ok(match self.derived.local_releases.adopted(adoption) {
+            Some(held) if held.revision.is_some() || held.manifest().is_some() => {
+                held.differs_from(&offer)
+            }
+            // Without a record, only the dates can tell.
+            _ => {
+                let stated = upstream.entry.asset().and_then(|asset| asset.released());
+                offer
+                    .release
+                    .map(|release| release.date)
+                    .or(stated)
+                    .or(upstream.entry.modified())
+                    > adoption.modified
             }
         })
     }
 
-    /// Whether an adopted entry's files have changed while its version number stayed the same.
-    pub(crate) fn has_changed_files(&self, found: &LiveEntry<'_>) -> Result<bool, Failure> {
-        let Some(adoption) = in_use(&self.derived, self.membership.own, &found.key()) else {
-            return Ok(false);
-        };
-        let version = found.entry.content_version();
-        Ok(self.adopted_entry(adoption)?.is_some_and(|before| {
-            version.is_some()
-                && before.content_version() == version
-                && before.manifest() != found.entry.manifest()
-        }))
-    }
-
-    /// Returns an inbox item if an adopted entry has a new version, changed files or changed facts.
+    /// Returns an inbox item if an adopted entry offers another release, or has changed facts.
     /// Changes to the wording are ignored.
     pub(crate) fn release_message(
         &self,
@@ -114,11 +138,7 @@ impl QueryView {
         };
 
         let entry = &live.entry;
-        let offered = entry.content_version();
-        let version_before = match event {
-            InboxEvent::FilesChanged => offered.map(Into::into),
-            _ => self.own_version(adoption)?,
-        };
+        let version_before = self.own_version(adoption);
         let name = live.reference();
         let next = if self
             .derived
@@ -131,7 +151,7 @@ impl QueryView {
             SuggestedCommand::new(["show", &name])
         };
 
-        let at = moment_of(live.known.updated_at(live.leaf.rev(), Some(entry)));
+        let at = moment_of(live.updated_at());
         let item = InboxItem {
             about: Some(self.name(&adoption.key())),
             title: Some(title(entry, lang)),
@@ -150,42 +170,39 @@ impl QueryView {
         lang: &str,
     ) -> Result<Option<Change>, Failure> {
         let entry = &live.entry;
-        let before = match self.adopted_entry(adoption)? {
-            // A new identity's copy differs from the original in any case.
-            Some(before) if adoption.target == live.key() => {
-                Some(before.read(&live.known.writer()).entry)
-            }
-            _ => None,
-        };
-
-        let files = entry.manifest().map(|files| files.digest().to_string());
-        if self.has_changed_files(live)? {
-            return Ok(Some(Change {
-                event: InboxEvent::FilesChanged,
-                key: files.unwrap_or_default(),
-            }));
-        }
-
-        // A county that named an older version has already seen the one on offer.
-        let offered = entry.content_version();
-        let is_known =
-            offered.is_some() && before.as_ref().and_then(Entry::content_version) == offered;
-        if !is_known && self.is_newer(live, adoption)? {
+        let held = self.derived.local_releases.adopted(adoption);
+        let offer = live.to_local();
+        if self.has_other_offer(live, adoption)? {
             return Ok(Some(Change {
                 event: InboxEvent::NewVersion {
-                    version_after: entry.content_version().map(Into::into),
+                    version_after: offer.version().map(Into::into),
+                    is_earlier: held
+                        .zip(live.release.as_ref())
+                        .is_some_and(|(held, offered)| held.follows(offered)),
                     release_notes: best_text(
                         entry.asset().and_then(|asset| asset.release_notes()),
                         lang,
                     ),
                 },
-                key: offered.map(str::to_owned).or(files).unwrap_or_default(),
+                // An offer is news again to a county that has moved past it, and has to go back.
+                key: format!(
+                    "{:?}",
+                    (
+                        held.and_then(LocalRelease::manifest),
+                        offer.manifest(),
+                        offer.version()
+                    )
+                ),
             }));
         }
 
-        let is_revised = before.is_some_and(|before| {
-            before.content_version() == offered && facts(&before) != facts(entry)
-        });
+        // A new identity's copy differs from the original in any case.
+        let is_comparable =
+            adoption.target == live.key() && held.is_some_and(|held| !held.differs_from(&offer));
+        let is_revised = is_comparable
+            && self
+                .adopted_entry(adoption)?
+                .is_some_and(|before| facts(&before) != facts(entry));
         if is_revised && !entry.is_discontinued() && !self.is_recalled(live) {
             return Ok(Some(Change {
                 event: InboxEvent::Revised,

@@ -1,27 +1,23 @@
 //! The `show` query: a complete entry and the head that signs it.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::Language;
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{
     ApiResponse, ApiResult, CountySize, FileCounts, Link, MembershipBasis, ShowData, ShowRequest,
-    SigningHead, TrustChain, UntrustedText, VersionInfo, Warning, WarningKind, moment_of,
+    SigningHead, TrustChain, UntrustedText, Warning, WarningKind, moment_of,
 };
 use kreisnetz_catalog::admission::Membership;
 use kreisnetz_entries::entry::Status;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::Stage;
-use kreisnetz_replica::LiveEntry;
-use kreisnetz_replica::Resolved;
-use kreisnetz_replica::Scope;
+use kreisnetz_replica::derived::KnownPublisher;
+use kreisnetz_replica::{LiveEntry, Resolved, Scope};
 
-use crate::QueryView;
 use crate::entries::gate::Requester;
 use crate::solutions::item::best_text;
 use crate::solutions::similar::relative_size;
 use crate::sources::running_node::describe_file;
-use crate::{Context, Query};
-use kreisnetz_replica::derived::KnownPublisher;
+use crate::{Context, Query, QueryView};
 
 /// Maximum number of mirrors of the same name that a warning lists.
 const OTHER_MATCHES_MAX: usize = 3;
@@ -37,7 +33,10 @@ impl QueryView {
 
     fn show_resolved(&self, resolved: &Resolved, request: &ShowRequest) -> ApiResult<ShowData> {
         let found = self.find(resolved)?;
-        let response = self.respond(self.show_data(&found, request)?);
+        let mut response = self.respond(self.show_data(&found, request)?);
+        if resolved.pin().is_some() {
+            response.data.pinned = found.release_id().map(|id| id.to_string());
+        }
 
         let is_silent = response.data.entry.silent_since.is_some();
         let mut response = self.warn_if_out_of_touch(response, is_silent);
@@ -91,7 +90,8 @@ impl QueryView {
             unresolved: self.unresolved_about(&found.key(), user_lang)?,
             diff: None,
             update: None,
-            versions: versions(found),
+            releases: self.release_list(found, user_lang)?,
+            pinned: None,
             signed: signing_head(found),
             trust: trust_chain(self, found),
             used_by: usage.used_by,
@@ -126,7 +126,7 @@ impl QueryView {
     }
 
     /// Warns if `reference` could also mean something other than `found`, or if the entry has
-    /// changed its files or been recalled.
+    /// been recalled.
     fn add_entry_warnings(
         &self,
         mut response: ApiResponse<ShowData>,
@@ -138,9 +138,6 @@ impl QueryView {
             response = response.warn(msg!("warning-other_matches", where = names.join(", ")));
         }
 
-        if self.has_changed_files(found)? {
-            response = response.warn(msg!("warning-files_changed", where = found.reference()));
-        }
         if response.data.entry.recalled {
             response
                 .warnings
@@ -188,7 +185,8 @@ impl Context<'_> {
 
         if data.files.is_empty()
             && let Ok(asset) = &permitted
-            && let Some(manifest) = self.catalogs.prefetched_manifest(&asset.entry_key)
+            && let Some(files) = &asset.files
+            && let Some(manifest) = self.catalogs.prefetched_manifest(files)
         {
             let files = manifest.files().iter();
             data.files = files.map(|file| describe_file(file, 0)).collect();
@@ -228,17 +226,6 @@ fn first_file(found: &LiveEntry<'_>) -> Option<UntrustedText> {
             .find(|file| file.role() == Some("documentation"))?,
     };
     file.path().map(Into::into)
-}
-
-/// Returns a list that contains only the entry's current version.
-fn versions(found: &LiveEntry<'_>) -> Vec<VersionInfo> {
-    let seq = found.leaf.rev();
-    let version = found.entry.content_version().map(UntrustedText::from);
-    vec![VersionInfo {
-        version,
-        seq,
-        at: Some(moment_of(found.known.updated_at(seq, Some(&found.entry)))),
-    }]
 }
 
 fn signing_head(found: &LiveEntry<'_>) -> SigningHead {

@@ -10,24 +10,22 @@ use std::sync::{Arc, Mutex, PoisonError};
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    ApiResponse, ApiResult, CompareData, CompareRequest, CountyData, CountyRequest, Document, File,
-    OverviewData, OverviewRequest, SearchData, SearchRequest, ShowData, ShowRequest, StatusData,
-    StatusRequest, UntrustedText, WarningKind, moment_of,
+    ApiResponse, ApiResult, CompareData, CompareRequest, CountyData, CountyRequest, Document,
+    ExportRequest, File, InboxItem, OverviewData, OverviewRequest, Publisher, SearchData,
+    SearchRequest, ShowData, ShowRequest, StatusData, StatusRequest, TaskData, TaskRequest,
+    TasksData, TasksRequest, UntrustedText, WarningKind, moment_of,
 };
-use kreisnetz_api::{ExportRequest, Publisher};
-use kreisnetz_api::{InboxItem, TaskData, TaskRequest, TasksData, TasksRequest};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_catalog::admission::Register;
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::schema::{self, Listing};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_replica::Scope;
-use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::address_book::NODE_SLUG;
 use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::derived::{Derived, MembershipView, NOBODY};
 use kreisnetz_replica::files::AssetFiles;
+use kreisnetz_replica::{Scope, Snapshot};
 
 use crate::entries::gate::{PermittedAsset, Requester};
 use crate::page_source::{PageSource, PublicSource};
@@ -196,7 +194,8 @@ impl PublicView {
                 .is_some_and(|(offer, files)| {
                     offer.includes(files, files.entry_key.publisher == self.view.operator)
                 });
-        if !is_offered {
+        // Having an earlier release could reveal that this county runs it.
+        if !is_offered || resolved.pin().is_some() {
             return Err(ErrorCode::NotFound.into());
         }
         // The reason for a refusal could reveal what this county has saved.

@@ -106,7 +106,6 @@ impl QueryView {
         };
         let mut figures = KeptFiles {
             repairs: files.repairs,
-            no_copy: files.unsupplied.len() as u64,
             ..KeptFiles::default()
         };
         let adopted = self.adopted_sets();
@@ -118,7 +117,9 @@ impl QueryView {
                 fail(FileCheck::FilesToDelete, set);
             }
             let is_retired = !is_adopted && matches!(retention.purpose, Purpose::Retired { .. });
-            if is_retired || self.is_removed(kept) {
+            let is_own_past = set.publisher == self.membership.own
+                && matches!(retention.purpose, Purpose::Spare { .. });
+            if is_retired || is_own_past || self.is_removed(kept) {
                 continue;
             }
 
@@ -131,9 +132,6 @@ impl QueryView {
             }
             if is_adopted {
                 figures.adopted.push(id.to_string());
-                if kept.valid == Some(true) && !self.is_on_offer(set) {
-                    figures.irreplaceable.push(id.to_string());
-                }
             }
             if let Some(visit) = visits.get(id)
                 && self.lacks_keeper(visit)
@@ -145,7 +143,11 @@ impl QueryView {
         }
 
         for set in &files.unsupplied {
-            fail(FileCheck::NoCopy, set);
+            // A recall can put a release among the last three that nobody has had to keep until then.
+            if adopted.contains(&set.id()) || !self.is_earlier_release(set) {
+                figures.no_copy += 1;
+                fail(FileCheck::NoCopy, set);
+            }
         }
         for (set, purpose) in &files.refused {
             // Full nodes keep the sets for which they rank first, so nobody else will step in.
@@ -183,8 +185,13 @@ impl QueryView {
     /// Whether the set is erased or blocked. The record of a stopped node may not say so yet.
     fn is_removed(&self, Kept { set, retention, .. }: &Kept) -> bool {
         retention.is_erased
-            || self.is_removed_everywhere(&set.key())
+            || self.is_removed_everywhere(set)
             || self.membership.blocks_catalog(&set.publisher)
+    }
+
+    fn is_earlier_release(&self, set: &FileSet) -> bool {
+        let listed = self.listed_release(&set.key(), &set.manifest);
+        listed.is_ok_and(|listed| listed.is_some()) && !self.is_on_offer(set)
     }
 
     /// Whether the current version of its entry names the set.

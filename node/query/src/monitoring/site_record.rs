@@ -57,21 +57,25 @@ impl QueryView {
             let Some((entry_key, recalls)) = parse(&line) else {
                 continue;
             };
-            if !self.is_outdated_in_site(&entry_key, recalls)? {
+            let name = self.name(&entry_key.asset()).to_string();
+            if names.contains(&name) || !self.is_outdated_in_site(&entry_key, recalls)? {
                 continue;
             }
             if names.len() == NAMES_MAX {
                 names.push("…".to_owned());
                 break;
             }
-            names.push(self.name(&entry_key).to_string());
+            names.push(name);
         }
         Ok(names)
     }
 
-    /// Whether `entry_key` was erased, blocked or recalled after a site recorded it with `recalls`.
+    /// Whether `entry_key` was erased, unlisted, blocked or recalled after a site recorded it with `recalls`.
     fn is_outdated_in_site(&self, entry_key: &EntryKey, recalls: &str) -> Result<bool, Failure> {
-        let is_gone = is_erased(&self.db, entry_key)?;
+        let is_gone = match entry_key.slug.release_id() {
+            Some(_) => self.stored_entry(entry_key)?.live().is_none(),
+            None => is_erased(&self.db, entry_key)?,
+        };
         let active = self.active_recalls(entry_key);
         let has_new_recalls = !active.is_empty() && active != recalls;
         Ok(is_gone || self.membership.blocks(entry_key) || has_new_recalls)
@@ -81,7 +85,7 @@ impl QueryView {
         let recalls = self.derived.recalls_of(entry_key, &self.membership);
         let active: Vec<_> = recalls
             .filter(|recall| !recall.is_cleared)
-            .map(|recall| (recall.entry.slug.as_str(), &recall.versions))
+            .map(|recall| (recall.entry.slug.as_str(), &recall.releases))
             .collect();
         if active.is_empty() {
             return String::new();

@@ -7,31 +7,26 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use kreisnetz_api::InboxEvent;
-use kreisnetz_api::InboxRef;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::Language;
-use kreisnetz_api::i18n::{SuggestedCommand, msg};
+use kreisnetz_api::i18n::{Language, SuggestedCommand, msg};
 use kreisnetz_api::{
-    ApiResponse, ApiResult, InboxData, InboxItem, InboxKind, InboxRequest, Moment, Problem,
-    midnight, moment_of,
+    ApiResponse, ApiResult, InboxData, InboxEvent, InboxItem, InboxKind, InboxRef, InboxRequest,
+    Moment, Problem, midnight, moment_of,
 };
 use kreisnetz_catalog::{Content, Leaf};
-use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::{Entry, Status};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::EntryName;
-use kreisnetz_entries::task;
 use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_entries::{EntryKey, task};
+use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::Digest;
-use kreisnetz_replica::LiveEntry;
-use kreisnetz_replica::Scope;
+use kreisnetz_replica::derived::{Adoption, KnownPublisher, Row};
+use kreisnetz_replica::{LiveEntry, Scope};
 
 use crate::solutions::fair_share;
 use crate::solutions::item::{best_text, title};
 use crate::{Context, Query, QueryView};
-use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{Adoption, KnownPublisher, Row};
 
 /// Store key for the ids of read messages.
 pub const READ_IDS_KEY: &str = "inbox_read_1";
@@ -238,7 +233,7 @@ impl QueryView {
                 Ok(Some(InboxItem {
                     about: Some(self.name(&adoption.key())),
                     title: adopted.map(|entry| title(&entry, lang)),
-                    version_before: self.own_version(adoption)?,
+                    version_before: self.own_version(adoption),
 
                     next: SuggestedCommand::new(["help", "withdrawn"]),
                     ..self.message(event, &name, Some(known), at, &key)
@@ -257,7 +252,9 @@ impl QueryView {
         let id = own.identity.publisher();
         // The tasks for which we use or plan something, each with the entry that says so.
         let mut tasks = BTreeMap::new();
-        for leaf in self.db.leaves(&id).map_err(read_failure)? {
+        let mut leaves = self.db.leaves(&id).map_err(read_failure)?;
+        leaves.retain(|leaf| leaf.kind() != Kind::Release.name());
+        for leaf in leaves {
             let entry_key = EntryKey::new(id, leaf.slug().clone());
             let name = self.name(&entry_key);
             for (known, adoption) in self.adopters_of(&entry_key) {
@@ -349,16 +346,10 @@ impl QueryView {
         };
         let at = adopted_at(adopter, adoption, &live.entry);
         let reference = self.name(&adoption.key());
-        let key = format!(
-            "{} {:?} {:?}",
-            adoption.stage,
-            adoption.since,
-            adoption.version()
-        );
+        let key = format!("{} {:?}", adoption.stage, adoption.since);
         Ok(Some(InboxItem {
             about: Some(name.to_owned()),
 
-            version_before: self.version_in_use(adoption)?,
             title: ours.map(|ours| title(&ours.entry, lang)),
             next: SuggestedCommand::new(["show", name, "--all"]),
             ..self.message(event, &reference, Some(adopter), at, &key)
@@ -473,7 +464,7 @@ impl QueryView {
             InboxEvent::Variant => String::new(),
             _ => found.entry.digest().to_string(),
         };
-        let at = moment_of(found.known.updated_at(found.leaf.rev(), Some(&found.entry)));
+        let at = moment_of(found.updated_at());
         InboxItem {
             about: Some(about.to_owned()),
             title: Some(title(&found.entry, lang)),

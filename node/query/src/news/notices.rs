@@ -3,21 +3,21 @@
 
 use jiff::ToSpan;
 use jiff::civil::Date;
-use kreisnetz_api::InboxEvent;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::{Argument, SuggestedCommand, Value, msg};
-use kreisnetz_api::{BlockSource, InboxItem, Moment, UntrustedText, midnight, moment_of};
+use kreisnetz_api::{
+    BlockSource, InboxEvent, InboxItem, Moment, UntrustedText, midnight, moment_of,
+};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_home::clock::day_of;
+use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::LiveEntry;
-use kreisnetz_replica::derived::Silence;
+use kreisnetz_replica::derived::{Adoption, KnownPublisher, Silence, in_use, successor_chain};
 
 use crate::QueryView;
 use crate::solutions::usage::maintained_until;
-use kreisnetz_home::clock::day_of;
-use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{Adoption, KnownPublisher, in_use, successor_chain};
 
 /// Adopters are warned this many days before maintenance ends.
 const WARNING_DAYS: i32 = 180;
@@ -62,7 +62,7 @@ impl QueryView {
             return Ok(items);
         };
 
-        let changed = moment_of(live.known.updated_at(live.leaf.rev(), Some(&live.entry)));
+        let changed = moment_of(live.updated_at());
         let used = LiveAdoption {
             entry_key,
             adoption,

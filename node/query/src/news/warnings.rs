@@ -1,15 +1,16 @@
 //! The open warnings about releases that this home has saved or uses.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use kreisnetz_api::InboxEvent;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
-use kreisnetz_api::{InboxItem, InboxKind, Moment, UNKNOWN_VERSION, UntrustedText, moment_of};
+use kreisnetz_api::{
+    InboxEvent, InboxItem, InboxKind, Moment, ReleaseLabel, UNKNOWN_VERSION, moment_of,
+};
 use kreisnetz_entries::EntryKey;
-use kreisnetz_entries::reference::EntryName;
-use kreisnetz_entries::reference::Parts;
-use kreisnetz_entries::reference::Reference;
+use kreisnetz_entries::reference::{EntryName, Parts, Reference};
+use kreisnetz_entries::release::Release;
+use kreisnetz_replica::KnownReleases;
 use kreisnetz_replica::derived::{LocalRelease, Objection};
 
 use crate::QueryView;
@@ -59,56 +60,80 @@ impl QueryView {
                 continue;
             }
 
-            let release = local_release.release();
-            let in_force = self.objections(entry_key, &release)?;
-            let version = release.name().map(Into::into);
+            let in_force = self.standing_objections(entry_key, local_release)?;
+            let label = self.label(entry_key, local_release)?;
+            let is_recalled = warning
+                .causes
+                .iter()
+                .any(|cause| cause.is_recall() && in_force.contains(cause));
+            let last_unlisting = warning
+                .causes
+                .iter()
+                .rfind(|cause| matches!(cause, Objection::Unlisted { .. }));
+
             for cause in &warning.causes {
-                let message =
-                    self.cause_message(&current, cause, moment_of(warning.since), lang)?;
+                let message = self.cause_message(
+                    &current,
+                    local_release,
+                    cause,
+                    moment_of(warning.since),
+                    lang,
+                )?;
+                let is_superseded = match cause {
+                    Objection::Recall(_) => {
+                        is_recalled
+                            && message
+                                .event
+                                .recall()
+                                .is_some_and(|recall| recall.all_clear.is_some())
+                    }
+                    Objection::Unlisted { .. } => last_unlisting != Some(cause),
+                    _ => false,
+                };
+                if is_superseded {
+                    continue;
+                }
+
                 let item = find_or_add(items, message);
 
                 let unresolved = item.unresolved.get_or_insert_default();
-                unresolved.unaffected = self.unaffected_version(&current)?;
+                unresolved.unaffected = self.unaffected_release(&current)?;
                 unresolved.is_in_force |= in_force.contains(cause);
-                if !unresolved.versions.contains(&version) {
-                    unresolved.versions.push(version.clone());
+                if !unresolved.releases.contains(&label) {
+                    unresolved.releases.push(label.clone());
                 }
             }
         }
         Ok(())
     }
 
-    /// Returns the version of `entry_key` that is on offer, if nothing speaks against it.
-    fn unaffected_version(&self, entry_key: &EntryKey) -> Result<Option<UntrustedText>, Failure> {
+    /// Returns the release of `entry_key` that is on offer, if nothing speaks against it.
+    fn unaffected_release(&self, entry_key: &EntryKey) -> Result<Option<ReleaseLabel>, Failure> {
         let Some(live) = self.live_entry(entry_key)? else {
             return Ok(None);
         };
-        let offered = live.entry.release();
-        let held = self
-            .derived
-            .local_releases
-            .of_entry(entry_key, &self.derived);
-        let mut warned = held
-            .iter()
-            .filter(|local_release| local_release.warning.is_some());
-        let is_warned =
-            warned.any(|local_release| local_release.release().name() == offered.name());
-        if is_warned || !self.objections(entry_key, &offered)?.is_empty() {
-            return Ok(None);
-        }
-        Ok(offered.name().map(Into::into))
+        let offer = self.offer(&live)?.filter(|offer| offer.release.is_some());
+        offer.map(|offer| self.label(entry_key, &offer)).transpose()
     }
 
     fn cause_message(
         &self,
         entry_key: &EntryKey,
+        held: &LocalRelease,
         cause: &Objection,
         since: Moment,
         lang: &str,
     ) -> Result<InboxItem, Failure> {
+        let mut key = String::new();
         let event = match cause {
             Objection::Recall(slug) => {
                 return self.recall_message(entry_key, slug, since, lang);
+            }
+            Objection::Unlisted { epoch, .. } => {
+                key = format!("{epoch} {:?}", held.digest());
+                InboxEvent::Unlisted {
+                    has_new_keys: held.is_disowned_by(cause),
+                }
             }
             Objection::Erasure => InboxEvent::Withdrawn {
                 withdrawal_reason: None,
@@ -122,13 +147,17 @@ impl QueryView {
         };
         let known = self.derived.publisher(&entry_key.publisher);
         Ok(InboxItem {
+            title: self
+                .live_entry(entry_key)?
+                .map(|found| self.title(&found, lang)),
             next: SuggestedCommand::new(["help", "resolve"]),
-            ..self.message(event, &self.current_name(entry_key), known, since, "")
+            ..self.message(event, &self.current_name(entry_key), known, since, &key)
         })
     }
 
     /// Returns the local releases that `resolve` means by `text`: those of one version, or else those of
     /// an entry or a publisher that have an open warning. So resolving twice never forgets the fix.
+    /// For a publisher, only the blocks among the causes are meant.
     ///
     /// # Errors
     ///
@@ -147,18 +176,39 @@ impl QueryView {
             .hint(msg!("hint-not_found-holding")));
         }
 
-        let Some(version) = version else {
+        let entry = Reference::qualified(name);
+        if entry.is_none() {
+            for (_, held) in &mut found {
+                held.warning.take_if(|warning| {
+                    warning.causes.retain(Objection::is_block);
+                    warning.causes.is_empty()
+                });
+            }
+        }
+        let id = entry.and_then(|entry| Some(entry.slug().release_id()?.to_string()));
+        let Some(version) = version.or(id.as_deref()) else {
             found.retain(|(_, local_release)| local_release.warning.is_some());
             return Ok(found);
         };
 
-        let version_of = |local_release: &LocalRelease| {
-            let release = local_release.release();
-            release.name().unwrap_or(UNKNOWN_VERSION).to_owned()
+        let described = self.describe_local_releases(&found)?;
+        let recorded: Vec<_> = described.iter().map(|held| held.label.pin()).collect();
+        let releases: BTreeMap<_, _> = found
+            .iter()
+            .filter_map(|(_, held)| held.digest().zip(held.release.clone()))
+            .collect();
+        let known = KnownReleases {
+            asset: name.to_owned(),
+            all: releases.into_values().collect(),
         };
-        let mut recorded: Vec<_> = found.iter().map(|(_, held)| version_of(held)).collect();
-        recorded.dedup();
-        found.retain(|(_, local_release)| version_of(local_release) == version);
+        if Release::named(&known.all, version).is_empty() {
+            found.retain(|(_, held)| {
+                held.release.is_none() && held.version().unwrap_or(UNKNOWN_VERSION) == version
+            });
+        } else {
+            let manifest = known.select(version)?.manifest;
+            found.retain(|(_, held)| held.digest() == Some(manifest));
+        }
         if found.is_empty() {
             return Err(Failure::new(
                 ErrorCode::NotFound,
@@ -177,7 +227,7 @@ impl QueryView {
 fn find_or_add(items: &mut Vec<InboxItem>, message: InboxItem) -> &mut InboxItem {
     // An entry can have many recalls, but only one message about its block or withdrawal.
     let is_same = |item: &InboxItem| match message.what() {
-        InboxKind::Recall => item.id == message.id,
+        InboxKind::Recall | InboxKind::Unlisted => item.id == message.id,
         what => item.what() == what && item.reference == message.reference,
     };
     let index = items.iter().position(is_same).unwrap_or(items.len());

@@ -197,7 +197,7 @@ impl<'a> Selector<'a> {
 
     /// Whether `row` fails a filter that is not a facet.
     fn is_ruled_out(&self, row: &Row) -> bool {
-        let lacks_files = self.filters.has.contains(&Has::Files) && !row.has_files;
+        let lacks_files = self.filters.has.contains(&Has::Files) && !row.has_files();
         let adopted = self.filters.adopted_by.as_ref();
         let is_not_adopted = adopted.is_some_and(|adopted| !adopted.contains(&row.entry_key));
         lacks_files || is_not_adopted || self.is_too_old(row)

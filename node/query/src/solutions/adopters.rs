@@ -2,15 +2,13 @@
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{Adopter, AdoptionCounts, Costs, moment_of};
-use kreisnetz_api::{AdoptersData, AdoptersRequest, ApiResponse, ApiResult, CostSummary, Day};
-use kreisnetz_entries::release::Release;
+use kreisnetz_api::{
+    Adopter, AdoptersData, AdoptersRequest, AdoptionCounts, ApiResponse, ApiResult, CostSummary,
+    Costs, Day, moment_of,
+};
 use kreisnetz_entries::similarity::Distance;
 use kreisnetz_entries::vocabulary::Stage;
-use kreisnetz_replica::EntryState;
-use kreisnetz_replica::LiveEntry;
-use kreisnetz_replica::Scope;
-use kreisnetz_replica::{Solution, Use};
+use kreisnetz_replica::{EntryState, LiveEntry, Scope, Solution, Use};
 
 use crate::solutions::costs;
 use crate::solutions::item::best_text;
@@ -108,7 +106,6 @@ impl QueryView {
             is_document: self.adopts_document(&found.entry),
             since: None,
             recalled: false,
-            version: None,
             operating_model: None,
             provider: None,
             costs: Costs::default(),
@@ -124,10 +121,8 @@ impl QueryView {
         };
         adopter.costs = costs::stated(&found.entry, lang).unwrap_or_default();
         adopter.since = adoption.since.map(Day::from);
-        adopter.version = self.version_in_use(adoption)?;
         if let Some(adopted) = self.derived.adopted_by(one.row) {
-            let version = adopter.version.as_ref().map(|name| name.as_untrusted());
-            adopter.recalled = self.is_release_recalled(adopted, &Release::named(version))?;
+            adopter.recalled = self.is_release_recalled(adopted, None)?;
         }
         adopter.operating_model = view.operating_model().map(str::to_owned);
         adopter.provider = view.provider().map(Into::into);

@@ -2,7 +2,7 @@
 
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::{AssetType, Availability, State};
-use kreisnetz_replica::derived::Row;
+use kreisnetz_replica::derived::{Licence, Row};
 use kreisnetz_replica::{Solution, Solutions};
 
 /// Returns `None` if `row` describes no solution.
@@ -19,8 +19,14 @@ pub(crate) fn of_row(row: &Row) -> Option<Availability> {
         }
         _ if is_shared_service => Some(Availability::Joinable),
         Kind::Service => Some(Availability::Local),
-        Kind::Asset if row.is_proprietary => Some(Availability::Product),
-        Kind::Asset if row.mirror.is_none() || row.has_open_licence || is_linked => {
+        Kind::Asset if row.licence().is_some_and(Licence::is_proprietary) => {
+            Some(Availability::Product)
+        }
+        Kind::Asset
+            if row.mirror.is_none()
+                || row.licence().is_some_and(|licence| licence.is_open)
+                || is_linked =>
+        {
             Some(Availability::Reusable)
         }
         Kind::Asset => Some(Availability::Product),

@@ -5,8 +5,7 @@ use std::collections::BTreeSet;
 
 use kreisnetz_api::FactValue::{Adoptions, Bool, Counties, Decimal, Json, Number, Term, Time};
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::Language;
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{
     ApiResponse, ApiResult, CompareData, CompareKey, CompareRequest, CompareRow, FactValue,
     UntrustedText, VocabularyTerm, Warning,
@@ -14,17 +13,12 @@ use kreisnetz_api::{
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::text::shorten;
-use kreisnetz_entries::vocabulary::STATE;
-use kreisnetz_entries::vocabulary::Stage;
-use kreisnetz_entries::vocabulary::{ASSET_TYPE, Vocabulary};
+use kreisnetz_entries::vocabulary::{ASSET_TYPE, STATE, Stage, Vocabulary};
 use kreisnetz_identity::PublisherId;
-use kreisnetz_replica::LiveEntry;
-use kreisnetz_replica::Scope;
-use kreisnetz_replica::Use;
+use kreisnetz_replica::{LiveEntry, Scope, Use};
 
-use crate::QueryView;
 use crate::solutions::similar::{distance, profile};
-use crate::{Context, Query};
+use crate::{Context, Query, QueryView};
 
 /// Allowed number of entries in a comparison.
 const ENTRY_COUNT: std::ops::RangeInclusive<usize> = 2..=6;
@@ -292,7 +286,7 @@ impl QueryView {
         let fields = fields.filter(|field| {
             !matches!(
                 field.name,
-                "files" | "manifest" | "release_digest" | "words" | "searchable"
+                "files" | "manifest" | "pictures" | "words" | "searchable"
             )
         });
         let cells = fields.map(|field| {

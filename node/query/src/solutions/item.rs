@@ -1,6 +1,5 @@
 //! Builds the entry summary shown in lists.
 
-use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Language, Message, msg};
 use kreisnetz_api::{
     AdoptionCounts, ApiResponse, Document, FileCounts, Freshness, UntrustedText, moment_of,
@@ -8,16 +7,12 @@ use kreisnetz_api::{
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::language::LangMap;
 use kreisnetz_entries::vocabulary::{AssetType, MAIN_ROLES, Stage, State};
+use kreisnetz_home::clock::day_of;
 use kreisnetz_identity::Timestamp;
-use kreisnetz_replica::LiveEntry;
-use kreisnetz_replica::Solution;
-use kreisnetz_replica::load_revision;
+use kreisnetz_replica::{LiveEntry, Solution};
 
 use crate::QueryView;
 use crate::solutions::availability;
-use kreisnetz_home::clock::day_of;
-use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::Adoption;
 
 /// Default language for titles.
 const LANGUAGE: &str = "en";
@@ -131,7 +126,7 @@ impl QueryView {
             self.adoption_counts(&solution)
         };
 
-        let updated = found.known.updated_at(found.leaf.rev(), Some(entry));
+        let updated = found.updated_at();
         kreisnetz_api::Entry {
             reference: found.reference(),
             kind: entry.kind_name().into(),
@@ -140,7 +135,7 @@ impl QueryView {
             summary,
             lang: lang.to_owned(),
             version: entry.content_version().map(UntrustedText::from),
-            seq: found.leaf.rev(),
+            seq: found.rev(),
             digest: entry.digest().to_string(),
             publisher: self.membership.publisher(found.known),
             state: self.current_state(found),
@@ -258,21 +253,6 @@ impl QueryView {
             }
         }
         counts
-    }
-
-    /// Returns the version that the adopter uses, or `None` if `adoption` does not reveal it.
-    pub(crate) fn version_in_use(
-        &self,
-        adoption: &Adoption,
-    ) -> Result<Option<UntrustedText>, Failure> {
-        if let Some(version) = adoption.version() {
-            return Ok(Some(version.into()));
-        }
-        let Some((_, digest)) = adoption.pin() else {
-            return Ok(None);
-        };
-        let entry = load_revision(&self.db, &digest).map_err(read_failure)?;
-        Ok(entry.and_then(|entry| entry.content_version().map(UntrustedText::from)))
     }
 }
 

@@ -7,9 +7,8 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::{AssetType, PAPER_ROLES};
-use kreisnetz_replica::LiveEntry;
-use kreisnetz_replica::Solution;
 use kreisnetz_replica::derived::{Key, Row};
+use kreisnetz_replica::{LiveEntry, Solution};
 
 use crate::QueryView;
 use crate::solutions::fair_share::Shares;
@@ -62,7 +61,7 @@ impl QueryView {
 
         // Users can attach documents to their adoptions.
         let users = solution.users().into_iter().map(|one| one.row);
-        candidates.extend(users.filter(|row| row.adoption.is_some() && row.has_files));
+        candidates.extend(users.filter(|row| row.adoption.is_some() && row.has_files()));
 
         let descriptions = solution.descriptions();
         for programme in descriptions.filter(|row| row.kind == Some(Kind::Programme)) {

@@ -72,7 +72,7 @@ impl QueryView {
             let mentions = self.solutions().of_row(row).mentions();
             let is_software = row.asset_type == Some(AssetType::Software);
             let named_users = row.mirror.as_ref().map(|mirror| mirror.named_users);
-            Reverse((mentions, is_software, named_users, row.modified))
+            Reverse((mentions, is_software, named_users, row.last_change().1))
         });
         let (made, mirrors): (Vec<_>, Vec<_>) =
             rows.into_iter().partition(|row| row.mirror.is_none());

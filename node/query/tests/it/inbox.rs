@@ -10,11 +10,12 @@ use kreisnetz_api::{
 };
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_identity::Digest;
 use kreisnetz_replica::Scope;
 use kreisnetz_wording::notices;
 use serde_json::json;
 
-use kreisnetz_testworld::entries::{adoption, evaluation, feedback, kuubu, put};
+use kreisnetz_testworld::entries::{adoption, evaluation, feedback, kuubu, put, release};
 use kreisnetz_testworld::world::{COESFELD, LUECHOW, UELZEN, World, search};
 
 fn inbox(world: &World, days: u64) -> Vec<InboxItem> {
@@ -138,7 +139,7 @@ fn inbox_shows_only_unread_messages() {
 }
 
 #[test]
-fn recall_notice_stays_visible_while_entry_is_used() {
+fn recall_notice_outlasts_reading_and_the_adoption() {
     let mut world = adopted();
     world.publish(UELZEN, vec![kuubu("2.2.0")]);
     world.recall(UELZEN, "kuubu");
@@ -166,16 +167,9 @@ fn recall_notice_stays_visible_while_entry_is_used() {
     world.mark_read(&all);
     assert_eq!(kinds(&world, 3), [InboxKind::Recall]);
 
-    let about = kreisnetz_replica::derived::derive(world.store.reader()).unwrap();
-    let (_, held) = about.adoptions_by(world.id(COESFELD)).next().unwrap();
-    let about = kreisnetz_entries::entry::EntryRef::new(
-        world.id(UELZEN),
-        "kuubu".parse().unwrap(),
-        held.pin().unwrap().0,
-        held.pin().unwrap().1,
-    );
+    let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(COESFELD, vec![adoption("nutzung", &about, "ended")]);
-    assert!(inbox(&world, 3).is_empty());
+    assert_eq!(kinds(&world, 3), [InboxKind::Recall]);
 }
 
 #[test]
@@ -322,8 +316,9 @@ fn queries_warn_about_recalled_entries() {
 #[test]
 fn asset_lookup_rejects_digest_from_another_publisher() {
     let mut world = adopted();
-    world.publish(LUECHOW, vec![kuubu("0.6")]);
-    let digest = world.entry_ref(LUECHOW, "kuubu").pin().unwrap().1;
+    world.publish(UELZEN, vec![release("2.2.0")]);
+    world.publish(LUECHOW, vec![release("0.6")]);
+    let digest = Digest::of(b"0.6");
     let catalogs = world.view(3);
     catalogs
         .asset(
@@ -339,5 +334,5 @@ fn asset_lookup_rejects_digest_from_another_publisher() {
             Some(digest),
         )
         .unwrap_err();
-    assert_eq!(refused.code(), ErrorCode::NotFound);
+    assert_eq!(refused.code(), ErrorCode::ExpectationFailed);
 }

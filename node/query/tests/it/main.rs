@@ -21,6 +21,7 @@ mod programme;
 mod reading;
 mod recalls;
 mod recovery;
+mod releases;
 mod requests;
 mod search_quality;
 mod solutions;

@@ -2,7 +2,7 @@
 
 use kreisnetz_api::{InboxKind, InboxRequest, PendingStatus, ShowData, ShowRequest};
 use kreisnetz_entries::entry::EntryRef;
-use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_identity::PublisherId;
 
 use kreisnetz_testworld::entries::{adoption, asset, evaluation, kuubu};
 use kreisnetz_testworld::status::status;
@@ -79,7 +79,7 @@ fn unknown_publisher_is_resolved_by_ags() {
     assert_eq!(target(&world, &forged), world.id(UELZEN_RIVAL));
 
     let unknown = PublisherId::from_bytes([9; 32]);
-    let partner = EntryRef::new(unknown, old.slug().clone(), 1, Digest::default());
+    let partner = EntryRef::new(unknown, old.slug().clone());
     assert_eq!(target(&world, &partner), unknown);
     assert_eq!(
         target(&world, &partner.with_ags(UELZEN.parse().ok())),
@@ -93,7 +93,7 @@ fn second_member_with_the_ags_cannot_take_over_references() {
     world.publish(UELZEN_RIVAL, vec![kuubu("2.1.0")]);
     assert_eq!(target(&world, &old), world.id(UELZEN));
     let unknown = PublisherId::from_bytes([9; 32]);
-    let third = EntryRef::new(unknown, old.slug().clone(), 1, Digest::default());
+    let third = EntryRef::new(unknown, old.slug().clone());
     assert_eq!(target(&world, &third.with_ags(old.ags())), unknown);
 }
 

@@ -182,9 +182,8 @@ fn show_command_returns_entry_with_signature_metadata() {
     assert_eq!(data.links[0].url.as_untrusted(), "https://kuubu.example");
     let signed = &data.signed;
     assert_eq!((signed.epoch, signed.seq, signed.issued), (1, 1, at(0)));
-    assert_eq!(data.versions[0].version, Some(UntrustedText::from("2.1.0")));
+    assert_eq!(data.entry.version, Some(UntrustedText::from("2.1.0")));
     for reference in [
-        "uelzen/kuubu@1",
         "03360/kuubu",
         "uel/kuubu",
         &format!("{}/kuubu", world.id(UELZEN)),
@@ -201,7 +200,7 @@ fn bad_references_give_specific_errors() {
     let catalogs = world.view(3);
     assert_eq!(slug(&catalogs, "uelzen/kubu"), ErrorCode::NotFound);
     assert_eq!(slug(&catalogs, "uelzen/kuubu@3.0"), ErrorCode::NotFound);
-    assert_eq!(slug(&catalogs, "uelzen/kuubu@2"), ErrorCode::NotFound);
+    assert_eq!(slug(&catalogs, "uelzen/kuubu@1"), ErrorCode::NotFound);
     assert_eq!(slug(&catalogs, "Coesfeld/kuubu"), ErrorCode::NotFound);
     assert_eq!(slug(&catalogs, "lüchow/kuubu"), ErrorCode::NotFound);
     assert_eq!(slug(&catalogs, "München/kuubu"), ErrorCode::Ambiguous);
@@ -257,10 +256,7 @@ fn usage_counts_follow_the_stages() {
         (data.counts.in_use, data.counts.on_the_way, data.items.len()),
         (1, 1, 2)
     );
-    assert_eq!(
-        (data.items[0].stage.value(), data.items[0].version.clone()),
-        ("operation", Some("2.1.0".into()))
-    );
+    assert_eq!(data.items[0].stage.value(), "operation");
 
     world.publish(GIFHORN, vec![adoption("b", &about, "ended")]);
     let data = adopters(&world.view(3), false);

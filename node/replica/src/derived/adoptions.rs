@@ -4,11 +4,10 @@
 //! [`Solution`](super::Solution).
 
 use jiff::civil::Date;
-use kreisnetz_entries::EntryKey;
-use kreisnetz_entries::Slug;
-use kreisnetz_entries::entry::{Entry, EntryRef};
+use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::vocabulary::Stage;
-use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_entries::{EntryKey, Slug};
+use kreisnetz_identity::PublisherId;
 use serde::{Deserialize, Serialize};
 
 /// A county's statement about its use of an entry.
@@ -23,21 +22,10 @@ pub struct Adoption {
     pub modified: Option<Date>,
     /// The adopted entry, as named in the adoption. For the use of a product, the adoption itself.
     pub target: EntryKey,
-    /// The version in use, if the adopter published it. Few do.
-    version: Option<Box<VersionInUse>>,
     pub stage: Stage,
     /// Start date of the current stage.
     pub since: Option<Date>,
     pub amounts: Amounts,
-}
-
-/// The adopted version, as far as it is known.
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
-pub struct VersionInUse {
-    /// Sequence number and digest of the entry at the time of adoption.
-    pub pin: Option<(u64, Digest)>,
-    /// Name of the version that the county runs.
-    pub name: Option<String>,
 }
 
 /// The costs that an entry states, in cents.
@@ -79,33 +67,16 @@ impl Adoption {
             Some(about) => EntryKey::new(about.publisher(), about.slug().clone()),
             None => EntryKey::new(adopter, entry.slug().clone()),
         };
-        let version = VersionInUse {
-            pin: about.and_then(EntryRef::pin),
-            name: view.version().map(str::to_owned),
-        };
-        let is_version_stated = version != VersionInUse::default();
-
         Some(Self {
             adopter,
             slug: entry.slug().clone(),
             rev,
             modified: entry.modified(),
             target,
-            version: is_version_stated.then(|| Box::new(version)),
             stage: view.stage(),
             since: view.since(),
             amounts: Amounts::stated_in(entry),
         })
-    }
-
-    /// Returns the sequence number and digest of the adopted entry, if the adopter published them.
-    pub fn pin(&self) -> Option<(u64, Digest)> {
-        self.version.as_ref()?.pin
-    }
-
-    /// Returns the version in use, if the adopter published it.
-    pub fn version(&self) -> Option<&str> {
-        self.version.as_ref()?.name.as_deref()
     }
 
     /// Whether the adoption names an outside product, and not another publisher's entry.

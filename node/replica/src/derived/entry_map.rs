@@ -3,8 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use kreisnetz_entries::EntryKey;
-use kreisnetz_entries::Slug;
+use kreisnetz_entries::{EntryKey, Slug};
 use kreisnetz_identity::PublisherId;
 
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -43,6 +42,15 @@ impl<T: Clone> EntryMap<T> {
             .get(&publisher)
             .into_iter()
             .flat_map(|catalog| catalog.values())
+    }
+
+    /// Returns the values of the releases of `asset`, sorted by ID.
+    pub(super) fn releases_of(&self, asset: &EntryKey) -> impl Iterator<Item = &T> + use<'_, T> {
+        let range = self
+            .0
+            .get(&asset.publisher)
+            .map(|catalog| catalog.range(asset.slug.releases()));
+        range.into_iter().flatten().map(|(_, value)| value)
     }
 
     /// Returns everything, sorted by publisher and slug.

@@ -8,24 +8,23 @@ use std::collections::BTreeSet;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::{BLOCKED_REASON, is_erasure};
 use kreisnetz_entries::EntryKey;
+use kreisnetz_entries::release::ReleaseId;
+use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_store::StoreReader;
 
 use super::MembershipView;
-use kreisnetz_home::store::read_failure;
 
 /// Whether withdrawing an entry for this `reason` also deletes its stored content.
 pub fn is_deletion(reason: &str) -> bool {
     is_erasure(reason) || reason == BLOCKED_REASON
 }
 
-/// Whether an entry has been erased by its publisher.
-pub fn is_erased(
-    db: &StoreReader,
-    EntryKey { publisher, slug }: &EntryKey,
-) -> Result<bool, Failure> {
-    let leaf = db.leaf(publisher, slug).map_err(read_failure)?;
-    Ok(leaf.is_some_and(|leaf| leaf.is_erased()))
+/// Whether its publisher has erased an entry, or the asset that it belongs to.
+pub fn is_erased(db: &StoreReader, key: &EntryKey) -> Result<bool, Failure> {
+    let leaf = db.leaf(&key.publisher, &key.slug).map_err(read_failure)?;
+    Ok(leaf.is_some_and(|leaf| leaf.is_erased())
+        || (key.slug.release_id().is_some() && is_erased(db, &key.asset())?))
 }
 
 impl MembershipView {
@@ -36,7 +35,20 @@ impl MembershipView {
 
     /// Whether an entry is blocked by itself, by the charter or by the local policy.
     pub fn blocks_entry(&self, entry_key: &EntryKey) -> bool {
-        self.charter.blocked_entries.contains(entry_key) || self.hidden().contains(entry_key)
+        entry_key.is_covered_by(&self.charter.blocked_entries)
+            || entry_key.is_covered_by(self.hidden())
+    }
+
+    /// Returns the releases of `asset` that are blocked one by one.
+    pub(super) fn blocked_releases(&self, asset: &EntryKey) -> impl Iterator<Item = ReleaseId> {
+        let (first, last) = asset.slug.releases().into_inner();
+        let keys = EntryKey::new(asset.publisher, first)..=EntryKey::new(asset.publisher, last);
+        let blocked = self
+            .charter
+            .blocked_entries
+            .range(keys.clone())
+            .chain(self.hidden().range(keys));
+        blocked.filter_map(|key| key.slug.release_id())
     }
 
     /// Returns the entries that the local policy hides. They are still stored and replicated.

@@ -7,8 +7,7 @@ use std::sync::Arc;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use kreisnetz_api::DISPUTED_INFIX;
-use kreisnetz_catalog::SILENT_AFTER_SECONDS;
-use kreisnetz_catalog::{Conflict, Head};
+use kreisnetz_catalog::{Conflict, Head, SILENT_AFTER_SECONDS};
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::entry::{Entry, Writer};
 use kreisnetz_entries::naming::{Claim, short_id};
@@ -225,7 +224,8 @@ impl KnownPublisher {
     /// Like [`Self::updated_at`], for the row of an entry.
     pub fn row_updated_at(&self, row: &Row) -> Timestamp {
         let checked = row.mirror.as_ref().and_then(|mirror| mirror.as_of);
-        self.change_time(row.rev, row.modified, checked)
+        let (rev, modified) = row.last_change();
+        self.change_time(rev, modified, checked)
     }
 
     /// `checked` is the day on which a mirror was last compared with its directory.

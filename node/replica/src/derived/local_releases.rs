@@ -5,22 +5,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kreisnetz_api::failure::Failure;
 use kreisnetz_blobs::FileSet;
-use kreisnetz_entries::EntryKey;
-use kreisnetz_entries::Slug;
-use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::release::Release;
-use kreisnetz_home::store::read_failure;
-use kreisnetz_identity::{Digest, Timestamp};
-use kreisnetz_store::StoreReader;
+use kreisnetz_entries::{EntryKey, Slug};
+use kreisnetz_identity::{Digest, PublisherId, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{Adoption, VersionInUse};
-use crate::load_revision;
+use super::Adoption;
+use super::row::ListedRelease;
 
-/// Maximum number of local releases of one entry.
-pub const HOLDINGS_MAX: usize = 16;
 /// Maximum number of causes that a warning remembers. A publisher can sign recalls without end.
 const CAUSES_MAX: usize = 5;
 
@@ -31,7 +24,7 @@ const CAUSES_MAX: usize = 5;
 pub enum Objection {
     /// The `recall` entry with this slug covers the release.
     Recall(Slug),
-    /// The entry was withdrawn for legal reasons or because of personal data.
+    /// The entry or the release was withdrawn for legal reasons or because of personal data.
     Erasure,
     /// The charter blocks the entry.
     EntryBlock,
@@ -39,35 +32,63 @@ pub enum Objection {
     PublisherBlock,
     /// The local policy hides the entry.
     Hidden,
+    /// The catalog that is signed with these keys does not list the release. New keys make this a new
+    /// objection, because the old ones may have been stolen.
+    Unlisted { epoch: u64, publisher: PublisherId },
 }
 
 impl Objection {
     pub const fn is_recall(&self) -> bool {
         matches!(self, Self::Recall(_))
     }
+
+    /// Whether the objection does not come from the publisher's catalog.
+    pub const fn is_block(&self) -> bool {
+        matches!(self, Self::EntryBlock | Self::PublisherBlock | Self::Hidden)
+    }
+}
+
+/// A head that a review has seen.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+pub(crate) struct Sighting {
+    pub(crate) seq: u64,
+    pub(crate) epoch: u64,
+    pub(crate) publisher: PublisherId,
 }
 
 /// A release that this home has saved or uses. The default is an unknown release.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default)]
 pub struct LocalRelease {
-    /// Sequence number and digest of the entry when the release was saved or adopted.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub pin: Option<(u64, Digest)>,
     /// The objections at the last review. Only others raise a warning.
     pub(crate) seen: BTreeSet<Objection>,
+    /// `None` if it is unknown, which includes every entry without releases.
     #[serde(skip_serializing_if = "Option::is_none")]
-    digest: Option<Digest>,
+    pub release: Option<Release>,
+    /// The version of an asset without releases.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) version: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub warning: Option<OpenWarning>,
+    /// The digest of the entry when it was saved or adopted.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub manifest: Option<Digest>,
+    pub revision: Option<Digest>,
     /// Whether a command has saved files of the release.
     pub has_files: bool,
+    /// The head that the last review went by.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) last_seen: Option<Sighting>,
+    /// The last head that listed the release.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) listed_at: Option<Sighting>,
     /// Whether our adoption means this release. At most one local release of an entry has the mark.
     pub(crate) is_adopted: bool,
+    /// The manifest of an unknown release.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) attachments: Option<Digest>,
+    /// Like `revision`, for the entry of the release.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) release_revision: Option<Digest>,
 }
 
 /// A warning that the user has not resolved yet.
@@ -76,63 +97,52 @@ pub struct OpenWarning {
     pub since: Timestamp,
     /// The objections that raised it, the latest last. They may no longer be in force.
     pub causes: Vec<Objection>,
-    /// Whether a recall has meant the files, which are then refused under any name.
-    pub(crate) is_about_files: bool,
 }
 
 impl LocalRelease {
-    pub fn new(release: Release, manifest: Option<Digest>, pin: Option<(u64, Digest)>) -> Self {
-        Self {
-            pin,
-            digest: release.digest,
-            version: release.version,
-            manifest,
-            ..Self::default()
+    /// Returns the manifest of a known release.
+    pub fn digest(&self) -> Option<Digest> {
+        Some(self.release.as_ref()?.manifest)
+    }
+
+    pub fn manifest(&self) -> Option<Digest> {
+        self.digest().or(self.attachments)
+    }
+
+    pub fn version(&self) -> Option<&str> {
+        match &self.release {
+            Some(release) => release.version.as_deref(),
+            None => self.version.as_deref(),
         }
     }
 
-    /// Describes an adopted version with the help of the pinned entry, if that is stored. An
-    /// adopter may name an earlier version than that of the entry.
-    pub fn of_version(version: VersionInUse, db: &StoreReader) -> Result<Self, Failure> {
-        let VersionInUse { pin, name } = version;
-        let entry = pinned_entry(pin, db)?;
-        if let Some(entry) = &entry
-            && entry.content_version() == name.as_deref()
-        {
-            let manifest = entry.manifest().map(|files| files.digest());
-            return Ok(Self::new(entry.release(), manifest, pin));
-        }
-
-        let mut known = entry.iter().flat_map(Entry::known_releases);
-        let listed = known.find(|release| release.version == name);
-        let release = listed.unwrap_or_else(|| Release::named(name.as_deref()));
-        Ok(Self::new(release, None, pin))
+    /// Whether `offer` is another release, or has another version or other attachments.
+    pub fn differs_from(&self, offer: &Self) -> bool {
+        self.manifest() != offer.manifest() || self.version != offer.version
     }
 
-    pub fn release(&self) -> Release {
-        Release {
-            digest: self.digest,
-            version: self.version.clone(),
-        }
+    /// Whether `other` was published before this release.
+    pub fn follows(&self, other: &ListedRelease) -> bool {
+        // The number of an unlisted release is given out again.
+        let was_listed_beside = self.listed_at.is_none_or(|head| other.rev <= head.seq);
+        was_listed_beside
+            && self
+                .release
+                .as_ref()
+                .is_some_and(|own| other.release.order() < own.order())
     }
 
-    /// Whether this holding has an open warning that also applies to `other`.
-    pub fn warns_of(&self, other: &Self) -> bool {
-        let Some(warning) = &self.warning else {
+    /// Whether `objection` says that other keys than those that listed the release do not list it.
+    pub fn is_disowned_by(&self, objection: &Objection) -> bool {
+        let Objection::Unlisted { epoch, publisher } = objection else {
             return false;
         };
-        let is_same_release = match self.release().name() {
-            Some(name) => other.release().name() == Some(name),
-            None => self.manifest == other.manifest && other.version.is_none(),
-        };
-        // A thief could lift the recall, and offer the same files as the fix.
-        let has_same_files = (self.digest.is_some() && self.digest == other.digest)
-            || (self.manifest.is_some() && self.manifest == other.manifest);
-        is_same_release || (warning.is_about_files && has_same_files)
+        self.listed_at
+            .is_some_and(|head| head.epoch != *epoch || head.publisher != *publisher)
     }
 
-    pub(crate) fn has_same_content(&self, other: &Self) -> bool {
-        self.release() == other.release() && self.manifest == other.manifest
+    pub(crate) fn is_same(&self, other: &Self) -> bool {
+        self.digest() == other.digest()
     }
 
     /// Raises a warning for each of the `objections` that is new.
@@ -144,6 +154,12 @@ impl LocalRelease {
                 // A block may answer a backdoor whose recall can no longer arrive.
                 Objection::EntryBlock | Objection::PublisherBlock => self.has_files,
                 Objection::Recall(_) | Objection::Erasure => true,
+                Objection::Unlisted { .. } => {
+                    // An erasure has said more, unless it may have been a thief's.
+                    let is_news = !objections.contains(&Objection::Erasure)
+                        || self.is_disowned_by(&objection);
+                    self.has_files && is_news
+                }
             };
             if is_alarming {
                 self.warn(objection, now);
@@ -156,7 +172,6 @@ impl LocalRelease {
         let OpenWarning { causes, .. } = self.warning.get_or_insert(OpenWarning {
             since,
             causes: Vec::new(),
-            is_about_files: false,
         });
         if causes.contains(&cause) {
             return;
@@ -165,20 +180,6 @@ impl LocalRelease {
             causes.remove(0);
         }
         causes.push(cause);
-    }
-
-    /// Becomes an unknown release that also stands for `other`.
-    fn absorb(&mut self, other: Self) {
-        self.pin = None;
-        self.digest = None;
-        self.version = None;
-        self.manifest = None;
-        self.has_files |= other.has_files;
-        if let Some(OpenWarning { since, causes, .. }) = other.warning {
-            for cause in causes {
-                self.warn(cause, since);
-            }
-        }
     }
 }
 
@@ -207,43 +208,24 @@ impl LocalReleases {
         Some(FileSet {
             publisher,
             slug,
-            manifest: self.adopted(adoption)?.manifest?,
+            manifest: self.adopted(adoption)?.manifest()?,
         })
-    }
-
-    /// Returns the version that our `adoption` states, or else the one that is recorded for it.
-    pub fn version_in_use(&self, adoption: &Adoption) -> VersionInUse {
-        let held = self.adopted(adoption);
-        let stated = adoption.version().map(str::to_owned);
-        VersionInUse {
-            pin: adoption.pin().or_else(|| held?.pin),
-            name: stated.or_else(|| held?.version.clone()),
-        }
     }
 
     /// Returns the digest that the adopted entry had at the time of adoption.
     pub fn adopted_digest(&self, adoption: &Adoption) -> Option<Digest> {
-        self.version_in_use(adoption).pin.map(|(_, digest)| digest)
+        self.adopted(adoption)?.revision
     }
 
     /// Adds a local release, unless it is recorded already.
     pub fn add(&mut self, entry_key: &EntryKey, new: &LocalRelease) {
         let all = self.0.entry(entry_key.clone()).or_default();
-        if let Some(known) = all.iter_mut().find(|known| known.has_same_content(new)) {
+        if let Some(known) = all.iter_mut().find(|known| known.is_same(new)) {
             known.has_files |= new.has_files;
             return;
         }
 
         all.push(new.clone());
-        // Dropping the oldest would lose its recalls. An unknown release gets them all.
-        let mut oldest = (0..all.len()).filter(|index| !all[*index].is_adopted);
-        if all.len() > HOLDINGS_MAX
-            && let Some(first) = oldest.next()
-            && let Some(second) = oldest.next()
-        {
-            let second = all.remove(second);
-            all[first].absorb(second);
-        }
     }
 
     /// Adds a local release as the one that our adoption means. The earlier one stays until the user says
@@ -251,25 +233,17 @@ impl LocalReleases {
     pub fn adopt(&mut self, entry_key: &EntryKey, new: &LocalRelease) {
         self.add(entry_key, new);
         let all = self.0.entry(entry_key.clone()).or_default();
-        let adopted = all.iter().position(|known| known.has_same_content(new));
+        let adopted = all.iter().position(|known| known.is_same(new));
         for (index, local_release) in all.iter_mut().enumerate() {
             local_release.is_adopted = Some(index) == adopted;
             if local_release.is_adopted {
-                local_release.pin = new.pin;
+                local_release.revision = new.revision;
+                local_release.release_revision = new.release_revision;
+                local_release.attachments = new.attachments;
+                local_release.version.clone_from(&new.version);
             }
         }
     }
-}
-
-/// Loads the version of an entry that `pin` names, if it is stored.
-pub fn pinned_entry(
-    pin: Option<(u64, Digest)>,
-    db: &StoreReader,
-) -> Result<Option<Entry>, Failure> {
-    let Some((_, digest)) = pin else {
-        return Ok(None);
-    };
-    load_revision(db, &digest).map_err(read_failure)
 }
 
 #[cfg(test)]

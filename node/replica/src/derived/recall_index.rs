@@ -1,31 +1,24 @@
 //! Index of the `recall` entries in all catalogs.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use jiff::civil::Date;
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::{Entry, EntryRef};
-use kreisnetz_entries::release::{Release, THEFT_REASON};
-use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_entries::release::ReleaseId;
+use kreisnetz_identity::PublisherId;
 
-use super::version_names::covers;
-
-/// A publisher's warning not to use some versions of an entry.
+/// A publisher's warning not to use an entry, or some of its releases.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Recall {
     /// Key of the `recall` entry.
     pub entry: EntryKey,
     pub about: EntryRef,
-    /// The recalled versions. An empty list means all versions.
-    pub versions: Vec<String>,
-    /// The main files that are recalled under any name.
-    pub digests: Vec<Digest>,
+    pub releases: BTreeSet<ReleaseId>,
     /// The date on which the recall was issued or lifted.
     pub modified: Option<Date>,
     pub is_cleared: bool,
-    /// Whether a recovery has signed it.
-    is_about_theft: bool,
 }
 
 impl Recall {
@@ -34,39 +27,25 @@ impl Recall {
         Some(Self {
             entry: EntryKey::new(author, entry.slug().clone()),
             about: view.about()?,
-            versions: view.versions().into_iter().map(str::to_owned).collect(),
-            digests: view.digests(),
+            releases: view
+                .releases()
+                .into_iter()
+                .filter_map(|id| id.parse().ok())
+                .collect(),
             modified: entry.modified(),
-            is_about_theft: view.reason()?.get("de") == Some(THEFT_REASON),
             is_cleared: view.all_clear().is_some(),
         })
     }
 
-    /// Whether the recall is about the files of `release`. After a theft, it may cover an honest
-    /// release only because the thief has used the same name.
-    pub fn condemns_files_of(&self, release: &Release) -> bool {
-        let has_digest = release
-            .digest
-            .is_some_and(|digest| self.digests.contains(&digest));
-        self.covers(release) && (has_digest || !self.is_about_theft)
-    }
-
     /// Whether the recall is in force for `release`.
-    pub fn covers(&self, release: &Release) -> bool {
-        !self.is_cleared && self.names_release(release)
+    pub fn covers(&self, release: Option<ReleaseId>) -> bool {
+        !self.is_cleared && self.concerns(release)
     }
 
-    /// Whether the recall has the name or the digest of `release`, even if it has been lifted. An
-    /// unknown release could be any, so every recall names it.
-    pub fn names_release(&self, release: &Release) -> bool {
-        let has_digest = release
-            .digest
-            .is_some_and(|digest| self.digests.contains(&digest));
-        has_digest || release.name().is_none_or(|name| self.names_version(name))
-    }
-
-    fn names_version(&self, version: &str) -> bool {
-        self.versions.is_empty() || self.versions.iter().any(|name| covers(name, version))
+    /// Like [`Self::covers`], even after an all-clear. `None` is a release that is unknown or no longer
+    /// listed. Its publisher cannot name it, so every recall concerns it.
+    pub fn concerns(&self, release: Option<ReleaseId>) -> bool {
+        release.is_none_or(|id| self.releases.contains(&id))
     }
 }
 
@@ -100,6 +79,10 @@ impl Recalls {
             by_entry: self.by_entry.clone(),
             by_entry_key,
         }
+    }
+
+    pub(super) fn recalled_entries(&self) -> impl Iterator<Item = &EntryKey> {
+        self.by_entry_key.keys()
     }
 
     pub(super) fn for_entry_key(&self, entry_key: &EntryKey) -> &[Arc<Recall>] {

@@ -1,17 +1,17 @@
 //! What lists, filters and counts need to know of one entry.
 
-use std::collections::BTreeSet;
-use std::sync::Arc;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, LazyLock};
 
 use jiff::civil::Date;
 use kreisnetz_api::facets::OTHER_KINDS;
-use kreisnetz_entries::EntryKey;
-use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::schema::{self, Listing, Schema, licence};
+use kreisnetz_entries::release::Release;
+use kreisnetz_entries::schema::{self, FieldName, Listing, Schema, licence};
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::vocabulary::{AssetType, ReportType, State};
+use kreisnetz_entries::{EntryKey, ProductKey};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_search::DocumentId;
 use serde::{Deserialize, Serialize};
@@ -21,8 +21,12 @@ use super::Adoption;
 /// Ends each name and each value in [`Row::packed_facets`].
 const SEPARATOR: char = '\n';
 
-/// The summary of one valid entry. It depends on nothing outside the entry's own catalog.
-#[derive(Debug, Deserialize, Eq, PartialEq, Serialize)]
+/// The values of the facet `year`, for all valid dates.
+static YEARS: LazyLock<BTreeMap<i16, String>> =
+    LazyLock::new(|| (1990..2100).map(|year| (year, year.to_string())).collect());
+
+/// The summary of one valid entry. Apart from `release`, it depends on no other entry.
+#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Row {
     pub entry_key: EntryKey,
     /// The id of the entry's words in the search index.
@@ -38,11 +42,13 @@ pub struct Row {
     pub modified: Option<Date>,
     /// The last day on which the entry is listed.
     pub expires: Option<Date>,
-    pub has_files: bool,
+    has_attachments: bool,
     pub has_costs: bool,
     pub is_joinable: bool,
-    pub has_open_licence: bool,
-    pub is_proprietary: bool,
+    licence: Option<Box<Licence>>,
+    /// The release of an asset that is on offer, or else its newest.
+    #[serde(skip)]
+    pub release: Option<Arc<ListedRelease>>,
     /// The tasks that this version knows.
     pub tasks: Box<[&'static Task]>,
     /// The entries that this one adopts, runs on or is about, as it names them.
@@ -56,12 +62,72 @@ pub struct Row {
     packed_facets: Box<str>,
 }
 
-/// The key of a product. All its rows share one copy.
+/// A valid release in a catalog. It has no row, so it is in no list or count.
 #[derive(Debug, Deserialize, Eq, PartialEq, Serialize)]
+pub struct ListedRelease {
+    pub release: Release,
+    /// The digest of its entry.
+    pub revision: Digest,
+    /// Sequence number of the head that last changed it.
+    pub rev: u64,
+    modified: Option<Date>,
+    licence: Option<Box<Licence>>,
+}
+
+impl ListedRelease {
+    /// Returns `None` for another kind of entry. `entry` must be readable.
+    pub fn new(rev: u64, entry: &Entry) -> Option<Self> {
+        Some(Self {
+            release: Release::from_entry(entry)?,
+            revision: entry.digest(),
+            rev,
+            modified: entry.modified(),
+            licence: Licence::of(entry),
+        })
+    }
+}
+
+/// What filters need to know of a licence.
+#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+pub struct Licence {
+    expression: Box<str>,
+    /// `None` for an expression that this version does not know.
+    family: Option<Box<str>>,
+    pub is_open: bool,
+}
+
+impl Licence {
+    fn of(entry: &Entry) -> Option<Box<Self>> {
+        let expression = entry.licence()?;
+        let family = licence::family(expression);
+        Some(Box::new(Self {
+            expression: expression.into(),
+            family: licence::is_known(expression).then(|| family.name().into()),
+            is_open: family != licence::Family::NotOpen,
+        }))
+    }
+
+    pub fn is_proprietary(&self) -> bool {
+        &*self.expression == licence::PROPRIETARY
+    }
+
+    fn facets(&self) -> impl Iterator<Item = (&str, &str)> {
+        let family = self
+            .family
+            .as_deref()
+            .map(|family| ("licence_family", family));
+        family
+            .into_iter()
+            .chain([(FieldName::Licence.as_str(), &*self.expression)])
+    }
+}
+
+/// The key of a product. All its rows share one copy.
+#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub(crate) struct SharedKey(#[serde(with = "super::cache::shared")] pub(super) Arc<ProductKey>);
 
 /// What is known about an entry that was copied from a directory.
-#[derive(Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Mirrored {
     /// See [`Entry::mirrored_content`].
     pub content: Option<Digest>,
@@ -95,7 +161,6 @@ impl Row {
         let product = entry
             .product()
             .map(|product| SharedKey(Arc::new(product.key())));
-        let terms = entry.asset().and_then(|asset| asset.licence());
         let mirror = entry.mirror().map(|mirror| Mirrored {
             content: entry.mirrored_content(),
             as_of: mirror.as_of(),
@@ -113,12 +178,13 @@ impl Row {
             report_type: entry.report().and_then(|report| report.report_type()),
             modified: entry.modified(),
             expires: entry.expiry_date(),
-            has_files: entry.manifest().is_some() && entry.schema().is_some_and(Schema::has_files),
+            has_attachments: entry.kind() != Some(Kind::Asset)
+                && entry.manifest().is_some()
+                && entry.schema().is_some_and(Schema::has_files),
             has_costs: entry.costs().is_some(),
             is_joinable: entry.is_joinable(),
-            has_open_licence: terms
-                .is_some_and(|terms| licence::family(terms) != licence::Family::NotOpen),
-            is_proprietary: terms == Some(licence::PROPRIETARY),
+            licence: Licence::of(entry),
+            release: None,
             tasks: entry.tasks().filter_map(task::by_id).collect(),
             about: about.into(),
             product,
@@ -134,6 +200,25 @@ impl Row {
 
     pub const fn publisher(&self) -> &PublisherId {
         &self.entry_key.publisher
+    }
+
+    pub const fn has_files(&self) -> bool {
+        self.has_attachments || self.release.is_some()
+    }
+
+    pub fn licence(&self) -> Option<&Licence> {
+        match &self.release {
+            Some(listed) => listed.licence.as_deref(),
+            None => self.licence.as_deref(),
+        }
+    }
+
+    /// Returns `rev` and `modified` of the entry or of its release, whichever has changed last.
+    pub fn last_change(&self) -> (u64, Option<Date>) {
+        let own = (self.rev, self.modified);
+        self.release
+            .as_ref()
+            .map_or(own, |listed| own.max((listed.rev, listed.modified)))
     }
 
     pub fn product_key(&self) -> Option<&ProductKey> {
@@ -189,7 +274,13 @@ impl Row {
 
         let mut words = self.packed_facets.split(SEPARATOR);
         let packed = std::iter::from_fn(move || words.next().zip(words.next()));
-        kind.chain(tasks).chain(packed)
+        let licence = self.licence().into_iter().flat_map(Licence::facets);
+        let year = self
+            .last_change()
+            .1
+            .and_then(|day| YEARS.get(&day.year()))
+            .map(|year| ("year", year.as_str()));
+        kind.chain(tasks).chain(packed).chain(licence).chain(year)
     }
 
     pub(super) fn keys(&self) -> impl Iterator<Item = Key> {
@@ -212,21 +303,16 @@ fn packed_facets(entry: &Entry) -> Box<str> {
     if let Some(state) = entry.state() {
         add("state", state.value());
     }
-    if let Some(day) = entry.modified() {
-        add("year", &day.year().to_string());
-    }
     for programme in entry.funding() {
         add("funding", programme.slug().as_str());
     }
     for language in languages(entry) {
         add("lang", language);
     }
-    if let Some(expression) = entry.asset().and_then(|asset| asset.licence())
-        && licence::is_known(expression)
+    for (name, values) in entry
+        .facets()
+        .filter(|(name, _)| *name != FieldName::Licence.as_str())
     {
-        add("licence_family", licence::family(expression).name());
-    }
-    for (name, values) in entry.facets() {
         for value in values {
             add(name, &value);
         }

@@ -3,17 +3,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use kreisnetz_catalog::ENTRIES_MAX;
-use kreisnetz_catalog::Head;
+use kreisnetz_catalog::{ENTRIES_MAX, Head};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::release::Release;
-use kreisnetz_entries::vocabulary::Stage;
-use kreisnetz_entries::vocabulary::{AssetType, State};
+use kreisnetz_entries::release::ReleaseId;
+use kreisnetz_entries::vocabulary::{AssetType, Stage, State};
 use kreisnetz_identity::{PublisherId, Timestamp, Verified};
 
+use super::entry_map::EntryMap;
 use super::resolver::Resolver;
+use super::row::ListedRelease;
 use super::{
     Adoption, KnownPublisher, LocalReleases, MembershipView, ReadModel, Recall, Recalls, Row,
     Vouches,
@@ -40,6 +40,9 @@ pub struct Derived {
     /// A row for each valid entry.
     pub model: ReadModel,
     pub recalls: Recalls,
+    pub(super) releases: EntryMap<Arc<ListedRelease>>,
+    /// The assets whose [`Row::release`] may be out of date until [`Self::relink`] is called.
+    pub(super) unlinked: BTreeSet<EntryKey>,
     /// The releases that this home has saved or uses. They are loaded from a file rather
     /// than derived from the store.
     pub local_releases: Arc<LocalReleases>,
@@ -134,18 +137,78 @@ impl Derived {
 
     /// Re-resolves all references after a membership change.
     pub fn redirect(&mut self, membership: &MembershipView) {
-        self.membership = Some(Arc::new(membership.clone()));
+        let before = self.membership.replace(Arc::new(membership.clone()));
         let resolver = Resolver {
             membership: Some(membership),
             publishers: &self.publishers,
         };
         self.model.redirect(|named| resolver.resolve(named));
+
+        // The block of a single release may have begun or ended.
+        for view in before.as_deref().into_iter().chain([membership]) {
+            self.unlinked.extend(
+                view.charter
+                    .blocked_entries
+                    .union(view.hidden())
+                    .map(EntryKey::asset),
+            );
+        }
         self.relink();
     }
 
-    /// Links the recalls to the entries that they concern.
+    /// Links the recalls to the entries that they concern, and the assets to the release that is shown.
     pub(crate) fn relink(&mut self) {
+        let mut assets = std::mem::take(&mut self.unlinked);
+        assets.extend(self.recalls.recalled_entries().cloned());
         self.recalls = self.recalls.linked(|about| self.resolve(about));
+        assets.extend(self.recalls.recalled_entries().cloned());
+
+        for asset in assets {
+            let release = self.shown_among(&asset, self.releases.releases_of(&asset));
+            if let Some(row) = self.model.row(&asset)
+                && row.kind == Some(Kind::Asset)
+                && row.release != release
+            {
+                let mut row = row.clone();
+                row.release = release;
+                self.set_row(&asset, Some(row));
+            }
+        }
+    }
+
+    /// Returns the last of `releases` that is neither recalled nor blocked, or else the newest.
+    pub(crate) fn shown_among<'a>(
+        &self,
+        asset: &EntryKey,
+        releases: impl Iterator<Item = &'a Arc<ListedRelease>>,
+    ) -> Option<Arc<ListedRelease>> {
+        let mut refused = BTreeSet::new();
+        if let Some(membership) = &self.membership {
+            let recalls = self.recalls_of(&self.current_key(asset), membership);
+            refused.extend(
+                recalls
+                    .filter(|recall| !recall.is_cleared)
+                    .flat_map(|recall| &recall.releases)
+                    .copied(),
+            );
+            refused.extend(membership.blocked_releases(asset));
+        }
+        releases
+            .max_by_key(|listed| {
+                (
+                    !refused.contains(&listed.release.id()),
+                    listed.release.order(),
+                )
+            })
+            .cloned()
+    }
+
+    pub(crate) fn releases_of(&self, asset: &EntryKey) -> Vec<Arc<ListedRelease>> {
+        self.releases.releases_of(asset).cloned().collect()
+    }
+
+    pub(crate) fn release(&self, key: &EntryKey) -> Option<Arc<ListedRelease>> {
+        self.releases.get(key).cloned()
     }
 
     /// Returns the entry that `row` adopts, following a change of identity.
@@ -200,11 +263,11 @@ impl Derived {
         newest.into_values().collect()
     }
 
-    /// Whether a recall in force covers `release` of an entry. An unknown release counts as covered.
+    /// Whether a recall in force covers `release` of an entry. See [`Recall::concerns`].
     pub fn is_recalled(
         &self,
         entry_key: &EntryKey,
-        release: &Release,
+        release: Option<ReleaseId>,
         membership: &MembershipView,
     ) -> bool {
         self.recalls_of(entry_key, membership)

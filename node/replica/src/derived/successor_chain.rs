@@ -7,10 +7,10 @@ use kreisnetz_store::StoreReader;
 use super::Derived;
 use super::update::readable_entry;
 
-/// Maximum number of handovers that are followed.
-const HANDOVERS_MAX: usize = 8;
+/// Maximum number of successors that are followed.
+const SUCCESSORS_MAX: usize = 8;
 
-/// Returns the assets that `entry_key` was handed over to, the latest last. They need not exist.
+/// Returns the assets that have succeeded `entry_key`, the latest last. They need not exist.
 ///
 /// Returns none if the successors name each other, since no order can be told then.
 pub fn successor_chain(
@@ -19,7 +19,7 @@ pub fn successor_chain(
     entry_key: &EntryKey,
 ) -> Result<Vec<EntryKey>, Failure> {
     let mut chain: Vec<EntryKey> = Vec::new();
-    while chain.len() < HANDOVERS_MAX {
+    while chain.len() < SUCCESSORS_MAX {
         let last = chain.last().unwrap_or(entry_key);
         let Some(known) = derived.publisher(&last.publisher) else {
             break;

@@ -9,7 +9,6 @@ use kreisnetz_catalog::admission::Policy;
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_home::Home;
-use kreisnetz_identity::Digest;
 use kreisnetz_testkit::{slug, withdraw};
 use kreisnetz_testworld::entries::{
     adoption, asset, county, evaluation, product_use, service_on, tree, with_envelope, with_field,
@@ -143,8 +142,7 @@ impl Step {
             .model
             .row(&target)
             .and_then(|row| row.product_key().cloned());
-        let about =
-            EntryRef::new(target.publisher, target.slug, 1, Digest::default()).with_product(key);
+        let about = EntryRef::new(target.publisher, target.slug).with_product(key);
 
         let change = match self.content {
             Content::Asset => asset(name, "Portal", "1"),

@@ -10,20 +10,20 @@ use std::thread;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::{Leaf, VerifiedUpdate, parse_head};
-use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::{Entry, SanitisedEntry};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::{Slug, Vouch};
+use kreisnetz_entries::{EntryKey, Slug, Vouch};
+use kreisnetz_home::Home;
+use kreisnetz_home::panics::catch_silently;
+use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::{Digest, PublisherId, Timestamp};
 use kreisnetz_store::StoreReader;
 use serde::{Deserialize, Serialize};
 
 use super::cache::{self, Fingerprint, Parts};
 use super::known_publisher::ISSUED_MAX;
+use super::row::ListedRelease;
 use super::{Derived, KnownPublisher, Postdated, Recall, Row};
-use kreisnetz_home::Home;
-use kreisnetz_home::panics::catch_silently;
-use kreisnetz_home::store::read_failure;
 
 /// Maximum number of threads that read the store at startup.
 const THREADS_MAX: usize = 4;
@@ -43,6 +43,7 @@ struct Statement {
     is_unsupported: bool,
     vouch: Option<Box<Vouch>>,
     row: Option<Box<Row>>,
+    release: Option<Box<ListedRelease>>,
     /// The encoded entry, if it is a readable profile or recall.
     entry: Option<Vec<u8>>,
 }
@@ -63,6 +64,12 @@ impl Statement {
         let Some(entry) = readable(known, entry) else {
             return statement;
         };
+        if entry.release().is_some() {
+            if !is_former {
+                statement.release = ListedRelease::new(leaf.rev(), &entry).map(Box::new);
+            }
+            return statement;
+        }
         if entry.county().is_some() || entry.recall().is_some() {
             statement.entry = Some(bytes.to_vec());
         }
@@ -274,6 +281,7 @@ fn apply(
         is_unsupported,
         vouch,
         mut row,
+        release,
         entry,
     } = statement;
     let mut entry = entry.and_then(|bytes| readable(known, Entry::parse(&bytes).ok()?));
@@ -297,6 +305,19 @@ fn apply(
         entry_key,
         entry.and_then(|entry| Recall::from_entry(entry_key.publisher, &entry)),
     );
+
+    let has_changed_release = derived.releases.remove(entry_key).is_some() || release.is_some();
+    if has_changed_release
+        || row.as_ref().is_some_and(|row| {
+            row.kind == Some(Kind::Asset)
+                && derived.releases.releases_of(entry_key).next().is_some()
+        })
+    {
+        derived.unlinked.insert(entry_key.asset());
+    }
+    if let Some(release) = release {
+        derived.releases.insert(entry_key.clone(), release.into());
+    }
     derived.set_row(entry_key, row.map(|row| *row));
 }
 
@@ -330,8 +351,12 @@ pub(crate) fn apply_update(
 ) -> Result<(), Failure> {
     let publisher = update.head().publisher;
     let blocked = db.blocked_slugs(&publisher).map_err(read_failure)?;
-    for slug in update.lost() {
-        Arc::make_mut(&mut derived.omitted).insert(EntryKey::new(publisher, slug.clone()));
+    // The store may have omitted further entries: lost ones, and the releases of a blocked asset.
+    for slug in &blocked {
+        let entry_key = EntryKey::new(publisher, slug.clone());
+        if !derived.omitted.contains(&entry_key) {
+            Arc::make_mut(&mut derived.omitted).insert(entry_key);
+        }
     }
 
     for leaf in update.changed() {

@@ -8,12 +8,10 @@ use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_blobs::{Blob, BlobStore, FileSet, ImportError, Purpose, open_beneath};
 use kreisnetz_entries::Slug;
-use kreisnetz_entries::entry::Entry;
-use kreisnetz_entries::manifest::Manifest;
-use kreisnetz_entries::manifest::ManifestFile;
+use kreisnetz_entries::entry::ManifestSummary;
+use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_identity::PublisherId;
 
-use super::AssetFiles;
 use super::{room_failure, write_failure};
 
 #[derive(Clone, Debug)]
@@ -31,10 +29,19 @@ impl OwnFiles {
         self.store.read(file).ok()
     }
 
-    /// Returns the files of one of our entries, or an empty list if they are unknown.
-    pub fn of(&self, own: PublisherId, entry: &Entry) -> Vec<ManifestFile> {
-        let files = AssetFiles::from_entry(own, entry);
-        let manifest = files.and_then(|files| self.store.manifest(&files.id()).ok().flatten());
+    /// Returns the files of a manifest of our entry `slug`, or an empty list if they are unknown.
+    pub fn of(
+        &self,
+        own: PublisherId,
+        slug: &Slug,
+        summary: Option<ManifestSummary>,
+    ) -> Vec<ManifestFile> {
+        let set = summary.map(|summary| FileSet {
+            publisher: own,
+            slug: slug.asset(),
+            manifest: summary.digest(),
+        });
+        let manifest = set.and_then(|set| self.store.manifest(&set.id()).ok().flatten());
         manifest.map_or_else(Vec::new, |manifest| manifest.files().to_vec())
     }
 

@@ -4,28 +4,31 @@
 //! fingerprints of all entries without reading them, and finds the documents that differ. Nothing has to
 //! be remembered between two runs. Scheduling is left to the `indexer` module.
 
+use std::any::Any;
+use std::collections::HashSet;
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher, Hash};
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::path::Path;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_catalog::{Content, Leaf};
+use kreisnetz_entries::EntryKey;
+use kreisnetz_entries::encoding::decode;
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_home::failpoint::Failpoint;
+use kreisnetz_home::store::read_failure;
+use kreisnetz_home::{is_absent, read_file};
+use kreisnetz_search::{
+    Contents, DocumentId, Index, OpenError, SearchError, Searcher, Synonyms, WriteError, Writer,
+};
+
 use super::document::document;
 use crate::Snapshot;
 use crate::derived::erasure::is_deletion;
 use crate::derived::update::readable_entry;
 use crate::derived::{Derived, KnownPublisher, MembershipView};
 use crate::index::folder::clear;
-use kreisnetz_api::failure::Failure;
-use kreisnetz_catalog::Content;
-use kreisnetz_catalog::Leaf;
-use kreisnetz_entries::EntryKey;
-use kreisnetz_entries::encoding::decode;
-use kreisnetz_entries::entry::Entry;
-use kreisnetz_home::failpoint::Failpoint;
-use kreisnetz_home::store::read_failure;
-use kreisnetz_home::{is_absent, read_file};
-use kreisnetz_search::{Contents, DocumentId, SearchError};
-use kreisnetz_search::{Index, OpenError, Searcher, Synonyms, WriteError, Writer};
-use std::any::Any;
-use std::collections::HashSet;
-use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher, Hash};
-use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::path::Path;
 
 /// Size of the entries after which a step commits. It limits the memory of tantivy's queue, and how
 /// long a shutdown waits.
@@ -273,13 +276,14 @@ impl IndexUpdater {
         for publisher in publishers.filter(|id| !derived.former.contains_key(id)) {
             for leaf in snapshot.db.leaves(publisher).map_err(read_failure)? {
                 let entry_key = EntryKey::new(*publisher, leaf.slug().clone());
-                if is_deleted(&entry_key, &leaf, membership) {
+                if leaf.kind() == Kind::Release.name() || is_deleted(&entry_key, &leaf, membership)
+                {
                     continue;
                 }
 
                 let id = id_of(&entry_key);
                 contents.on_disk.remove(&id);
-                let Some(fingerprint) = fingerprint_of(&entry_key, &leaf) else {
+                let Some(fingerprint) = fingerprint_of(&entry_key, &leaf, derived) else {
                     continue;
                 };
                 if contents.fingerprints.remove(&id) == Some(fingerprint) {
@@ -473,10 +477,19 @@ fn is_deleted(entry_key: &EntryKey, leaf: &Leaf, membership: &MembershipView) ->
 }
 
 /// Hashes the version of an entry that is indexed, or returns `None` if no document is wanted.
-fn fingerprint_of(entry_key: &EntryKey, leaf: &Leaf) -> Option<u64> {
+fn fingerprint_of(entry_key: &EntryKey, leaf: &Leaf, derived: &Derived) -> Option<u64> {
     let (digest, _) = leaf.entry()?;
-    // A later release may understand more of the same bytes, such as a new field.
-    Some(hash((entry_key, digest, env!("CARGO_PKG_VERSION"))))
+    let release = derived
+        .model
+        .row(entry_key)
+        .and_then(|row| Some(row.release.as_ref()?.revision));
+    // A later version may understand more of the same bytes, such as a new field.
+    Some(hash((
+        entry_key,
+        digest,
+        release,
+        env!("CARGO_PKG_VERSION"),
+    )))
 }
 
 /// Returns the entry, if it should be indexed.
@@ -490,6 +503,16 @@ fn indexable_entry<'a>(
     let Some((_, entry)) = readable_entry(known, entry_key, &snapshot.db)? else {
         return Ok(None);
     };
+    let release = match snapshot.shown_release(entry_key)? {
+        Some(listed) => readable_entry(
+            known,
+            &entry_key.of_release(listed.release.id()),
+            &snapshot.db,
+        )?,
+        None => None,
+    };
+    let entry = entry.with_release(release.as_ref().map(|(_, release)| release));
+
     let is_delisted = entry.mirror().is_some_and(|mirror| mirror.is_delisted());
     Ok((!is_delisted).then_some((known, entry)))
 }

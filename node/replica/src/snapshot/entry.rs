@@ -1,19 +1,22 @@
 //! Loads an entry by its key, and says what has become of it.
 
+use std::sync::Arc;
+
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
+use kreisnetz_blobs::FileSet;
 use kreisnetz_catalog::{BLOCKED_REASON, Content, Head, Leaf};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::{Entry, SanitisedEntry, Status};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::EntryName;
-use kreisnetz_entries::reference::Pin;
+use kreisnetz_entries::release::ReleaseId;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_identity::Verified;
+use kreisnetz_identity::{Timestamp, Verified};
 use kreisnetz_store::ReadError;
 
 use super::Snapshot;
-use crate::derived::KnownPublisher;
+use crate::derived::{KnownPublisher, ListedRelease, LocalRelease};
 use crate::load_revision;
 
 /// What this node knows of an entry.
@@ -38,13 +41,15 @@ pub enum EntryState<'a> {
 }
 
 /// A published entry with its publisher.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct LiveEntry<'a> {
     pub known: &'a KnownPublisher,
     pub head: &'a Verified<Head>,
     pub leaf: Leaf,
-    /// The entry with unknown and invalid fields removed.
+    /// The entry with unknown and invalid fields removed. An asset has the files and fields of `release`.
     pub entry: Entry,
+    /// The release on offer, or else the newest, unless another one was asked for.
+    pub release: Option<Arc<ListedRelease>>,
     pub status: Status,
 }
 
@@ -62,12 +67,35 @@ impl LiveEntry<'_> {
         self.entry.kind() == Some(Kind::Adoption)
     }
 
-    /// Whether `pin` selects this revision. No pin selects any.
-    pub fn matches(&self, pin: Option<&Pin>) -> bool {
-        let is_seq = |seq| (self.leaf.rev()..=self.head.seq).contains(&seq);
-        pin.is_none_or(|pin| {
-            self.entry.release().name() == Some(pin.version()) || pin.seq().is_some_and(is_seq)
-        })
+    /// Returns the sequence number of the head that last changed the entry or its release.
+    pub fn rev(&self) -> u64 {
+        self.leaf
+            .rev()
+            .max(self.release.as_ref().map_or(0, |listed| listed.rev))
+    }
+
+    pub fn updated_at(&self) -> Timestamp {
+        self.known.updated_at(self.rev(), Some(&self.entry))
+    }
+
+    pub fn release_id(&self) -> Option<ReleaseId> {
+        Some(self.release.as_ref()?.release.id())
+    }
+
+    /// Returns what a home records when it saves or adopts this.
+    pub fn to_local(&self) -> LocalRelease {
+        let mut local = LocalRelease {
+            revision: Some(self.entry.digest()),
+            ..LocalRelease::default()
+        };
+        if let Some(listed) = &self.release {
+            local.release = Some(listed.release.clone());
+            local.release_revision = Some(listed.revision);
+        } else {
+            local.version = self.entry.content_version().map(str::to_owned);
+            local.attachments = self.entry.manifest().map(|files| files.digest());
+        }
+        local
     }
 }
 
@@ -127,13 +155,18 @@ impl Snapshot {
         match load_revision(&self.db, &digest) {
             Ok(Some(entry)) => {
                 let SanitisedEntry { entry, status } = entry.read(&known.writer());
-                Ok(EntryState::Live(Box::new(LiveEntry {
+                let live = LiveEntry {
                     known,
                     head,
                     leaf,
                     entry,
+                    release: None,
                     status,
-                })))
+                };
+                if live.entry.kind() != Some(Kind::Asset) || key.slug.release_id().is_some() {
+                    return Ok(EntryState::Live(Box::new(live)));
+                }
+                self.with_release(live, self.shown_release(key)?)
             }
             // The entry was replaced between the two reads, or cannot be parsed.
             Ok(None) => Ok(EntryState::Missing),
@@ -143,6 +176,28 @@ impl Snapshot {
             }
             Err(error) => Err(read_failure(error)),
         }
+    }
+
+    /// Returns `asset` with the files and fields of `release`.
+    pub fn with_release<'a>(
+        &self,
+        mut asset: LiveEntry<'a>,
+        release: Option<Arc<ListedRelease>>,
+    ) -> Result<EntryState<'a>, Failure> {
+        let mut entry = None;
+        if let Some(listed) = &release {
+            match self.stored_entry(&asset.key().of_release(listed.release.id()))? {
+                EntryState::Damaged => return Ok(EntryState::Damaged),
+                state => entry = state.live().map(|live| live.entry),
+            }
+            // The store may be newer than this snapshot, and have other files under that ID.
+            entry.take_if(|entry| {
+                entry.manifest().map(|files| files.digest()) != Some(listed.release.manifest)
+            });
+        }
+        asset.entry = asset.entry.with_release(entry.as_ref());
+        asset.release = release;
+        Ok(EntryState::Live(Box::new(asset)))
     }
 
     pub fn live_entry(&self, key: &EntryKey) -> Result<Option<LiveEntry<'_>>, Failure> {
@@ -177,11 +232,13 @@ impl Snapshot {
         }
     }
 
-    /// Whether no node may pass the entry on, because it is erased or the charter blocks it.
-    pub fn is_removed_everywhere(&self, key: &EntryKey) -> bool {
+    /// Whether no node may pass the files on, because their entry or their release is erased, or blocked
+    /// by the charter.
+    pub fn is_removed_everywhere(&self, set: &FileSet) -> bool {
+        let key = set.key().of_release(ReleaseId::of(&set.manifest));
         // Other users of the store report read errors.
-        self.membership.charter.blocked_entries.contains(key)
-            || crate::derived::erasure::is_erased(&self.db, key).unwrap_or(false)
+        key.is_covered_by(&self.membership.charter.blocked_entries)
+            || crate::derived::erasure::is_erased(&self.db, &key).unwrap_or(false)
     }
 
     /// Fails if the entry is blocked, and says by whom.
@@ -197,7 +254,7 @@ impl Snapshot {
             return self.admission_failure(&key.publisher);
         }
         let name = self.name(key);
-        let failure = if self.membership.charter.blocked_entries.contains(key) {
+        let failure = if key.is_covered_by(&self.membership.charter.blocked_entries) {
             Failure::new(ErrorCode::Blocked, msg!("error-blocked-entry", ref = name))
         } else {
             Failure::new(ErrorCode::Blocked, msg!("error-blocked-hidden", ref = name))

@@ -1,4 +1,4 @@
-//! Reads and writes the holdings.
+//! Reads and writes the local releases.
 
 use std::fs;
 
@@ -11,7 +11,7 @@ use kreisnetz_identity::Timestamp;
 use super::Snapshot;
 use crate::derived::{LocalRelease, LocalReleases, in_use};
 
-/// Maximum size of the file. A local release takes about 250 bytes.
+/// Maximum size of the file. A local release takes about 400 bytes.
 const FILE_BYTES_MAX: usize = 64 << 20;
 
 impl LocalReleases {
@@ -29,7 +29,7 @@ impl LocalReleases {
     }
 
     /// Replaces the file atomically and durably.
-    pub(crate) fn save(&self, home: &Home) -> Result<(), Failure> {
+    pub fn save(&self, home: &Home) -> Result<(), Failure> {
         let entries: Vec<_> = self.0.iter().collect();
         let bytes = kreisnetz_cbor::encode(&entries);
         replace(&home.local_releases(), SECRET_MODE, &bytes)
@@ -38,7 +38,7 @@ impl LocalReleases {
     /// Works out the local releases of a home that has no record of them.
     fn from_adoptions(home: &Home, snapshot: &Snapshot) -> Result<Self, Failure> {
         let mut local_releases = Self::default();
-        if local_releases.add_used(snapshot)?.is_empty() {
+        if local_releases.add_used(snapshot).is_empty() {
             return Ok(local_releases);
         }
 
@@ -50,12 +50,12 @@ impl LocalReleases {
                 && let Some([local_release]) =
                     local_releases.0.get_mut(&entry_key).map(Vec::as_mut_slice)
             {
-                local_release.manifest.get_or_insert(kept.set.manifest);
+                local_release.attachments.get_or_insert(kept.set.manifest);
                 local_release.is_adopted = true;
             }
         }
 
-        // Whether files were saved is not recorded, so assume it of every adoption that may have some.
+        // Whether files were saved is not recorded, so assume it of every adoption.
         let derived = &snapshot.derived;
         for (entry_key, all) in &mut local_releases.0 {
             let adoption = in_use(
@@ -64,9 +64,7 @@ impl LocalReleases {
                 &derived.current_key(entry_key),
             );
             for local_release in all {
-                let may_have_files =
-                    local_release.manifest.is_some() || local_release.pin.is_none();
-                local_release.has_files = adoption.is_some() && may_have_files;
+                local_release.has_files = adoption.is_some();
             }
         }
         Ok(local_releases)

@@ -1,16 +1,247 @@
-//! The releases that this home has recorded, and whether a release may be taken.
+//! The releases that catalogs list or this home has recorded, and whether one may be taken.
 
-use kreisnetz_api::HeldRelease;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::i18n::{Value, msg};
+use kreisnetz_api::{HeldRelease, ReleaseLabel};
 use kreisnetz_entries::EntryKey;
+use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::reference::{EntryName, Reference};
-use kreisnetz_identity::PublisherId;
+use kreisnetz_entries::release::{Release, ReleaseId};
+use kreisnetz_home::store::read_failure;
+use kreisnetz_identity::{Digest, PublisherId};
 
-use super::{Scope, Snapshot};
-use crate::derived::{LocalRelease, Objection};
+use super::{LiveEntry, Scope, Snapshot};
+use crate::derived::update::readable_entry;
+use crate::derived::{ListedRelease, LocalRelease, Objection};
+use crate::load_revision;
+
+/// The releases among which one is named or looked for.
+#[derive(Debug)]
+pub struct KnownReleases {
+    /// The name of their asset.
+    pub asset: String,
+    pub all: Vec<Release>,
+}
+
+impl KnownReleases {
+    /// Returns the release with the version or the ID `name`.
+    ///
+    /// # Errors
+    ///
+    /// `not_found`, or `ambiguous` with the IDs.
+    pub fn select(&self, name: &str) -> Result<&Release, Failure> {
+        let asset = &self.asset;
+        match Release::named(&self.all, name)[..] {
+            [only] => Ok(only),
+            [] => Err(self.not_found(name)),
+            ref several => {
+                let label = self.labeller();
+                let candidates = several.iter().map(|release| {
+                    msg!(
+                        "check-item",
+                        name = format!("{asset}@{}", release.id()),
+                        detail = label(release).name()
+                    )
+                });
+                Err(Failure::new(
+                    ErrorCode::Ambiguous,
+                    msg!(
+                        "error-ambiguous-candidates",
+                        name = format!("{asset}@{name}"),
+                        candidates = Value::list(candidates)
+                    ),
+                )
+                .hint(msg!("hint-not_found-version", ref = asset)))
+            }
+        }
+    }
+
+    pub fn not_found(&self, name: &str) -> Failure {
+        let message = msg!("error-not_found-version", ref = self.asset, version = name);
+        Failure::new(ErrorCode::NotFound, message)
+            .hint(msg!("hint-not_found-version", ref = self.asset))
+    }
+
+    pub fn label(&self, release: &Release) -> ReleaseLabel {
+        self.labeller()(release)
+    }
+
+    /// Returns a function that names any number of releases. Those that have the same version, or no
+    /// version and the same date, also get their numbers.
+    pub fn labeller(&self) -> impl Fn(&Release) -> ReleaseLabel + use<> {
+        let name = |release: &Release| release.version.clone().ok_or(release.date);
+        let mut namesakes: BTreeMap<_, Vec<Digest>> = BTreeMap::new();
+        for release in &self.all {
+            namesakes
+                .entry(name(release))
+                .or_default()
+                .push(release.manifest);
+        }
+
+        move |release| {
+            let mut others = namesakes.get(&name(release)).into_iter().flatten();
+            let has_namesake = others.any(|other| *other != release.manifest);
+            ReleaseLabel {
+                release_id: Some(release.id().to_string()),
+                version: release.version.as_deref().map(Into::into),
+                released: Some(release.date.into()),
+                number: has_namesake.then_some(release.number),
+            }
+        }
+    }
+
+    /// Names the releases `ids` in their order, and the unknown ones last.
+    pub fn labels(&self, ids: &BTreeSet<ReleaseId>) -> Vec<ReleaseLabel> {
+        let mut unknown = ids.clone();
+        let known = self
+            .all
+            .iter()
+            .filter(|release| unknown.remove(&release.id()));
+        let mut labels: Vec<_> = known.map(self.labeller()).collect();
+        labels.extend(unknown.iter().map(|id| ReleaseLabel {
+            release_id: Some(id.to_string()),
+            ..ReleaseLabel::default()
+        }));
+        labels
+    }
+}
 
 impl Snapshot {
+    /// Returns the releases that the catalog lists for `asset`, the oldest first.
+    pub fn releases(&self, asset: &EntryKey) -> Result<Vec<Arc<ListedRelease>>, Failure> {
+        let mut releases = if self.has_loaded(asset) {
+            self.derived.releases_of(asset)
+        } else {
+            let leaves = self.db.release_leaves(asset).map_err(read_failure)?;
+            let keys = leaves
+                .iter()
+                .map(|leaf| EntryKey::new(asset.publisher, leaf.slug().clone()));
+            keys.filter_map(|key| self.read_release(&key).transpose())
+                .collect::<Result<_, _>>()?
+        };
+        releases.sort_by_key(|listed| listed.release.order());
+        Ok(releases)
+    }
+
+    pub fn listed_release(
+        &self,
+        asset: &EntryKey,
+        manifest: &Digest,
+    ) -> Result<Option<Arc<ListedRelease>>, Failure> {
+        let key = asset.of_release(ReleaseId::of(manifest));
+        let listed = if self.has_loaded(asset) {
+            self.derived.release(&key)
+        } else {
+            self.read_release(&key)?
+        };
+        Ok(listed.filter(|listed| listed.release.manifest == *manifest))
+    }
+
+    /// Returns the release of `asset` that is on offer, or else its newest.
+    pub fn shown_release(&self, asset: &EntryKey) -> Result<Option<Arc<ListedRelease>>, Failure> {
+        Ok(match self.derived.model.row(asset) {
+            Some(row) => row.release.clone(),
+            None => self
+                .derived
+                .shown_among(asset, self.releases(asset)?.iter()),
+        })
+    }
+
+    /// A former member's asset, or one that is newer than this snapshot, is only in the store.
+    fn has_loaded(&self, asset: &EntryKey) -> bool {
+        self.derived.model.row(asset).is_some()
+    }
+
+    fn read_release(&self, key: &EntryKey) -> Result<Option<Arc<ListedRelease>>, Failure> {
+        let Some(known) = self.derived.publisher(&key.publisher) else {
+            return Ok(None);
+        };
+        let found = readable_entry(known, key, &self.db)?;
+        Ok(found
+            .and_then(|(leaf, entry)| ListedRelease::new(leaf.rev(), &entry))
+            .map(Arc::new))
+    }
+
+    /// Returns the releases of `asset` that are listed or recorded here, the oldest first.
+    pub fn known_releases(&self, asset: &EntryKey) -> Result<KnownReleases, Failure> {
+        let mut known = self.listed_releases(&self.deciding_key(asset)?)?;
+        let recorded = self.derived.local_releases.of_entry(asset, &self.derived);
+        let mut manifests: BTreeSet<_> = known.all.iter().map(|release| release.manifest).collect();
+        for release in recorded
+            .into_iter()
+            .filter_map(|held| held.release.as_ref())
+        {
+            // It comes before a listed release that has got its number since.
+            if manifests.insert(release.manifest) {
+                known.all.insert(0, release.clone());
+            }
+        }
+        known.all.sort_by_key(|release| release.number);
+        Ok(known)
+    }
+
+    /// Like [`Self::known_releases`], without those that are no longer listed.
+    pub fn listed_releases(&self, asset: &EntryKey) -> Result<KnownReleases, Failure> {
+        Ok(KnownReleases {
+            asset: self.current_name(asset).into(),
+            all: self
+                .releases(asset)?
+                .iter()
+                .map(|listed| listed.release.clone())
+                .collect(),
+        })
+    }
+
+    pub fn label(&self, asset: &EntryKey, local: &LocalRelease) -> Result<ReleaseLabel, Failure> {
+        Ok(match &local.release {
+            Some(release) => self.known_releases(asset)?.label(release),
+            None => ReleaseLabel {
+                version: local.version().map(Into::into),
+                ..ReleaseLabel::default()
+            },
+        })
+    }
+
+    /// Returns the entry with its release as they were when `local` was recorded. A restored home lacks
+    /// those revisions, and gets the current ones if the release is still listed.
+    pub fn recorded_entry(
+        &self,
+        entry_key: &EntryKey,
+        local: &LocalRelease,
+    ) -> Result<Option<Entry>, Failure> {
+        let Some(known) = self.derived.publisher(&entry_key.publisher) else {
+            return Ok(None);
+        };
+        let load = |key: &EntryKey, revision: Option<Digest>| {
+            if let Some(revision) = revision
+                && let Some(entry) = load_revision(&self.db, &revision).map_err(read_failure)?
+                && *entry.slug() == key.slug
+            {
+                return Ok::<_, Failure>(Some(entry.read(&known.writer()).entry));
+            }
+            if local.release.is_none() {
+                return Ok(None);
+            }
+            Ok(readable_entry(known, key, &self.db)?.map(|(_, entry)| entry))
+        };
+
+        let release = match &local.release {
+            Some(release) => load(&entry_key.of_release(release.id()), local.release_revision)?,
+            None => None,
+        };
+        Ok(load(entry_key, local.revision)?.map(|entry| entry.with_release(release.as_ref())))
+    }
+
+    /// Returns the release that `live` shows, unless it must not be taken.
+    pub fn offer(&self, live: &LiveEntry<'_>) -> Result<Option<LocalRelease>, Failure> {
+        let shown = live.to_local();
+        let is_refused = self.refusal(&live.key(), &shown)?.is_some();
+        Ok((!is_refused).then_some(shown))
+    }
+
     /// Returns why the release of `wanted` must not be taken: an objection to it, or an open
     /// warning about it. The code is `recalled`, `withdrawn` or `blocked`.
     pub fn refusal(
@@ -18,12 +249,19 @@ impl Snapshot {
         entry_key: &EntryKey,
         wanted: &LocalRelease,
     ) -> Result<Option<Failure>, Failure> {
-        let objections = self.objections(entry_key, &wanted.release())?;
-        let held = self
-            .derived
-            .local_releases
-            .of_entry(entry_key, &self.derived);
-        let is_warned = held.iter().any(|held| held.warns_of(wanted));
+        let local_releases = &self.derived.local_releases;
+        let mut recorded = local_releases.of_entry(entry_key, &self.derived);
+        recorded.retain(|held| held.is_same(wanted));
+        let is_warned = recorded.iter().any(|held| held.warning.is_some());
+
+        let mut objections = BTreeSet::new();
+        if recorded.is_empty() {
+            objections = self.objections(entry_key, wanted.digest())?;
+        }
+        // The stored catalog may be older than the one that these came from.
+        for held in recorded {
+            objections.extend(self.standing_objections(entry_key, held)?);
+        }
 
         let name = || self.name(entry_key);
         let refusal = match objections.first() {
@@ -42,6 +280,11 @@ impl Snapshot {
                     .hint(msg!("hint-blocked-copy"))
                     .with_cause(Cause::BlockedEntry)
             }
+            Some(Objection::Unlisted { .. }) => Failure::new(
+                ErrorCode::Withdrawn,
+                msg!("error-withdrawn-release", ref = name()),
+            )
+            .hint(msg!("hint-withdrawn-copy")),
             None if is_warned => Failure::new(
                 ErrorCode::Recalled,
                 msg!("error-recalled-unresolved", ref = name()),
@@ -59,7 +302,7 @@ impl Snapshot {
             .as_ref()
             .and_then(Reference::publisher)
             .unwrap_or(name);
-        let slug = entry.as_ref().map(Reference::slug);
+        let slug = entry.as_ref().map(|entry| entry.slug().asset());
 
         // A warning must be resolvable under the name that it shows, whatever became of its publisher.
         let named = self.resolve_publisher(county, Scope::Exact).ok();
@@ -70,7 +313,7 @@ impl Snapshot {
         self.derived
             .local_releases
             .iter()
-            .filter(|(held, _)| slug.is_none_or(|slug| *slug == held.slug))
+            .filter(|(held, _)| slug.as_ref().is_none_or(|slug| *slug == held.slug))
             .filter(|(held, _)| {
                 is_named(&held.publisher) || is_named(&self.derived.current_key(held).publisher)
             })
@@ -82,19 +325,19 @@ impl Snapshot {
     pub fn describe_local_releases(
         &self,
         local_releases: &[(EntryKey, LocalRelease)],
-    ) -> Vec<HeldRelease> {
+    ) -> Result<Vec<HeldRelease>, Failure> {
         let mut releases = Vec::new();
         for (entry_key, local_release) in local_releases {
             let release = HeldRelease {
                 reference: self.current_name(entry_key),
-                version: local_release.release().name().map(Into::into),
+                label: self.label(entry_key, local_release)?,
                 has_warning: local_release.warning.is_some(),
             };
             if !releases.contains(&release) {
                 releases.push(release);
             }
         }
-        releases
+        Ok(releases)
     }
 
     /// Returns the name of an entry under its county's current identity.

@@ -1,9 +1,10 @@
 //! Finds the entry or the publisher that a user has named.
 
+use kreisnetz_api::UntrustedText;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_catalog::Leaf;
-use kreisnetz_entries::reference::{Pin, Reference};
+use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::{EntryKey, Slug, county};
 use kreisnetz_home::store::{needs_identity, read_failure};
 use kreisnetz_identity::PublisherId;
@@ -23,14 +24,14 @@ pub enum Scope {
     Browse,
     /// Nothing is guessed. Anybody can publish under any slug, so this is the scope for all decisions.
     Exact,
-    /// Like [`Self::Exact`], and only our own entries, without a version.
+    /// Like [`Self::Exact`], and only our own entries.
     Own,
 }
 
 /// The entry that a reference means. It need not exist.
 #[derive(Clone, Debug)]
 pub struct Resolved {
-    /// The entry under its county's current identity. A reference to a version is not redirected.
+    /// The entry under its county's current identity. For a release, this is its asset.
     pub key: EntryKey,
     /// The entry under the identity that the reference names.
     pub named: EntryKey,
@@ -39,8 +40,12 @@ pub struct Resolved {
 }
 
 impl Resolved {
-    pub const fn pin(&self) -> Option<&Pin> {
-        self.reference.pin()
+    /// Returns the version or the ID of the release that the reference names, if any.
+    pub fn pin(&self) -> Option<String> {
+        match self.reference.pin() {
+            Some(pin) => Some(pin.version().to_owned()),
+            None => Some(self.named.slug.release_id()?.to_string()),
+        }
     }
 }
 
@@ -55,8 +60,6 @@ pub enum ResolveError {
     Ambiguous(Vec<EntryKey>),
     #[error("the entry is another publisher's")]
     NotOwn,
-    #[error("the reference must not name a version")]
-    Pinned,
     #[error(transparent)]
     Read(#[from] ReadError),
 }
@@ -100,11 +103,7 @@ impl Snapshot {
             return Err(ResolveError::NotOwn);
         }
 
-        let key = match reference.pin() {
-            Some(_) if scope == Scope::Own => return Err(ResolveError::Pinned),
-            Some(_) => named.clone(),
-            None => self.derived.current_key(&named),
-        };
+        let key = self.derived.current_key(&named.asset());
         Ok(Resolved {
             key,
             named,
@@ -169,6 +168,14 @@ impl Snapshot {
     ) -> Result<LiveEntry<'a>, Failure> {
         let key = &resolved.key;
         let name = self.name(key);
+        // A recall says more than the reason of a withdrawal.
+        if matches!(state, EntryState::Withdrawn { .. })
+            && let Some(text) = self.recall_reason(key)?
+        {
+            let message = msg!("error-withdrawn-recall", ref = name, text);
+            return Err(Failure::new(ErrorCode::Withdrawn, message));
+        }
+
         Err(match state {
             EntryState::Live(live) => return Ok(*live),
             EntryState::Withdrawn { reason } | EntryState::Erased { reason } => Failure::new(
@@ -189,9 +196,40 @@ impl Snapshot {
         })
     }
 
+    /// Returns the reason for the newest open recall of an entry.
+    fn recall_reason(&self, key: &EntryKey) -> Result<Option<UntrustedText>, Failure> {
+        let recalls = self.derived.recalls_of(key, &self.membership);
+        let open = recalls.filter(|recall| !recall.is_cleared);
+        let Some(newest) = open.max_by_key(|recall| recall.modified) else {
+            return Ok(None);
+        };
+        let live = self.stored_entry(&newest.entry)?.live();
+        Ok(live.and_then(|live| Some(live.entry.recall()?.reason()?.best("de")?.1.into())))
+    }
+
+    /// Returns `live` with the release that `resolved` names, if it names one.
+    pub fn require_pinned<'a>(
+        &self,
+        resolved: &Resolved,
+        live: LiveEntry<'a>,
+    ) -> Result<LiveEntry<'a>, Failure> {
+        let Some(pin) = resolved.pin() else {
+            return Ok(live);
+        };
+        if live.release.is_none() && live.entry.content_version() == Some(&pin) {
+            return Ok(live);
+        }
+        let key = live.key();
+        let manifest = self.listed_releases(&key)?.select(&pin)?.manifest;
+        self.require_live(
+            resolved,
+            self.with_release(live, self.listed_release(&key, &manifest)?)?,
+        )
+    }
+
     /// Returns the leaf of an entry, whatever has become of it. Fails if no stored catalog has its name.
     pub fn require_leaf(&self, resolved: &Resolved) -> Result<Leaf, Failure> {
-        let EntryKey { publisher, slug } = &resolved.named;
+        let EntryKey { publisher, slug } = &resolved.named.asset();
         match self.db.leaf(publisher, slug).map_err(read_failure)? {
             Some(leaf) => Ok(leaf),
             None if self.membership.is_member_or_own(publisher) => {
@@ -278,9 +316,6 @@ impl Snapshot {
                 ErrorCode::Usage,
                 msg!("error-usage-foreign_entry", ref = text),
             ),
-            ResolveError::Pinned => {
-                Failure::new(ErrorCode::Usage, msg!("error-usage-slug", value = text))
-            }
             ResolveError::Read(error) => read_failure(error),
         }
     }

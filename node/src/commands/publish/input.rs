@@ -6,12 +6,11 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
-    ApiResult, DraftText, LeavesRequest, Problem, ProblemLevel, PublishData, PublishRequest,
+    ApiResult, DraftRequest, DraftText, Problem, ProblemLevel, PublishData, PublishRequest,
 };
 use kreisnetz_authoring::publiccode::Publiccode;
 use kreisnetz_authoring::share::Share;
 use kreisnetz_authoring::{draft_text, files};
-use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::draft::{DRAFT_BYTES_MAX, is_excluded};
 use kreisnetz_entries::encoding::decode;
 use kreisnetz_home::entropy::token;
@@ -251,15 +250,19 @@ impl Input {
         if paths_by_slug.is_empty() {
             return Ok(());
         }
-        let leaves = own_leaves(client).await?;
 
         self.bases
             .retain(|path, _| !is_gone(&self.home, Path::new(path)));
-        for leaf in &leaves {
-            if let Some(path) = paths_by_slug.get(leaf.slug().as_str())
-                && let Some((digest, _)) = leaf.entry()
+        for (slug, path) in paths_by_slug {
+            // A withdrawn entry has no draft.
+            if let Ok(mut draft) = client
+                .call(&DraftRequest {
+                    slug: slug.to_string(),
+                })
+                .await
+                && let Some(base) = draft.data.based_on.pop()
             {
-                self.bases.insert(path.clone(), digest.to_string());
+                self.bases.insert(path, base);
             }
         }
 
@@ -274,14 +277,6 @@ fn peek(session: &Session<'_>, path: &Path) -> Option<String> {
         .as_user(path, || read_prefix(path, DRAFT_BYTES_MAX as u64))
         .ok()?;
     Some(decode(&bytes).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned()))
-}
-
-async fn own_leaves(client: &Client) -> Result<Vec<Leaf>, Failure> {
-    let request = LeavesRequest {
-        county: "self".to_owned(),
-    };
-    let bytes = client.call(&request).await?.0;
-    kreisnetz_cbor::decode(&bytes, bytes.len()).map_err(Failure::internal)
 }
 
 /// Returns whether the user's file `path` is known not to exist.

@@ -63,14 +63,14 @@ pub(super) fn heading(data: &ShowData, screen: &Screen) -> String {
     for warning in entry::warnings(language, data) {
         text += &hanging(screen, &screen.mark(Mark::Warning), 2, &warning, None);
     }
-    let warned: BTreeSet<_> = data
-        .unresolved
-        .iter()
-        .map(|item| item.reference.as_str())
-        .collect();
-    for reference in warned {
-        let steps = command(screen, msg!("recall-steps", ref = reference));
-        text += &textwrap::indent(&steps, "  ");
+    // The same steps end all warnings about an entry.
+    let mut warned = BTreeSet::new();
+    for item in &data.unresolved {
+        if warned.insert(item.reference.as_str())
+            && let Some(steps) = kreisnetz_wording::recalls::steps(item)
+        {
+            text += &textwrap::indent(&command(screen, steps), "  ");
+        }
     }
     text
 }

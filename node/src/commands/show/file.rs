@@ -16,7 +16,7 @@ use sha2::{Digest as _, Sha256};
 
 use super::ShowArgs;
 use crate::asset_files::{fetch, is_verified, warnings};
-use crate::handover::connect_synced;
+use crate::handover::connect_for_files;
 use crate::render::layout::{marked_line, message_line, next_hint};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
@@ -50,10 +50,10 @@ pub(super) async fn run(
     let reference = session.reference(&args.reference)?;
     let path = normalise(path);
 
-    let client = connect_synced(session).await?;
+    let client = connect_for_files(session).await?;
     let request = FetchRequest {
         reference,
-        entry: None,
+        manifest: None,
         despite_recall: args.despite_recall,
         path: Some(path.clone()),
         dry_run,
@@ -71,7 +71,6 @@ pub(super) async fn run(
     if !dry_run {
         let request = FileRequest {
             reference: fetched.reference.to_string(),
-            entry: fetched.entry.clone(),
             manifest: fetched.manifest.clone(),
             despite_recall: args.despite_recall,
             path,

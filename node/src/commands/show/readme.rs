@@ -27,7 +27,7 @@ const BYTES_MAX: u64 = 4 * 1024 * 1024;
 pub(super) fn excerpt(data: &ShowData, screen: &Screen) -> String {
     let hint = command(
         screen,
-        msg!("view-readme", ref = shell_quote(&data.entry.reference)),
+        msg!("view-readme", ref = shell_quote(&data.pinned_reference())),
     );
     let Some(readme) = &data.readme else {
         return if may_exist(data) { hint } else { String::new() };
@@ -110,7 +110,7 @@ pub(super) async fn print(
 ) -> Result<u8, Failure> {
     let readme = match response.data.readme.take() {
         Some(held) => held,
-        None => load(session, &response.data.entry.reference).await?,
+        None => load(session, &response.data.pinned_reference()).await?,
     };
     let text = terminal::block(readme.text.as_untrusted());
     response.data.readme = Some(readme);

@@ -1,11 +1,9 @@
 //! The counties that use an entry, in `show --all`.
 
-use kreisnetz_api::Adopter;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{AdoptersData, AdoptersRequest, ApiResult};
+use kreisnetz_api::{Adopter, AdoptersData, AdoptersRequest, ApiResult};
 use kreisnetz_wording::adopters;
-use kreisnetz_wording::text::{join_nonempty, line};
 
 use crate::connect::Backend;
 use crate::render::layout::paragraphs;
@@ -49,10 +47,7 @@ async fn query(
 pub(super) fn section(screen: &Screen, adopter: &Adopter) -> String {
     let language = screen.language;
     let name = screen.say(msg!("heading-adopter", name = adopter.publisher.name));
-    let heading = join_nonempty(
-        [Some(screen.bold(&name)), adopter.version.as_ref().map(line)],
-        ", ",
-    );
+    let heading = screen.bold(&name);
     format!(
         "\n{heading}\n{}",
         paragraphs(screen, &adopters::report(language, adopter).join("\n"))

@@ -117,7 +117,8 @@ fn kuubu(language: Language) -> ApiResponse<ShowData> {
         size: None,
         similar_list: Vec::new(),
         diff: None,
-        versions: Vec::new(),
+        releases: Vec::new(),
+        pinned: None,
         signed,
         trust: kreisnetz_api::TrustChain {
             signing_key: "2".repeat(64),
@@ -347,6 +348,7 @@ fn renders_inbox_for_terminal_and_pipe() {
     );
     let event = InboxEvent::NewVersion {
         version_after: Some("2.2.0".into()),
+        is_earlier: false,
         release_notes: None,
     };
     let version = message(event, "4e5f6071", "coesfeld/landraeume");

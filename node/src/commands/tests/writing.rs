@@ -24,6 +24,7 @@ fn plan() -> ApiResponse<PublishData> {
         fields: kreisnetz_api::Difference::between(&version(before), &version(Some(after))),
         bytes,
         digest: None,
+        reason: None,
         files: Vec::new(),
         licence: Some("EUPL-1.2".into()),
         version: Some(after.into()),
@@ -98,12 +99,12 @@ fn adoption() -> ApiResponse<AdoptData> {
         },
         product: None,
         reference: "uelzen/kuubu".parse().unwrap(),
-        version: Some("2.4.0".into()),
-        version_public: false,
-
+        release: kreisnetz_api::ReleaseLabel {
+            version: Some("2.4.0".into()),
+            ..Default::default()
+        },
         offered: None,
-        digest: "1".repeat(64),
-
+        manifest: Some("1".repeat(64)),
         stage: Stage::Introduction,
         is_document: false,
         adoption_ref: "luechow-dannenberg/nachnutzung-kuubu".parse().unwrap(),

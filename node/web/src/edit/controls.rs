@@ -6,20 +6,21 @@
 use std::collections::BTreeSet;
 
 use kreisnetz_api::i18n::{Message, msg, size};
-use kreisnetz_api::terminal;
+use kreisnetz_api::{ReleaseInfo, ReleaseState, terminal};
+use kreisnetz_authoring::editing::Proposal;
+use kreisnetz_authoring::form_values::{is_multiline, is_within, next_row, parts, rows};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::scalar;
 use kreisnetz_entries::schema::licence::PROPRIETARY;
 use kreisnetz_entries::schema::{Field, Presence, Shape, Targets};
 use kreisnetz_entries::vocabulary::AssetType;
 use kreisnetz_wording::labels;
+use kreisnetz_wording::recalls::release_facts;
+use kreisnetz_wording::text::capitalize;
 
 use super::layout::is_new_asset;
-use super::references;
-use super::tasks;
 use super::wording::Wording;
-use kreisnetz_authoring::editing::Proposal;
-use kreisnetz_authoring::form_values::{is_multiline, is_within, next_row, parts, rows};
+use super::{references, tasks};
 
 /// Name prefix of the radio buttons for picking a search result.
 pub(super) const PICK: &str = "_pick:";
@@ -116,6 +117,8 @@ struct ListField<'a> {
 pub(super) struct Builder<'a> {
     wording: Wording<'a>,
     proposal: &'a Proposal,
+    /// The releases of the entry that the form is about.
+    releases: &'a [ReleaseInfo],
     /// Name of the list whose "add row" button was clicked, or empty if none was.
     extended: &'a str,
     searches: usize,
@@ -126,10 +129,15 @@ pub(super) struct Builder<'a> {
 }
 
 impl<'a> Builder<'a> {
-    pub(super) fn new(wording: Wording<'a>, proposal: &'a Proposal) -> Self {
+    pub(super) fn new(
+        wording: Wording<'a>,
+        proposal: &'a Proposal,
+        releases: &'a [ReleaseInfo],
+    ) -> Self {
         Self {
             wording,
             proposal,
+            releases,
             extended: wording.ui.parameter("add").unwrap_or_default(),
             searches: 0,
             controls: Vec::new(),
@@ -215,6 +223,10 @@ impl<'a> Builder<'a> {
             Shape::Ref(targets) => self.reference(control, targets),
             Shape::FilePath => self.file(control),
             Shape::Table(fields) => self.table(control, fields),
+            Shape::List {
+                element: element @ Shape::Version,
+                ..
+            } => self.any_of(control, element),
             Shape::List { element, .. } if is_multiline(element) => {
                 self.input(with_class(control, "short"), Widget::TextArea);
             }
@@ -291,11 +303,28 @@ impl<'a> Builder<'a> {
     /// Returns the choices for a field as `(value, label)` pairs.
     fn options(&self, name: &str, shape: &Shape) -> Vec<(String, String)> {
         let values = match shape {
+            Shape::Version => return self.release_options(),
             Shape::Term(vocabulary) => vocabulary.values().collect(),
             _ => vec!["true", "false"],
         };
         let labelled = |value: &str| (value.to_owned(), self.wording.choice(name, shape, value));
         values.into_iter().map(labelled).collect()
+    }
+
+    fn release_options(&self) -> Vec<(String, String)> {
+        let language = self.wording.ui.language;
+        let option = |release: &ReleaseInfo| {
+            let name = capitalize(&language.say(release.label.name()));
+            Some((
+                release.label.release_id.clone()?,
+                format!("{name}, {}", release_facts(language, release).join(", ")),
+            ))
+        };
+        self.releases
+            .iter()
+            .filter(|release| release.state != ReleaseState::Unlisted)
+            .filter_map(option)
+            .collect()
     }
 
     fn tasks(&mut self, mut control: Control) {

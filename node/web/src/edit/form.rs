@@ -1,11 +1,11 @@
 //! The page with a form and its errors.
 
-use crate::rich_text::{self, Token};
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Label, msg};
 use kreisnetz_api::{ProblemLevel, ShowData};
-use kreisnetz_authoring::form_values::rows;
+use kreisnetz_authoring::editing::{Action, Preview, Proposal, field_of};
+use kreisnetz_authoring::form_values::{is_within, rows};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::schema;
@@ -15,15 +15,12 @@ use kreisnetz_wording::text::line;
 
 use super::controls::{Builder, Control, Widget};
 use super::editor::{Editor, Outcome};
-use super::layout::requires_task;
-use super::layout::{Layout, writable};
-use super::prefill;
-use super::tasks;
+use super::layout::{Layout, requires_task, writable};
 use super::wording::{self, Wording};
+use super::{prefill, tasks};
 use crate::links::Link;
+use crate::rich_text::{self, Token};
 use crate::ui::Ui;
-use kreisnetz_authoring::editing::{Action, Preview, Proposal, field_of};
-use kreisnetz_authoring::form_values::is_within;
 
 /// A message about one input, or about the whole form if `key` is empty.
 pub(super) struct Mistake {
@@ -166,8 +163,10 @@ pub(super) fn page(
         .as_ref()
         .is_some_and(|data| data.entry.version.is_some() && data.entry.mirror.is_none());
     let is_subject_recalled = subject.as_ref().is_some_and(is_recalled);
+    let releases = subject.as_ref().map_or(&[][..], |data| &data.releases);
     layout.first.retain(|field| match field.name {
-        "update" => (has_version || is_short) && proposal.slug.is_some(),
+        "versions" => !releases.is_empty(),
+        "update" => (has_version || is_short || !releases.is_empty()) && proposal.slug.is_some(),
         "despite_recall" => {
             is_subject_recalled || mistakes.iter().any(|mistake| mistake.key == field.name)
         }
@@ -182,7 +181,7 @@ pub(super) fn page(
         ui,
         form: layout.form,
     };
-    let mut builder = Builder::new(wording, proposal);
+    let mut builder = Builder::new(wording, proposal, releases);
     let mut first = builder.section(&layout.first, true);
     let mut more = builder.section(&layout.more, false);
     let mut hidden = builder.hidden(&fields);
@@ -320,7 +319,7 @@ fn subject_link(ui: &Ui<'_>, data: &ShowData) -> Link {
 #[derive(Label)]
 #[label(note = "edit-pointer-{}", link = "edit-pointer-{}-link")]
 enum Pointer {
-    Edition,
+    EarlierEntry,
     Service,
     Search,
     AllClear,
@@ -347,7 +346,7 @@ fn pointers(editor: &Editor<'_>, proposal: &Proposal, is_recalled: bool) -> Vec<
     let mut pointers = Vec::new();
     match action {
         Action::New { kind } if kind == Kind::Asset.name() => {
-            pointers.push(pointer(Pointer::Edition, ui.to(&ui.own_county_path())));
+            pointers.push(pointer(Pointer::EarlierEntry, ui.to(&ui.own_county_path())));
             pointers.push(pointer(Pointer::Service, ui.to("/edit/new/service")));
         }
         Action::New { kind } if kind == Kind::Request.name() => {

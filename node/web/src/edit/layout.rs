@@ -2,14 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use kreisnetz_authoring::editing::field_of;
+use kreisnetz_authoring::editing::{Action, field_of};
+use kreisnetz_authoring::form_values::{draft_fields, field};
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::release::RECALLED_MAX;
 use kreisnetz_entries::schema::Presence::{Optional, Required};
 use kreisnetz_entries::schema::{self, Field, Origin, Shape};
 use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
-
-use kreisnetz_authoring::editing::Action;
-use kreisnetz_authoring::form_values::{draft_fields, field};
 
 /// The parts of tables that forms ask for one by one.
 const PARTS: [&str; 4] = [
@@ -22,7 +21,14 @@ pub(super) const REUSE: &str = "reuse";
 const ANSWER: &str = "answer";
 
 const PLAIN_TEXT: Shape = Shape::Line { max: 500 };
-const VERSIONS: Field = field("versions", Shape::Line { max: 200 }, Optional);
+const VERSIONS: Field = field(
+    "versions",
+    Shape::List {
+        element: &Shape::Version,
+        max: RECALLED_MAX,
+    },
+    Optional,
+);
 
 pub(super) struct Layout {
     /// Name of the form, used in the keys of its localised texts.
@@ -55,7 +61,16 @@ impl Layout {
             },
             Action::Recall { .. } => {
                 let reason = field("reason", PLAIN_TEXT, Required);
-                Self::simple("recall", vec![reason, VERSIONS])
+                Self::simple(
+                    "recall",
+                    vec![
+                        Field {
+                            presence: Required,
+                            ..VERSIONS
+                        },
+                        reason,
+                    ],
+                )
             }
             Action::AllClear { .. } => {
                 let reason = field("all_clear", PLAIN_TEXT, Required);
@@ -63,7 +78,7 @@ impl Layout {
             }
             Action::Withdraw { .. } => {
                 let reason = field("reason", Shape::Term(&WITHDRAW_REASON), Required);
-                Self::simple("withdraw", vec![reason])
+                Self::simple("withdraw", vec![reason, VERSIONS])
             }
         })
     }
@@ -88,7 +103,7 @@ impl Layout {
             Kind::Request => "title tasks description deadline state",
             Kind::Offer => "title about tasks description form paid",
             Kind::Programme => "title summary funder eligible amount own_share duties deadline",
-            Kind::County | Kind::Node | Kind::Vouch | Kind::Recall => {
+            Kind::County | Kind::Node | Kind::Vouch | Kind::Recall | Kind::Release => {
                 "title summary contact population funding"
             }
         };

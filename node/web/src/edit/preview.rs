@@ -4,12 +4,15 @@ use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, Value, instant, msg};
 use kreisnetz_api::{Operation, ProblemLevel, encode_path, terminal};
+use kreisnetz_authoring::editing::{
+    Action, EntryChange, LIFETIME_DAYS, Preview, Proposal, Submission, Values,
+};
+use kreisnetz_authoring::form_values::public_fields;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::schema::Field;
-use kreisnetz_wording::labels;
-use kreisnetz_wording::plan;
 use kreisnetz_wording::text::{capitalize, join_nonempty};
+use kreisnetz_wording::{labels, plan};
 
 use super::description::{Description, Difference};
 use super::editor::{Editor, Outcome};
@@ -21,10 +24,6 @@ use crate::links::{Link, encode_segments};
 use crate::rich_text::{self, Token};
 use crate::table::Detail;
 use crate::ui::Ui;
-use kreisnetz_authoring::editing::{
-    Action, EntryChange, LIFETIME_DAYS, Preview, Proposal, Submission, Values,
-};
-use kreisnetz_authoring::form_values::public_fields;
 
 /// Maximum number of entries that the confirmation page links to after an approval.
 const LINKED_MAX: usize = 3;
@@ -332,8 +331,10 @@ fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
     let summary = &proposal.summary;
     let mut facts = Vec::new();
     if matches!(summary.action, Action::Withdraw { .. })
-        && let Some(layout) = Layout::new(&summary.action, &summary.kind, false)
+        && let Some(mut layout) = Layout::new(&summary.action, &summary.kind, false)
     {
+        // The values are IDs. A warning names these releases.
+        layout.first.retain(|field| field.name != "versions");
         let description = Description {
             wording: Wording {
                 ui,
@@ -342,14 +343,6 @@ fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
             values: &proposal.values,
         };
         facts = details(description, &layout.first);
-    }
-
-    let names_versions = |change: &EntryChange| change.values_after.contains_key("versions");
-    if matches!(summary.action, Action::Recall { .. })
-        && !preview.changes.iter().any(names_versions)
-    {
-        let all = ui.say(msg!("recall-all-versions"));
-        facts.push(Detail::new(ui.say(msg!("edit-affected")), [all]));
     }
 
     if let Action::Use { reference } = &summary.action
@@ -467,7 +460,8 @@ fn other_values(ui: &Ui<'_>, change: &EntryChange, fields: &[Field]) -> Vec<Stri
     let mut values = plan::values(ui.language, &change.planned);
     values.retain(|value| {
         let name = kreisnetz_authoring::editing::field_of(&value.path);
-        fields.iter().all(|field| field.name != name)
+        // The reason of a withdrawal is an input of its form.
+        change.planned.reason.is_none() && fields.iter().all(|field| field.name != name)
     });
     values.into_iter().map(|value| value.text).collect()
 }

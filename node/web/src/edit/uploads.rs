@@ -56,7 +56,7 @@ pub(super) fn attach(
     let names: Vec<&str> = accepted.map(|upload| upload.name.as_str()).collect();
     let is_release = editor.is_short() && matches!(edit.action, Action::Change { .. });
     if is_release {
-        remove_old_edition(editor, edit, &names);
+        remove_replaced_file(editor, edit, &names);
     }
 
     let mut is_prefilled = false;
@@ -99,7 +99,7 @@ pub(super) fn keep_stored(editor: &Editor<'_>, edit: &mut Edit) {
 
 /// Unlists the published main file if one of `names` takes its place. Of several main files, nothing
 /// tells which one is outdated.
-fn remove_old_edition(editor: &Editor<'_>, edit: &mut Edit, names: &[&str]) {
+fn remove_replaced_file(editor: &Editor<'_>, edit: &mut Edit, names: &[&str]) {
     let [row] = &main_rows(&edit.values)[..] else {
         return;
     };

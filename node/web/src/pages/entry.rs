@@ -7,20 +7,17 @@ mod readme;
 mod usage;
 
 use askama::Template;
-use kreisnetz_api::InboxEvent;
-use kreisnetz_api::WarningKind;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Label, Message, msg};
-use kreisnetz_api::{ApiResponse, Entry, ReportInfo, ShowData, Warning};
+use kreisnetz_api::{ApiResponse, Entry, InboxEvent, ReportInfo, ShowData, Warning, WarningKind};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task::{self, TASKS_MAX};
 use kreisnetz_entries::text::shorten;
 use kreisnetz_entries::vocabulary::AssetType;
 use kreisnetz_wording::entry::age_warnings;
-use kreisnetz_wording::recalls;
 use kreisnetz_wording::sourcing::ANSWER_CHARS_MAX;
 use kreisnetz_wording::text::{capitalize, join_nonempty, line, quoted};
-use kreisnetz_wording::{self as wording, findings, labels};
+use kreisnetz_wording::{self as wording, findings, labels, recalls};
 
 use self::first_screen::FirstScreen;
 use self::readme::Readme;
@@ -73,6 +70,7 @@ struct Page<'a> {
     steps: Vec<Step>,
     files_summary: Option<String>,
     files: super::files::FileList<'a>,
+    releases: Vec<ReleaseLine>,
     pictures: Pictures,
     links: Vec<Link>,
     signature: String,
@@ -126,6 +124,12 @@ struct Related<'a> {
     text: Vec<Token>,
     /// The files of an answer.
     files: Option<super::files::FileList<'a>>,
+}
+
+struct ReleaseLine {
+    name: String,
+    facts: String,
+    notes: Vec<Token>,
 }
 
 struct Finding {
@@ -183,6 +187,10 @@ impl Page<'_> {
 pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
     let response = ui.show(reference)?;
     let data = &response.data;
+    // All links of the page lead to the files on offer.
+    if data.pinned.is_some() {
+        return page(ui, &data.entry.reference);
+    }
     let language = ui.language;
     let entry = &data.entry;
     let tasks = entry
@@ -229,10 +237,28 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
         steps,
         files_summary,
         files,
+        releases: release_lines(ui, data),
         pictures: Pictures::new(ui, data),
         links,
         signature: ui.say(msg!("web-signature", name = entry.publisher.name)),
     })
+}
+
+fn release_lines(ui: &Ui<'_>, data: &ShowData) -> Vec<ReleaseLine> {
+    let lines = data
+        .releases
+        .iter()
+        .take(LISTED_MAX)
+        .map(|release| ReleaseLine {
+            name: capitalize(&ui.say(release.label.name())),
+            facts: recalls::release_facts(ui.language, release).join(", "),
+            notes: release
+                .notes
+                .iter()
+                .flat_map(|notes| rich_text::field(notes.as_untrusted()))
+                .collect(),
+        });
+    lines.collect()
 }
 
 /// Returns the short facts below the title, such as the version.
@@ -271,6 +297,10 @@ fn notices(ui: &Ui<'_>, response: &ApiResponse<ShowData>) -> Vec<Notice> {
     for (text, is_in_force) in recalls::beside_entry(ui.language, data) {
         let level = if is_in_force { "bad" } else { "plain" };
         notices.push(Notice::new(level, text));
+    }
+    // Whoever has saved a release from a page is not recorded, and learns of its recall only here.
+    for text in recalls::of_other_releases(ui.language, data) {
+        notices.push(Notice::new("plain", text));
     }
     for text in age_warnings(ui.language, entry) {
         notices.push(Notice::new("warn", capitalize(&text)));

@@ -1,10 +1,9 @@
 //! News for the local county, as a page and as an Atom feed.
 
 use askama::Template;
-use kreisnetz_api::InboxEvent;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Message, msg, utc_day};
-use kreisnetz_api::{InboxItem, InboxKind, Moment, ShowRequest};
+use kreisnetz_api::{InboxEvent, InboxItem, InboxKind, Moment, ShowRequest};
 use kreisnetz_wording::text::line;
 use kreisnetz_wording::{difference, notices};
 
@@ -76,7 +75,7 @@ impl NewsItem {
             is_recall: item.unresolved.is_some()
                 || matches!(
                     item.what(),
-                    InboxKind::Recall | InboxKind::Blocked | InboxKind::FilesChanged
+                    InboxKind::Recall | InboxKind::Blocked | InboxKind::Unlisted
                 ),
             title: title
                 .as_ref()
@@ -114,8 +113,8 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
             if urgent.len() < DETAILED_MAX {
                 message.details = details(ui, item).unwrap_or_default();
             }
-            if item.unresolved.is_some() {
-                let steps = ui.say(msg!("recall-steps", ref = item.reference));
+            if let Some(steps) = kreisnetz_wording::recalls::steps(item) {
+                let steps = ui.say(steps);
                 message.details.push(Detail::new(
                     ui.say(msg!("web-news-command")),
                     steps.lines().map(str::to_owned),
@@ -201,7 +200,7 @@ fn details(ui: &Ui<'_>, item: &InboxItem) -> Option<Vec<Detail>> {
     };
 
     match item.what() {
-        InboxKind::Recall | InboxKind::FilesChanged => {
+        InboxKind::Recall | InboxKind::Unlisted => {
             let contact = item.contact.as_ref()?;
             Some(vec![Detail::contact(ui.say(msg!("web-ask")), contact)])
         }

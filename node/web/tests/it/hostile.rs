@@ -1,7 +1,7 @@
 //! Tests in which members publish hostile content, both about themselves and about other members'
 //! entries.
 
-use kreisnetz_catalog::Change;
+use kreisnetz_catalog::{Change, Leaf};
 use kreisnetz_entries::county;
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
 use kreisnetz_entries::kind::Kind;
@@ -47,7 +47,7 @@ pub(super) fn publish(world: &mut World, ags: &str, attack: Attack) -> Vec<Strin
     targets.extend(
         models
             .iter()
-            .map(|(_, entry, pin)| (entry.kind_name(), pin.clone())),
+            .map(|(_, entry, target)| (entry.kind_name(), target.clone())),
     );
     let attacker = Attacker {
         attack,
@@ -62,7 +62,8 @@ pub(super) fn publish(world: &mut World, ags: &str, attack: Attack) -> Vec<Strin
         format!("/entries/{name}/evil-unknown"),
         format!("/publishers/{name}"),
     ];
-    for kind in Kind::ALL {
+    // Publishing the hostile asset signs a hostile release.
+    for kind in Kind::ALL.iter().filter(|kind| **kind != Kind::Release) {
         let slug = kind
             .fixed_slug()
             .map_or(format!("evil-{kind}"), str::to_owned);
@@ -116,17 +117,29 @@ pub(super) fn publish_as_hostile_partner(world: &mut World) {
     );
 }
 
-/// Returns the benign demo entries, each with its county's slug.
+/// Returns the benign demo entries, each with its county's slug. An asset comes with its release.
 fn entries(world: &World) -> Vec<(&'static str, Entry, EntryRef)> {
     let reader = world.store.reader();
     let mut entries = Vec::new();
     for ags in demo::COUNTIES {
-        for leaf in reader.leaves(&world.id(ags)).unwrap() {
+        let load = |leaf: &Leaf| {
             let bytes = reader.entry(&leaf.entry().unwrap().0).unwrap().unwrap();
+            Entry::parse(&bytes).unwrap()
+        };
+        let leaves = reader.leaves(&world.id(ags)).unwrap();
+        let (releases, others): (Vec<_>, Vec<_>) = leaves
+            .iter()
+            .map(load)
+            .partition(|entry| entry.release().is_some());
+        for entry in others {
+            let release = releases
+                .iter()
+                .find(|release| release.slug().asset() == *entry.slug());
+            let entry = entry.with_release(release);
             entries.push((
                 county::find(ags).unwrap().slug(),
-                Entry::parse(&bytes).unwrap(),
-                world.entry_ref(ags, leaf.slug().as_str()),
+                Entry::from_root(entry.root().clone()).unwrap(),
+                world.entry_ref(ags, entry.slug().as_str()),
             ));
         }
     }

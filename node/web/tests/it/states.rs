@@ -404,7 +404,7 @@ fn single_row_of_a_form_has_no_number() {
 fn recalled_solution_is_not_advertised() {
     let mut world = adopted();
     let about = world.entry_ref(UELZEN, "kuubu");
-    world.publish(UELZEN, vec![recall("rueckruf", &about, "<9")]);
+    world.publish(UELZEN, vec![recall("rueckruf", &about, &[])]);
     let site = Site::new(&world, 1);
 
     let start = site.page("/", "de");

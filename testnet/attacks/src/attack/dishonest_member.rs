@@ -7,6 +7,7 @@ pub(super) mod catalogs;
 
 use std::time::Duration;
 
+use catalogs::{ADDRESS, MARK, PRODUCT, PRODUCT_URL, REPOSITORY, WORD};
 use kreisnetz_testnet::failure::Failure;
 use kreisnetz_testnet::home;
 use kreisnetz_testnet::measurement::Measurement;
@@ -17,7 +18,6 @@ use super::foreign::Publisher;
 use super::large_catalog::offer_from;
 use super::stage::{Count, Stage};
 use super::victims::{Victims, network_id};
-use catalogs::{ADDRESS, MARK, PRODUCT, PRODUCT_URL, REPOSITORY, WORD};
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 /// Number of evaluations per attacking identity. Together they exceed the inbox limit of 1,000
@@ -111,7 +111,7 @@ fn publish_honest_entries(victims: &Victims) -> Result<String, Failure> {
 
     publish(2, "studie", EVALUATION)?;
     adopt(0, &format!("{}/karte", members[1].slug), &[])?;
-    run(1, &["recall", "karte", "--reason", "Unsicher"])?;
+    run(1, &["recall", "karte", "--all", "--reason", "Unsicher"])?;
 
     let node = node(victims, 0);
     node.poll_until(&["inbox"], TIMEOUT, |inbox| {

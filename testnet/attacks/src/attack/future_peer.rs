@@ -124,16 +124,19 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     ])
 }
 
-/// Builds three entries as a future version might write them. Current nodes must be able to read
-/// all three.
-fn readable_entries([plan, table, template]: &[Asset; 3]) -> [Entry; 3] {
+/// Builds three entries and two releases as a future version might write them. Current nodes must be
+/// able to read them all.
+fn readable_entries([plan, table, template]: &[Asset; 3]) -> [Entry; 5] {
     let kind = "time-table";
     let link = cbor::map([("rel", "portal".into()), ("url", "javascript:x".into())]);
     let summary = cbor::map([("tlh", "poH jan".into())]);
     [
         Entry {
             kind,
-            ..edited(plan.entry(), [("kind", kind.into())])
+            ..edited(
+                plan.entry(),
+                [("kind", kind.into()), ("body", cbor::extend(plan.files()))],
+            )
         },
         edited(
             table.entry(),
@@ -144,10 +147,12 @@ fn readable_entries([plan, table, template]: &[Asset; 3]) -> [Entry; 3] {
                 ("crit", texts("title")),
             ],
         ),
+        edited(table.release(), []),
         edited(
             template.entry(),
             [("links", vec![link].into()), ("keywords", 7.into())],
         ),
+        edited(template.release(), []),
     ]
 }
 

@@ -364,10 +364,15 @@ fn filled(county: &County, size: Size, files: Option<&mut TinyFiles>) -> Vec<Ent
         for number in 0..size.file_bytes / FILE_CLAIM / SET_FILES {
             let slug = format!("files-{number}");
             let url = format!("https://f{owner}-{number}.example/");
-            let mut fields = asset("Dateien", &url, &url);
-            fields["body"]["files"] = json!([{ "path": "00000.bin", "role": "main" }]);
-            fields["body"]["manifest"] = files.add(&publisher.id, &slug, SET_FILES);
-            entries.push(entry(&slug, "asset", &fields));
+            entries.push(entry(&slug, "asset", &asset("Dateien", &url, &url)));
+
+            let manifest = files.add(&publisher.id, &slug, SET_FILES);
+            let slug = format!(
+                "{slug}--{:.16}",
+                manifest["digest"].as_str().unwrap_or_default()
+            );
+            let body = json!({ "number": 1, "files": [{ "path": "00000.bin", "role": "main" }], "manifest": manifest });
+            entries.push(entry(&slug, "release", &json!({ "body": body })));
         }
     }
 

@@ -724,7 +724,7 @@ fn recall_outlasts_the_withdrawal_of_its_entry() {
     let save = || adopter.run(&["show", REF, "--file", "daten/eins.txt", "-o", "-"]);
     save().ok();
     publisher
-        .run(&["recall", "kuubu", "--reason", "Unsicher", "--yes"])
+        .run(&["recall", "kuubu", "--all", "--reason", "Unsicher", "--yes"])
         .ok();
     wait_for("the refusal", || save().stderr.contains("--despite-recall"));
 

@@ -61,7 +61,7 @@ fn restores_lost_data_from_backup_and_peers() {
     let file = created["data"]["file"].as_str().unwrap().to_owned();
     assert_eq!(
         (&created["data"]["seq"], &created["data"]["records"]),
-        (&1.into(), &4.into()),
+        (&1.into(), &5.into()),
         "{created}"
     );
     let listed = town.nodes[0]
@@ -210,6 +210,17 @@ fn rejects_corrupt_backup() {
         0
     );
     refused(b"kein Archiv", 7, "import_invalid");
+
+    let mut outdated = archive.clone();
+    let schema = b"backup-file/";
+    let offset = archive
+        .windows(schema.len())
+        .position(|window| window == schema)
+        .unwrap();
+    outdated[offset + schema.len()] = b'2';
+    refused(&outdated, 7, "import_invalid");
+    let said = node.run(&["backup", "verify", bad.to_str().unwrap()]);
+    assert!(said.stderr.contains("another version"), "{said:?}");
 }
 
 #[test]

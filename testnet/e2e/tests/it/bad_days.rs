@@ -389,7 +389,7 @@ fn recall_of_a_hidden_entry_reaches_its_user() {
     run_line(user, "adopt uelzen/kuubu --stage operation").ok();
     run_line(user, "trust uelzen/kuubu --block").ok();
 
-    run_line(maker, "recall kuubu --reason Hintertür").ok();
+    run_line(maker, "recall kuubu@2.1.0 --reason Hintertür").ok();
     wait_for("the recall", || {
         user.failing_checks().contains(&"recalled".to_owned())
     });

@@ -58,7 +58,7 @@ fn adopt(node: &Node, reference: &str) {
 }
 
 #[test]
-fn recovery_recalls_the_files_of_a_thief() {
+fn recovery_warns_of_the_files_of_a_thief() {
     let mut town = Town::started(2);
     for slug in ["honest", "untouched"] {
         publish_asset(&town.nodes[0], slug, "1.0.0");
@@ -82,10 +82,11 @@ fn recovery_recalls_the_files_of_a_thief() {
     owner.recover(&["--stolen"]).ok();
     owner.start();
     wait_version(adopter, HONEST, "1.0.0");
-    let mut recalls = messages(adopter);
-    recalls.retain(|message| message.starts_with("recall"));
-    recalls.sort();
-    assert_eq!(recalls, ["recall uelzen/honest", "recall uelzen/loot"]);
+    let mut warnings = messages(adopter);
+    assert!(!warnings.iter().any(|message| message.starts_with("recall")));
+    warnings.retain(|message| message.starts_with("unlisted"));
+    warnings.sort();
+    assert_eq!(warnings, ["unlisted uelzen/honest", "unlisted uelzen/loot"]);
 }
 
 #[test]
@@ -138,7 +139,9 @@ fn everything_that_a_thief_erased_is_recovered() {
     ] {
         other.start();
         other.wait_ready();
-        owner.recover(&[source, &["--stolen"]].concat()).ok();
+        // Without an answer, the erasure of a release would stay.
+        let flags = ["--stolen", "--keep", "honest@1.0.0"];
+        owner.recover(&[source, &flags].concat()).ok();
         assert!(crate::retention::has_file(owner, "1.0.0"));
         owner.listen();
         owner.start();
@@ -225,14 +228,10 @@ fn keeps_original_files_when_key_theft_is_suspected() {
         !retained_for(owner, "Keeper").is_empty()
     });
     assert_eq!(retained_for(owner, "Own"), own);
-    wait_for("the files of the lost entry", || {
-        let saved = fs::read_dir(owner.home.join("conflicts"))
-            .into_iter()
-            .flatten();
-        saved.flatten().any(|folder| {
-            fs::read(folder.path().join("honest/data.txt")).is_ok_and(|bytes| bytes == b"1.0.0")
-        })
-    });
+    // The merge lists the releases of both machines.
+    wait_version(owner, HONEST, "6.6.7");
+    let saved = crate::software::download(owner, &format!("{HONEST}@1.0.0"));
+    assert_eq!(fs::read(saved.path().join("data.txt")).unwrap(), b"1.0.0");
 
     owner
         .run(&["acknowledge", "--json"])
@@ -240,5 +239,8 @@ fn keeps_original_files_when_key_theft_is_suspected() {
     let copies = retained_for(owner, "Keeper");
     let done = owner.run(&["acknowledge", "--yes", "--json"]).ok().json();
     assert_ne!(done["data"]["foreign_heads"]["count"], 0);
-    wait_for("the release", || retained_for(owner, "Own") == copies);
+    wait_for("the thief's files to count as ours", || {
+        let own = retained_for(owner, "Own");
+        copies.iter().all(|set| own.contains(set))
+    });
 }

@@ -40,10 +40,9 @@ fn content(node: &Node, reference: &str, path: &str) -> String {
 }
 
 fn own_assets(node: &Node) -> usize {
-    let status = node.status();
-    let entries = status["catalog"]["records"].as_u64().unwrap();
-    // The profile and the entry of the node.
-    usize::try_from(entries).unwrap() - 2
+    let entries = node.status()["catalog"]["entries"].as_u64().unwrap();
+    // The profile is no asset.
+    usize::try_from(entries).unwrap() - 1
 }
 
 #[test]

@@ -172,7 +172,7 @@ fn failed_search_suggests_a_working_command() {
 }
 
 #[test]
-fn can_report_use_of_an_older_version() {
+fn drafted_adoption_names_no_version() {
     let town = Town::started(2);
     let (uelzen, neighbour) = (&town.nodes[0], &town.nodes[1]);
     write_asset(uelzen, 4, 100);
@@ -180,27 +180,24 @@ fn can_report_use_of_an_older_version() {
     wait_for("the entry", || {
         neighbour.run(&["show", "uelzen/kuubu"]).code == 0
     });
-    neighbour.write_draft(
-        "nutzung",
-        r#"kind = "Nutzung"
+    let draft = r#"kind = "Nutzung"
 summary = "Wir setzen eine ältere Version von kuubu ein."
 about = "uelzen/kuubu@0.9.1"
 stage = "Interesse"
 since = "01.03.2024"
-"#,
-    );
+"#;
+    neighbour.write_draft("nutzung", draft);
+    let refused = neighbour.publish_draft("nutzung", &["--yes"]);
+    crate::software::assert_refused(&refused, &["leave the version out"]);
+
+    neighbour.write_draft("nutzung", &draft.replace("@0.9.1", ""));
     neighbour.publish_draft("nutzung", &["--yes"]).ok();
-    let version = || {
-        neighbour
-            .run(&["show", "uelzen/kuubu", "--json"])
-            .json()["data"]["adopters_list"][0]["version"]
-            .take()
-    };
-    assert_eq!(version(), "0.9.1");
     neighbour
-        .run(&["adopt", "uelzen/kuubu@0.9.2", "--yes"])
+        .run(&["adopt", "uelzen/kuubu@2.1.0", "--yes"])
         .ok();
-    assert_eq!(version(), "0.9.2");
+    let adoptions = neighbour.run(&["adoptions", "--json"]).ok().json();
+    assert_eq!(adoptions["data"]["items"][0]["version"], "2.1.0");
+    assert!(!neighbour.text_of("nutzung").contains("2.1.0"));
 }
 
 #[test]

@@ -17,7 +17,9 @@ struct MarkedAsset {
     reference: &'static str,
     name: &'static str,
     manifest: Manifest,
+    /// The digests of the adopted entry, and of its list of files.
     digest: String,
+    adopted_files: String,
 }
 
 const EVALUATION: &str = r#"kind = "report"
@@ -80,6 +82,7 @@ impl MarkedAsset {
         }
 
         let manifest = curl(publisher, &format!("/v1/entries/{reference}/manifest"));
+        let shown = adopter.run(&["show", reference, "--json"]).ok().json();
         let adoption = adopter
             .run(&["adopt", reference, "--dry-run", "--json"])
             .ok()
@@ -88,7 +91,8 @@ impl MarkedAsset {
             reference,
             name,
             manifest: Manifest::decode(&manifest).unwrap(),
-            digest: adoption["data"]["digest"].as_str().unwrap().to_owned(),
+            digest: shown["data"]["digest"].as_str().unwrap().to_owned(),
+            adopted_files: adoption["data"]["manifest"].as_str().unwrap().to_owned(),
         }
     }
 
@@ -144,6 +148,7 @@ impl MarkedAsset {
         let name = self.name;
         let reference = self.reference;
         let digest = &self.digest;
+        let adopted_files = &self.adopted_files;
         let county = reference.split('/').next().unwrap();
         let pages = format!(
             "/ /entries /entries.json /entries?kind=adoption /entries/{reference} \
@@ -164,8 +169,8 @@ impl MarkedAsset {
         for path in [
             format!("/v1/bytes/{digest}"),
             format!("/v1/entries/{reference}/manifest"),
-            format!("/v1/entries/{reference}/manifest?entry={digest}"),
-            format!("/v1/entries/{reference}/content?entry={digest}"),
+            format!("/v1/entries/{reference}/manifest?manifest={adopted_files}"),
+            format!("/v1/entries/{reference}/content?manifest={adopted_files}"),
         ] {
             if contains(&curl(node, &path), name) {
                 found.push(path);
@@ -562,11 +567,18 @@ fn new_identity_takes_over_files_and_erases_only_its_own() {
     }
     assert!(adopter.title(&old_entry).is_some());
 
-    new.withdraw("kuubu", "personal-data");
+    let erased = new.run(&[
+        "withdraw",
+        "kuubu",
+        "--reason",
+        "personal-data",
+        "--yes",
+        "--json",
+    ]);
+    assert!(erased.ok().stdout.contains("original_remains"));
     for node in &town.nodes {
         wait_error(node, marked.reference, "withdrawn");
     }
-    assert!(adopter.title(&old_entry).is_some());
     assert!(crate::retention::has_file(
         adopter,
         "Quirlbeck hat Version 2.0.0 geprüft."

@@ -25,13 +25,13 @@ const WITH_CATALOGS: &[Row] = &[
     ("search", "--since 2099-01-01", "-uelzen/lotse"),
     ("search Landkreis --limit 1", "--sort adopters", "+uelzen/kuubu"),
     ("show uelzen/kuubu", "--files", "+eins.txt"),
-    ("show uelzen/kuubu", "--versions", "+2.1.0 · in use here"),
+    ("show uelzen/kuubu", "--versions", "+earlier version · in use here"),
     ("show uelzen/kuubu --json", "--diff", "-\"diff\":null"),
     ("compare uelzen/lotse uelzen/raeume", "--only-diff", "-publisher"),
     ("adoptions", "--newer", "-uelzen/raeume"),
     ("adoptions", "--stage ended", "-uelzen/kuubu"),
     ("show uelzen/raeume", "--all", "+Use in Lüchow-Dannenberg"),
-    ("adopt uelzen/kuubu -n --json", "--update", "+\"version\":\"2.2.0\""),
+    ("adopt uelzen/kuubu -n --json", "--update", "+\"offered\":null"),
     ("config show", "--origin", "+config.toml"),
     ("status", "--color always", "+\x1b["),
     ("status", "KREISNETZ_UI__ACCESSIBLE=true", "+County: "),
@@ -114,6 +114,7 @@ fn flags_affect_the_output() {
     );
     let draft = fs::read_to_string(uelzen.home.join("drafts/kuubu.toml")).unwrap();
     uelzen.write_draft("kuubu", &draft.replace("2.1.0", "2.2.0"));
+    fs::write(uelzen.home.join("drafts/kuubu/daten/eins.txt"), "2").unwrap();
     uelzen
         .publish_with(&["--yes", "--wait", "1", "--timeout", "0"])
         .ok();

@@ -157,7 +157,7 @@ fn other_version_of_the_successor_makes_every_recall_apply() {
         .replace("2.1.0", "0.5.0")
         .replace("Heidehelfer", "Wendhelfer");
     successor.write_draft("heidehelfer", &renumbered);
-    successor.publish_with(&["--yes", "--allow-older"]).ok();
+    successor.publish_with(&["--yes"]).ok();
     user.wait_title(NEW, "Wendhelfer");
     handover_message(user);
 
@@ -167,16 +167,7 @@ fn other_version_of_the_successor_makes_every_recall_apply() {
         "{moved:?}"
     );
 
-    let recall = [
-        "recall",
-        "heidehelfer",
-        "--versions",
-        "0.4.0",
-        "--allow-unknown",
-        "--reason",
-        "Lücke",
-        "--yes",
-    ];
+    let recall = ["recall", "heidehelfer", "--reason", "Lücke", "--yes"];
     successor.run(&recall).ok();
     wait_for("the recall", || {
         messages(user).iter().any(|item| item["what"] == "recall")

@@ -250,7 +250,7 @@ fn slow_publisher() -> Town {
 }
 
 #[test]
-fn download_ends_when_its_entry_changes() {
+fn download_ends_when_its_release_is_withdrawn() {
     let town = slow_publisher();
     let node = &town.nodes[1];
     thread::scope(|scope| {
@@ -259,10 +259,34 @@ fn download_ends_when_its_entry_changes() {
             !read_all(&node.home.join("blobs")).unwrap().is_empty()
         });
         publish_asset(&town.nodes[0], "kuubu", "3.0.0");
+        town.nodes[0].withdraw("kuubu@2.1.0", "mistake");
         assert_refused(
             &downloading.join().unwrap(),
             &["changed or withdrawn during the download"],
         );
+    });
+}
+
+#[test]
+fn download_outlasts_a_new_release() {
+    let mut town = Town::founded(2);
+    set(&town.nodes[0], "assets.upload_rate", "64KiB");
+    set(&town.nodes[1], "assets.keep_copies", "false");
+    start(&mut town.nodes);
+    let [publisher, node] = &town.nodes[..] else {
+        unreachable!()
+    };
+    publish(publisher, "kuubu", 2 * BYTES);
+    wait_version(node, ASSET, "2.1.0");
+
+    thread::scope(|scope| {
+        let downloading = scope.spawn(|| try_download(node, &["--json"]));
+        wait_for("the download to begin", || {
+            !read_all(&node.home.join("blobs")).unwrap().is_empty()
+        });
+        publish_asset(publisher, "kuubu", "3.0.0");
+        let saved = downloading.join().unwrap().ok().json();
+        assert_eq!(saved["data"]["version"], "2.1.0");
     });
 }
 
@@ -273,7 +297,7 @@ fn timeout_ends_a_running_download() {
 }
 
 #[test]
-fn release_between_fetching_and_saving_is_no_damage() {
+fn withdrawal_between_fetching_and_saving_is_no_damage() {
     let town = Town::started(1);
     let node = &town.nodes[0];
     publish_asset(node, "kuubu", "1.0.0");
@@ -282,10 +306,12 @@ fn release_between_fetching_and_saving_is_no_damage() {
 
     let manifest = fetched["data"]["manifest"].as_str().unwrap();
     let url = format!("http://node/v1/entries/{ASSET}/manifest?manifest={manifest}");
-    let answer = crate::software::sh(
-        &node.home,
-        &format!("curl -s --noproxy '*' --unix-socket run/control.sock '{url}'"),
-    );
+    let curl = format!("curl -s --noproxy '*' --unix-socket run/control.sock '{url}'");
+    let answer = crate::software::sh(&node.home, &curl);
+    assert!(answer.contains("data.txt"), "{answer}");
+
+    node.withdraw("kuubu@1.0.0", "mistake");
+    let answer = crate::software::sh(&node.home, &curl);
     assert!(
         answer.contains("error-expectation_failed-download"),
         "{answer}"

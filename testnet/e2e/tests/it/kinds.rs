@@ -53,7 +53,7 @@ const EXAMPLES: [Example; 7] = [
         slug: "nachnutzung-baukasten",
         filled: &[
             ("summary", r#""Uelzen übernimmt ihn für das Bauamt.""#),
-            ("about", r#""luechow-dannenberg/baukasten@1.0.0""#),
+            ("about", r#""luechow-dannenberg/baukasten""#),
             ("stage", r#""interest""#),
         ],
         label: ["Nutzung", "adoption"],

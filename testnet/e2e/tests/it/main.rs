@@ -73,7 +73,7 @@ mod recipes;
 mod recovery;
 mod references;
 mod release;
-mod release_names;
+mod releases;
 mod replication;
 mod retention;
 mod services;

@@ -139,7 +139,7 @@ fn stopped_node_shows_a_readme_unless_oversized_or_recalled() {
     assert!(!has_readme());
     publish_software(node, "2", &largest);
     assert!(has_readme());
-    node.run(&["recall", "kuubu", "--reason", "Fehler.", "--yes"])
+    node.run(&["recall", "kuubu", "--all", "--reason", "Fehler.", "--yes"])
         .ok();
     assert!(!has_readme());
 }
@@ -212,9 +212,9 @@ fn other_nodes_serve_sanitised_pictures() {
     assert!(unpack.unwrap().success());
     for (path, bytes) in files {
         let unpacked = town.folder().join("uelzen-kuubu").join(path);
-        // The publisher has already cut off what follows a picture.
-        let bytes = if bytes == polyglot { LOGO } else { bytes };
-        assert!(fs::read(unpacked).unwrap() == bytes, "{path}");
+        // The pictures belong to the asset, and not to its release.
+        let expected = path.starts_with("texte/").then_some(bytes);
+        assert_eq!(fs::read(unpacked).ok().as_deref(), expected, "{path}");
     }
 
     let wait_gone = |why: &str| {
@@ -226,7 +226,7 @@ fn other_nodes_serve_sanitised_pictures() {
     let run = |node: &Node, args: &[&str]| node.run(&[args, &["--yes"]].concat()).ok();
     run(
         uelzen,
-        &["recall", "kuubu", "--reason", "Sicherheitslücke."],
+        &["recall", "kuubu", "--all", "--reason", "Sicherheitslücke."],
     );
     wait_gone("the recall");
     let is_reported = || failed_check(reader, "pictures").is_some();

@@ -1,6 +1,6 @@
 //! Recalls between real nodes: existing adopters are notified and new adoptions are refused.
 
-mod warnings;
+pub(crate) mod warnings;
 
 use serde_json::Value;
 
@@ -171,7 +171,7 @@ fn exported_bundle_does_not_reveal_installed_versions() {
     };
     write_asset(maker, 4, 4_000);
     maker.publish();
-    let old_digest = json(maker, &["show", KUUBU])["digest"].clone();
+
     for node in [behind, updated] {
         node.wait_title(KUUBU, "kuubu");
         let model = "--operating-model=self-hosted";
@@ -197,10 +197,7 @@ fn exported_bundle_does_not_reveal_installed_versions() {
     json(updated, &["resolve", "uelzen/kuubu@2.1.0", "--gone"]);
 
     let reason = "Die Anmeldung lässt sich umgehen.";
-    json(
-        maker,
-        &["recall", "kuubu", "--versions=2.1.x", "--reason", reason],
-    );
+    json(maker, &["recall", "kuubu@2.1.0", "--reason", reason]);
     assert_eq!(wait_message(behind, "recall")["recall"]["reason"], reason);
     assert_eq!(
         wait_message(updated, "recall_other")["version_before"],
@@ -229,9 +226,12 @@ fn exported_bundle_does_not_reveal_installed_versions() {
             .filter(|window| *window == part)
             .count()
     };
-    let digests = [&old_digest, &shown["digest"]];
-    let digests = digests.map(|digest| count(&hex::decode(digest.as_str().unwrap()).unwrap()));
-    assert_eq!(digests, [0, 1], "only the maker's leaf has a digest");
+    let mentions = |index: usize| {
+        let id = shown["releases"][index]["release_id"].as_str().unwrap();
+        [count(id.as_bytes()), count(&hex::decode(id).unwrap())]
+    };
+    // An ID is text in a release's leaf and slug, and in a recall. Its bytes begin the manifest's digest.
+    assert_eq!([mentions(0), mentions(1)], [[2, 1], [3, 1]]);
     assert_eq!(
         [count(b"2.1.0"), count(b"2.2.0")],
         [1, 1],
@@ -262,15 +262,5 @@ fn exported_bundle_does_not_reveal_installed_versions() {
     json(behind, &["resolve", KUUBU, "--keep"]);
     assert!(!behind.failing_checks().contains(&"recalled".to_owned()));
 
-    json(behind, &["adopt", KUUBU, "--publish-version"]);
-    assert_eq!(
-        json(behind, &["show", &adoption(behind)])["body"]["version"],
-        "2.1.0"
-    );
-    json(behind, &["adopt", KUUBU, "--publish-version=no"]);
-    assert_eq!(
-        json(behind, &["show", &adoption(behind)])["digest"],
-        first["digest"]
-    );
     json(behind, &["show", KUUBU, "--diff"]);
 }

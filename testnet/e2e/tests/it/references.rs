@@ -39,7 +39,7 @@ const EXACT: &[Row] = &[
 const OWN: &[Row] = &[
     ("edit REF", ["ok", "withdrawn", "withdrawn", "blocked", "usage"]),
     ("withdraw REF --reason mistake -n", ["ok", "withdrawn", "withdrawn", "blocked", "usage"]),
-    ("recall REF --reason Fehler --versions 1.0.0 --allow-unknown -n", ["ok", "ok", "ok", "ok", "usage"]),
+    ("recall REF --reason Fehler --all -n", ["ok", "ok", "ok", "ok", "usage"]),
 ];
 const PAGE_STATUS: [u16; 5] = [200, 410, 410, 410, 404];
 
@@ -105,6 +105,47 @@ fn outcome(node: &Node, command: &str, reference: &str, slug: &str) -> String {
         Some(error) => error.to_owned(),
         None if names_entry => "ok".to_owned(),
         None => output.stdout,
+    }
+}
+
+#[test]
+fn all_spellings_name_the_same_release() {
+    let town = Town::started(2);
+    let [owner, other] = &town.nodes[..] else {
+        unreachable!()
+    };
+    for version in ["1.0.0", "2.0.0"] {
+        publish_asset(owner, "da", version);
+        wait_version(other, "uelzen/da", version);
+        crate::software::download(other, "uelzen/da");
+    }
+    let releases = data(other, "show uelzen/da")["releases"].take();
+    let [newest, id] = [0, 1].map(|index| releases[index]["release_id"].as_str().unwrap());
+
+    for name in [
+        "da@1.0.0".to_owned(),
+        format!("da@{id}"),
+        format!("da--{id}"),
+    ] {
+        for (node, command) in [
+            (other, "download REF -n"),
+            (other, "adopt REF --no-files -n"),
+            (other, "resolve REF --keep -n"),
+            (owner, "withdraw REF --reason mistake -n"),
+            (owner, "recall REF --reason Fehler -n"),
+        ] {
+            let line = command.replace("REF", &format!("03360/{name}"));
+            let mut answer = data(node, &line);
+            // These fields are about the other releases.
+            for field in ["offered", "recorded"] {
+                answer[field].take();
+            }
+            let answer = answer.to_string();
+            assert!(
+                answer.contains(id) && !answer.contains(newest),
+                "{line}: {answer}"
+            );
+        }
     }
 }
 

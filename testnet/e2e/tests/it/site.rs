@@ -154,7 +154,7 @@ fn export_removes_what_is_gone_and_status_asks_for_it() {
     assert!(!site.join("entries/uelzen/bus").exists() && !mentions(&files, "uelzen/bus/"));
     assert!(files.contains_key(Path::new("entries/uelzen/kuubu/files.zip")));
 
-    node.run(&["recall", "kuubu", "--reason", "Lücke", "--yes"])
+    node.run(&["recall", "kuubu", "--all", "--reason", "Lücke", "--yes"])
         .ok();
     assert!(is_outdated());
     let files = export(node, &site);

@@ -315,8 +315,8 @@ impl Node {
             timing: QUICK,
             variables: BTreeMap::new(),
             daemon: None,
-            uses_processes: false,
-            program: PROGRAM.into(),
+            uses_processes: std::env::var_os("TMP_OLD").is_some(),
+            program: std::env::var("TMP_OLD").unwrap_or(PROGRAM.into()).into(),
             clock_offset_days: 0,
             user: None,
             tmpfs: None,
@@ -1003,7 +1003,7 @@ pub(crate) fn wait_until<T: PartialOrd + std::fmt::Debug>(
             since = Instant::now();
         } else {
             assert!(
-                since.elapsed() < STALL_TIMEOUT,
+                since.elapsed() < STALL_TIMEOUT / 6,
                 "timed out waiting for {what}; last value: {now:?}"
             );
         }

@@ -14,7 +14,7 @@ use std::path::PathBuf;
 use self::fixtures::{ADOPTED, ENTRIES, Fixture, OWN_ASSET, RECALLED, UNREACHABLE_RELAY, USE};
 use crate::charter::data;
 use crate::proposals::{approve_guide, assert_proposals_stay_closed};
-use crate::release_names::{RECALLED_FILES, recall, share};
+use crate::releases::{RECALLED_FILES, recall, share};
 use crate::software::{self, assert_refused, assert_says, sh};
 use crate::town::{Node, Town, wait_for};
 
@@ -129,15 +129,15 @@ fn warnings_and_proposals_of_each_release_keep_their_state() {
 
 #[test]
 #[ignore = "no release has written a fixture yet"]
-fn digests_of_each_release_still_identify_recalled_files() {
+fn ids_of_each_release_still_identify_recalled_files() {
     for fixture in Fixture::all() {
         let mut node = fixture.home();
         node.start();
         node.wait_ready();
 
-        // These recalls take their digests from the asset. That of 1.0 is in the fixture.
-        recall(&node, &["--versions", "=1.1"]).ok();
-        recall(&node, &["--versions", "=1.2"]).ok();
+        // These recalls take their IDs from the catalog. That of 1.0 is in the fixture.
+        recall(&node, "1.1").ok();
+        recall(&node, "1.2").ok();
         // Without the asset, only the recalls can identify the files.
         node.withdraw("leitfaden", "mistake");
         for text in ["1.0", "1.1", "1.2"] {
@@ -225,8 +225,13 @@ fn assert_has_entries(node: &Node) {
 /// Returns the versions of [`RECALLED`] that have an open warning.
 fn warned_versions(node: &Node) -> Vec<String> {
     let shown = data(node, &format!("show {RECALLED}"));
-    let versions = &shown["unresolved"][0]["unresolved"]["versions"];
-    serde_json::from_value(versions.clone()).unwrap()
+    let releases = shown["unresolved"][0]["unresolved"]["releases"]
+        .as_array()
+        .unwrap();
+    releases
+        .iter()
+        .map(|release| release["version"].as_str().unwrap().to_owned())
+        .collect()
 }
 
 /// Checks what both a home and its backup hold, and that the running node can sign.

@@ -3,7 +3,7 @@ import { inflateRawSync } from 'node:zlib'
 import { decode, encode as encodeCbor, rfc8949EncodeOptions, Tagged } from 'cborg'
 
 const MAX_BYTES = 8 * 1024 * 1024
-const SLUG = /^(?=.{1,64}$)[a-z0-9]+(-[a-z0-9]+)*$/
+const SLUG = /^(?=.{1,64}(--|$))[a-z0-9]+(-[a-z0-9]+)*(--[0-9a-f]{16})?$/
 const NAME = /^(?=.{1,32}$)[a-z0-9]+(-[a-z0-9]+)*$/
 
 export const hex = bytes => Buffer.from(bytes).toString('hex')

@@ -87,10 +87,6 @@ impl Row {
                 .effort_days
                 .map(|days| ui.say(msg!("cost-days", count = days))),
             adopter
-                .version
-                .as_ref()
-                .map(|version| ui.say(msg!("web-version", value = version))),
-            adopter
                 .note
                 .as_ref()
                 .map(|note| quoted(language, note, TEXT_CHARS_MAX)),

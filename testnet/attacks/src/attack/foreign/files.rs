@@ -147,17 +147,13 @@ impl Asset {
         }
     }
 
-    pub(crate) fn entry(&self) -> Entry {
-        let german = |text: &str| cbor::map([("de", text.trim().into())]);
+    /// Returns the body of the release, which names the files.
+    pub(crate) fn files(&self) -> Value {
         let one = |value: Value| Value::Array(vec![value]);
-
-        let body = cbor::map([
-            ("type", "dataset".into()),
+        cbor::map([
+            ("number", 1.into()),
             ("licence", self.licence.into()),
             ("version", "1".into()),
-            ("state", "operation".into()),
-            ("privacy", "none".into()),
-            ("maintenance", cbor::map([("type", "internal".into())])),
             (
                 "files",
                 one(cbor::map([("path", PATH.into()), ("role", "main".into())])),
@@ -170,6 +166,27 @@ impl Asset {
                     ("files", 1.into()),
                 ]),
             ),
+        ])
+    }
+
+    pub(crate) fn release(&self) -> Entry {
+        let slug = format!(
+            "{}--{:.16}",
+            self.slug,
+            hex::encode(cbor::sha256(&self.manifest()))
+        );
+        entry("release", &slug, self.title, [("body", self.files())])
+    }
+
+    pub(crate) fn entry(&self) -> Entry {
+        let german = |text: &str| cbor::map([("de", text.trim().into())]);
+        let one = |value: Value| Value::Array(vec![value]);
+
+        let body = cbor::map([
+            ("type", "dataset".into()),
+            ("state", "operation".into()),
+            ("privacy", "none".into()),
+            ("maintenance", cbor::map([("type", "internal".into())])),
         ]);
 
         entry(
@@ -311,11 +328,14 @@ pub(crate) fn node_entry(member: &Publisher, node: &Visitor) -> Entry {
 /// The slugs must be in ascending order and sort after "node".
 pub(crate) async fn offer(target: Target, member: Publisher, assets: Vec<Asset>) {
     let node = Visitor::hostile(0);
-    let own_entry = node_entry(&member, &node);
-    let listed = assets.clone();
-    let catalog = Catalog::new(assets.len() as u64 + 1, move |number| match number {
-        0 => own_entry.clone(),
-        _ => listed[number as usize - 1].entry(),
+    let mut entries = vec![node_entry(&member, &node)];
+    entries.extend(
+        assets
+            .iter()
+            .flat_map(|asset| [asset.entry(), asset.release()]),
+    );
+    let catalog = Catalog::new(entries.len() as u64, move |number| {
+        entries[number as usize].clone()
     });
     let head = member.head(1, None, catalog.summary);
 

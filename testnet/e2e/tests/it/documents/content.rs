@@ -277,5 +277,5 @@ fn removed_name_that_stays_in_the_summary_is_pointed_out() {
         &["--summary", "Vermerk von Quirlbeck"],
     );
     let redacted = publish(&town.nodes[0], &write(&town, "vermerk.txt", "Vermerk"), &[]);
-    assert_says(&redacted, &["earlier edition: Quirlbeck"]);
+    assert_says(&redacted, &["earlier version: Quirlbeck"]);
 }

@@ -44,13 +44,13 @@ fn release(town: &Town, version: &str) {
 fn recall(town: &Town, reason: &str) {
     data(
         &town.nodes[0],
-        &format!("recall kuubu --versions =1.0 --reason {reason}"),
+        &format!("recall kuubu@1.0 --reason {reason}"),
     );
     settle(town);
 }
 
 /// Waits until every node has every catalog.
-fn settle(town: &Town) {
+pub(crate) fn settle(town: &Town) {
     for author in &town.nodes {
         let seq = |node: &Node| crate::backups::seq_at(node, author.slug);
         wait_for("the newest catalog", || {
@@ -59,13 +59,13 @@ fn settle(town: &Town) {
     }
 }
 
-fn messages(node: &Node, what: &str) -> Vec<Value> {
+pub(crate) fn messages(node: &Node, what: &str) -> Vec<Value> {
     let inbox = data(node, "inbox");
     let items = inbox["items"].as_array().unwrap().iter();
     items.filter(|item| item["what"] == what).cloned().collect()
 }
 
-fn is_warned(node: &Node) -> bool {
+pub(crate) fn is_warned(node: &Node) -> bool {
     node.failing_checks().contains(&"recalled".to_owned())
 }
 
@@ -144,7 +144,7 @@ fn resolving_twice_keeps_the_fix_on_record() {
 fn kept_release_warns_again_at_the_next_recall() {
     let town = recalled();
     let user = &town.nodes[1];
-    data(user, "resolve uelzen --keep");
+    data(user, "resolve uelzen/kuubu --keep");
     assert!(!is_warned(user));
     assert_needs_consent(user);
 
@@ -161,6 +161,8 @@ fn warning_outlasts_a_block_of_the_publisher() {
     assert_needs_consent(user);
 
     data(user, "resolve uelzen --gone");
+    assert!(is_warned(user), "the recall is still unanswered");
+    data(user, "resolve uelzen/kuubu --gone");
     assert!(!is_warned(user));
 }
 
@@ -246,7 +248,7 @@ fn repeated_recall_warns_who_missed_the_all_clear() {
         town.nodes[1].stop();
         let maker = &town.nodes[0];
         data(maker, "recall kuubu --all-clear Fehlalarm");
-        data(maker, "recall kuubu --versions =1.0 --reason Unsicher");
+        data(maker, "recall kuubu@1.0 --reason Unsicher");
         town.nodes[1].start();
         settle(&town);
         assert!(is_warned(&town.nodes[1]));
@@ -254,7 +256,7 @@ fn repeated_recall_warns_who_missed_the_all_clear() {
 }
 
 #[test]
-fn restored_copy_is_not_called_verified() {
+fn catalog_proves_a_restored_copy_genuine() {
     let mut town = published(2);
     data(&town.nodes[1], "adopt uelzen/kuubu");
     release(&town, "1.1");
@@ -262,6 +264,19 @@ fn restored_copy_is_not_called_verified() {
     restore_from_backup(user);
 
     let saved = run_line(user, "download uelzen/kuubu@1.0").ok();
+    assert_says(&saved, &["✓", "signed by"]);
+}
+
+#[test]
+fn restored_copy_of_an_unlisted_release_is_not_called_verified() {
+    let mut town = published(2);
+    data(&town.nodes[1], "adopt uelzen/kuubu");
+    release(&town, "1.1");
+    town.nodes[0].withdraw("kuubu@1.0", "mistake");
+    let user = &mut town.nodes[1];
+    restore_from_backup(user);
+
+    let saved = run_line(user, "download uelzen/kuubu@1.0 --despite-recall").ok();
     for promise in ["verified", "signed by"] {
         assert!(!saved.stdout.contains(promise), "{saved:?}");
     }
@@ -279,7 +294,7 @@ fn reader_is_warned_of_a_download() {
     assert_says(&run_line(&reader, "sync --quiet"), &["RECALLED"]);
     assert!(is_warned(&reader));
     assert_eq!(
-        messages(&reader, "recall")[0]["unresolved"]["versions"][0],
+        messages(&reader, "recall")[0]["unresolved"]["releases"][0]["version"],
         "1.0"
     );
     data(&reader, "resolve uelzen/kuubu@1.0 --gone");
@@ -397,7 +412,7 @@ fn updated_service_loses_its_mark() {
 }
 
 #[test]
-fn script_does_not_downgrade() {
+fn update_follows_the_order_of_publication() {
     let town = Town::started(2);
     let [maker, user] = &town.nodes[..] else {
         unreachable!()
@@ -406,13 +421,13 @@ fn script_does_not_downgrade() {
     data(user, "adopt uelzen/kuubu");
     let draft = fs::read_to_string(maker.draft("kuubu")).unwrap();
     maker.write_draft("kuubu", &draft.replace("1.3.3", "1.2.1"));
+    fs::write(maker.home.join("drafts/kuubu/data.txt"), "1.2.1").unwrap();
     maker.publish_with(&["--yes", "--allow-older"]).ok();
     settle(&town);
 
-    assert_eq!(data(user, "adoptions")["items"][0]["newer"], false);
-    run_line(user, "adopt uelzen/kuubu --update --json").fails(2, "usage");
+    assert_eq!(data(user, "adoptions")["items"][0]["newer"], true);
     assert_eq!(
-        data(user, "adopt uelzen/kuubu --update --allow-older")["version"],
+        data(user, "adopt uelzen/kuubu --update")["version"],
         "1.2.1"
     );
 }

@@ -148,15 +148,7 @@ fn follow_a_recall(session: &Session) {
 
     session.release("1.0.1", "Mit Ostermontag");
     let reason = "Ostermontag fehlt";
-    let recall = [
-        "recall",
-        "tonnentag",
-        "--versions",
-        "1.0.0",
-        "--reason",
-        reason,
-        "--yes",
-    ];
+    let recall = ["recall", "tonnentag@1.0.0", "--reason", reason, "--yes"];
     session.node(UELZEN).run(&recall).ok();
     session.wait(LUECHOW, "inbox --json", "\"unresolved\"");
     assert!(

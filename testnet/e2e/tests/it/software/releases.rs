@@ -28,12 +28,10 @@ fn release(node: &Node, source: &Path, version: &str) -> CommandOutput {
     run(node, source, "publish . --yes")
 }
 
-fn recall(node: &Node, versions: &str) -> CommandOutput {
+fn recall(node: &Node, version: &str) -> CommandOutput {
     node.run(&[
         "recall",
-        "deichwart",
-        "--versions",
-        versions,
+        &format!("deichwart@{version}"),
         "--reason",
         "Das Hochladen ist unsicher.",
         "--yes",
@@ -70,7 +68,7 @@ fn adopter_gets_the_fix_in_a_folder_of_its_own() {
     assert_says(&adopt("--stage operation --to alt").ok(), &["Saved in alt"]);
     sh(town.folder(), "echo unser >>alt/README.md");
 
-    recall(publisher, "=1.0.0").ok();
+    recall(publisher, "1.0.0").ok();
     sh(&source, "git checkout -q main");
     run(publisher, &source, "publish . --yes").ok();
     release(publisher, &source, "1.2.0").ok();
@@ -94,7 +92,12 @@ fn adopter_gets_the_fix_in_a_folder_of_its_own() {
     assert!(!is_warned());
 
     release(publisher, &source, "1.3.0").ok();
-    recall(publisher, "=1.3.0").ok();
+    run(
+        publisher,
+        &source,
+        "recall deichwart --all --reason Unsicher --yes",
+    )
+    .ok();
     wait_for("the recall", || show(adopter, REF)["recalled"] == true);
     assert_refused(&adopt("--update --to weiter"), &["--despite-recall"]);
     assert!(!town.folder().join("weiter").exists());
@@ -128,7 +131,7 @@ fn recalled_files_are_not_handed_out() {
     let (town, _) = released(1);
     let kreisnetz = |line| run(&town.nodes[0], town.folder(), line);
     assert_says(
-        &recall(&town.nodes[0], "<1.1").ok(),
+        &recall(&town.nodes[0], "1.0.0").ok(),
         &["this recall covers version 1.0.0"],
     );
 
@@ -158,11 +161,11 @@ fn recalled_files_are_not_handed_out() {
 #[test]
 fn recalled_files_cannot_become_the_fix() {
     let (town, source) = released(1);
-    recall(&town.nodes[0], "=1.0.0").ok();
+    recall(&town.nodes[0], "1.0.0").ok();
 
     assert_refused(
         &edit(&town, "\"1.0.0\"", "\"1.0.1\""),
-        &["that of the old one"],
+        &["files of the recalled version"],
     );
     assert_refused(
         &run(&town.nodes[0], &source, "publish . --version 1.0.1 --yes"),
@@ -183,7 +186,7 @@ fn recalled_files_cannot_become_the_fix() {
 }
 
 #[test]
-fn new_version_needs_its_listed_file() {
+fn new_version_of_the_same_files_adds_no_release() {
     let town = Town::started(1);
     let draft = format!("{DRAFT}files = [{{ path = 'app.jar', role = 'main' }}]");
     fs::write(town.folder().join("app.toml"), draft).unwrap();
@@ -192,25 +195,24 @@ fn new_version_needs_its_listed_file() {
     publish().ok();
 
     sh(town.folder(), "rm app.jar; sed -i s/1.0/1.1/ app.toml");
-    assert_refused(&publish(), &["that of the old one"]);
+    assert_says(&publish().ok(), &["No further version is added"]);
+    let shown = show(&town.nodes[0], "uelzen/app");
+    assert_eq!(shown["version"], "1.1");
+    assert_eq!(shown["releases"].as_array().unwrap().len(), 1);
 }
 
 #[test]
 fn one_version_can_be_recalled_alone() {
     let (town, source) = released(1);
     let node = &town.nodes[0];
-    for (bad, name, fix) in [
-        ("2.0", "=2.0", "2.0.1"),
-        ("2.25.00-muc45", "2.25.00-muc45", "2.25.00-muc46"),
-        ("3.5", ">=3.0,<3.20", "3.20"),
-    ] {
+    for (bad, fix) in [("2.0", "2.0.1"), ("2.25.00-muc45", "2.25.00-muc46")] {
         release(node, &source, bad).ok();
-        recall(node, name).ok();
-        assert_refused(&run(node, town.folder(), "download deichwart"), &["recall"]);
         release(node, &source, fix).ok();
-        download(node, REF);
+        recall(node, bad).ok();
+        let refused = run(node, town.folder(), &format!("download deichwart@{bad}"));
+        assert_refused(&refused, &["recall"]);
+        download(node, &format!("{REF}@{fix}"));
     }
-    assert_refused(&recall(node, "<2026-06"), &["could be misread"]);
 }
 
 #[test]
@@ -218,7 +220,7 @@ fn older_version_needs_confirmation() {
     let (town, source) = released(1);
     assert_refused(
         &release(&town.nodes[0], &source, "0.9.1"),
-        &["older than the published 1.0.0", "--allow-older"],
+        &["lower than the last version, 1.0.0", "--allow-older"],
     );
     run(&town.nodes[0], &source, "publish . --allow-older --yes").ok();
 }
@@ -317,7 +319,7 @@ fn unrelated_repository_of_the_same_name_replaces_nothing() {
 #[test]
 fn recalled_commit_cannot_return_after_its_fix() {
     let (town, source) = released(1);
-    recall(&town.nodes[0], "=1.0.0").ok();
+    recall(&town.nodes[0], "1.0.0").ok();
     release(&town.nodes[0], &source, "1.0.1").ok();
     sh(&source, "git checkout -q v1.0.0");
     assert_refused(

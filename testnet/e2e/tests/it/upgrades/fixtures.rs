@@ -11,7 +11,7 @@ use crate::charter::data;
 use crate::compromised_keys::{publish_asset, wait_version};
 use crate::kinds::publish_every_kind;
 use crate::proposals::{close_proposals, enable_editors_and_approvers, propose_guide};
-use crate::release_names;
+use crate::releases;
 use crate::software::{FIRST_RELEASE, checkout, run, sh};
 use crate::town::{Node, Town, wait_for};
 
@@ -162,7 +162,7 @@ fn share(town: &Town) {
     run(
         uelzen,
         &source,
-        "recall deichwart --versions =1.0.0 --reason Unsicher --yes",
+        "recall deichwart@1.0.0 --reason Unsicher --yes",
     )
     .ok();
 
@@ -180,12 +180,12 @@ fn share(town: &Town) {
     run(uelzen, folder, "publish raeume.toml --yes").ok();
 }
 
-/// Publishes three releases with digests, and recalls the first. A file's text is its version.
+/// Publishes three releases, and recalls the first. A file's text is its version.
 fn release_guide(node: &Node) {
     for version in ["1.0", "1.1", "1.2"] {
-        release_names::share(node, version, &format!("--version {version}")).ok();
+        releases::share(node, version, &format!("--version {version}")).ok();
     }
-    release_names::recall(node, &["--versions", "=1.0"]).ok();
+    releases::recall(node, "1.0").ok();
 }
 
 /// Leaves Uelzen with two recalled downloads. It has resolved the warning about 4.0.0, but not
@@ -197,7 +197,7 @@ fn hold_recalled_releases(uelzen: &Node, luechow: &Node) {
         data(uelzen, &format!("download {RECALLED} --to pegel-{version}"));
     }
 
-    data(luechow, "recall pegel --reason Ungenau");
+    data(luechow, "recall pegel --all --reason Ungenau");
     wait_for("the warning", || {
         uelzen.failing_checks().contains(&"recalled".to_owned())
     });

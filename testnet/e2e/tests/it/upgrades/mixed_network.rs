@@ -2,7 +2,7 @@
 
 use crate::charter::data;
 use crate::compromised_keys::{publish_asset, wait_version};
-use crate::release_names::{GUIDE, RECALLED_FILES, recall, share, shown};
+use crate::releases::{GUIDE, RECALLED_FILES, recall, recall_all, share, shown};
 use crate::software::{
     FIRST_RELEASE, REF, assert_refused, assert_says, checkout, differences, download, run, sh,
 };
@@ -106,7 +106,7 @@ fn recalls_work_across_an_upgrade() {
         unreachable!()
     };
     share(maker, "alt", "--version 1.0").ok();
-    recall(maker, &["--versions", "=1.0"]).ok();
+    recall(maker, "1.0").ok();
     let signed = shown(maker)["digest"].take();
 
     maker.stop();
@@ -125,11 +125,11 @@ fn recalls_work_across_an_upgrade() {
     let is_warned = || adopter.failing_checks().contains(&"recalled".to_owned());
     assert!(!is_warned());
 
-    // The adopter has the same files under another version.
-    recall(maker, &["--versions", "=1.1"]).ok();
+    // The same files are one release, whose version was corrected.
+    recall(maker, "1.2").ok();
     wait_for("the warning", is_warned);
 
-    recall(maker, &[]).ok();
+    recall_all(maker).ok();
     assert_refused(&share(maker, "alt", "--version 1.3"), RECALLED_FILES);
     share(maker, "berichtigt", "--version 1.2.1").ok();
     wait_version(adopter, GUIDE, "1.2.1");
@@ -138,7 +138,7 @@ fn recalls_work_across_an_upgrade() {
     assert!(!is_warned());
 
     // The adopter is upgraded while it has an open warning.
-    recall(maker, &["--versions", "=1.2.1"]).ok();
+    recall(maker, "1.2.1").ok();
     wait_for("the next warning", is_warned);
     adopter.stop();
     adopter.program = PROGRAM.into();
@@ -150,7 +150,7 @@ fn recalls_work_across_an_upgrade() {
     adopter.wait_ready();
     wait_for("the all-clear", || shown(adopter)["recalled"] == false);
     assert_eq!(
-        shown(adopter)["unresolved"][0]["unresolved"]["versions"][0],
+        shown(adopter)["unresolved"][0]["unresolved"]["releases"][0]["version"],
         "1.2.1"
     );
     let adoptions = adopter.run(&["adoptions", "--json"]).ok().json();

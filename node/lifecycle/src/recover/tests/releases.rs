@@ -1,0 +1,236 @@
+//! Which releases and recalls a recovery keeps if the trusted catalog and the newest one differ.
+//!
+//! A catalog is written as a list of names. `plan` is an asset, `plan@1` one of its releases, and
+//! `recall` a recall, which becomes `cleared` by an all-clear. `plan2` and `recall2` are other texts
+//! under the same slugs. The prefix `-` stands for a withdrawal, and `!` for an erasure.
+
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::release::ReleaseId;
+use kreisnetz_entries::tree::{Tree, TreeMap};
+
+use super::*;
+
+fn map<const N: usize>(fields: [(&str, Tree); N]) -> Tree {
+    Tree::Map(TreeMap::from_iter(fields))
+}
+
+fn entry(name: &str) -> Entry {
+    let text = || map([("de", name.replace("cleared", "recall").into())]);
+    let (kind, slug, body) = match (name, name.strip_prefix("plan@")) {
+        (_, Some(version)) => {
+            let digest = Digest::of(version.as_bytes());
+            let manifest = map([
+                ("digest", digest.into()),
+                ("bytes", Tree::Uint(1)),
+                ("files", Tree::Uint(1)),
+            ]);
+            let body = map([
+                ("number", Tree::Uint(1)),
+                ("version", version.into()),
+                ("manifest", manifest),
+            ]);
+            ("release", format!("plan--{}", ReleaseId::of(&digest)), body)
+        }
+        ("plan" | "plan2", _) => ("asset", "plan".into(), map([("words", name.into())])),
+        ("wordless", _) => ("asset", "plan".into(), map([])),
+        ("cleared", _) => {
+            let body = map([("reason", text()), ("all_clear", text())]);
+            ("recall", "recall".into(), body)
+        }
+        ("recall" | "recall2", _) => ("recall", "recall".into(), map([("reason", text())])),
+        _ => ("service", name.to_owned(), map([])),
+    };
+    let root = TreeMap::from_iter([
+        ("v", Tree::Uint(1)),
+        ("kind", kind.into()),
+        ("slug", slug.into()),
+        ("issued", "2026-11-20".into()),
+        ("modified", "2026-11-20".into()),
+        ("body", body),
+    ]);
+    Entry::from_root(root).unwrap()
+}
+
+fn leaf(name: &str) -> (Leaf, Vec<u8>) {
+    let entry = entry(name.trim_start_matches(['-', '!']));
+    let slug = entry.slug().clone();
+    let kind = entry.kind_name().to_owned();
+    let leaf = match &name[..1] {
+        "-" => Leaf::withdrawn(slug, kind, 1, "mistake".into()),
+        "!" => Leaf::withdrawn(slug, kind, 1, "legal".into()),
+        _ => Leaf::live(slug, kind, 1, entry.bytes()),
+    };
+    (leaf, entry.bytes().to_vec())
+}
+
+fn catalog(head: &Verified<Head>, names: &str) -> Catalog {
+    let (leaves, entries): (_, Vec<_>) = names.split_whitespace().map(leaf).unzip();
+    let entries = entries.into_iter().map(|bytes| (Digest::of(&bytes), bytes));
+    Catalog {
+        head: head.clone(),
+        leaves,
+        entries: entries.collect(),
+    }
+}
+
+/// Two heads, the older one first.
+struct Heads([Verified<Head>; 2]);
+
+impl Heads {
+    fn new() -> Self {
+        let county = County::new();
+        let older = county.local_state().catalog.unwrap().head;
+        Self([older, county.forged_catalog().head])
+    }
+
+    /// Checks the recovered catalog, and returns the slugs of the changes that stay unconfirmed.
+    /// `input` has the user's patterns, or the answer to every question.
+    #[track_caller]
+    fn check(&self, [trusted, newest, input, expected]: [&str; 4]) -> Vec<String> {
+        let case = format!("{trusted} | {newest} | {input}");
+        let trusted = catalog(&self.0[0], trusted);
+        let newest = catalog(&self.0[1], newest);
+        let patterns = |option| -> Vec<String> {
+            let words = input.split_whitespace();
+            let patterns = words.filter_map(|word| word.strip_prefix(option));
+            patterns.map(str::to_owned).collect()
+        };
+        let answer = match input {
+            "yes" => Some(true),
+            "no" => Some(false),
+            _ => None,
+        };
+
+        let mut selection = Selection::new(
+            Some(&trusted),
+            &[&trusted, &newest],
+            &patterns("drop="),
+            &patterns("keep="),
+            |_| false,
+            |_| Ok(answer),
+        )
+        .unwrap();
+        let added = added_entries(&selection, None, false);
+        selection.add(&added).unwrap();
+
+        let mut expected = catalog(&self.0[0], expected).leaves;
+        expected.sort_by(|one, other| one.slug().cmp(other.slug()));
+        assert_eq!(selection.leaves(), expected, "{case}");
+        let unconfirmed = selection.unconfirmed().into_iter();
+        unconfirmed.map(|change| change.slug).collect()
+    }
+}
+
+#[track_caller]
+fn check_all(cases: &[[&str; 4]]) {
+    let heads = Heads::new();
+    for case in cases {
+        heads.check(*case);
+    }
+}
+
+#[test]
+fn unconfirmed_release_must_be_in_both_catalogs() {
+    check_all(&[
+        ["plan plan@1", "plan plan@1 plan@2", "", "plan plan@1"],
+        ["plan plan@1", "plan -plan@1", "", "plan -plan@1"],
+        ["plan plan@1", "plan", "", "plan"],
+        ["plan -plan@1", "plan plan@1", "", "plan -plan@1"],
+        ["plan plan@1", "-plan plan@1", "", "plan plan@1"],
+        ["plan plan@1", "plan2 plan@1 bus", "", "plan plan@1"],
+    ]);
+}
+
+#[test]
+fn unconfirmed_erasure_of_files_stays() {
+    check_all(&[
+        ["plan plan@1", "plan !plan@1", "", "wordless !plan@1"],
+        ["plan", "plan !plan@1", "", "plan !plan@1"],
+        ["plan !plan@1", "plan plan@1", "", "plan !plan@1"],
+        ["plan plan@1", "!plan !plan@1", "", "!plan !plan@1"],
+        // Other entries return, because the erasure may be the thief's.
+        ["bus", "!bus", "", "bus"],
+    ]);
+}
+
+#[test]
+fn unconfirmed_recall_stays_open() {
+    check_all(&[
+        ["", "recall", "", "recall"],
+        ["", "cleared", "", "recall"],
+        ["recall", "", "", "recall"],
+        ["recall", "-recall", "", "recall"],
+        ["recall", "cleared", "", "recall"],
+        ["recall", "recall2", "", "recall"],
+        ["cleared", "recall", "", "cleared"],
+    ]);
+}
+
+#[test]
+fn answer_chooses_a_catalog() {
+    check_all(&[
+        ["plan", "plan plan@1", "yes", "plan plan@1"],
+        ["plan", "plan plan@1", "no", "plan"],
+        ["plan plan@1", "plan -plan@1", "no", "plan plan@1"],
+        ["plan plan@1", "!plan !plan@1", "no", "plan plan@1"],
+        ["plan plan@1", "!plan !plan@1", "yes", "!plan !plan@1"],
+        ["", "recall", "no", ""],
+        ["", "cleared", "yes", "cleared"],
+        ["recall", "cleared", "yes", "cleared"],
+        ["recall", "cleared", "no", "recall"],
+        // Only the all-clear is disowned.
+        ["", "cleared", "no", "recall"],
+        // There is no question about other entries.
+        ["plan plan@1", "plan2 plan@1 bus", "yes", "plan plan@1"],
+    ]);
+}
+
+#[test]
+fn kept_release_keeps_its_asset() {
+    check_all(&[
+        ["", "plan plan@1", "yes", "plan plan@1"],
+        ["", "plan plan@1", "no", ""],
+        ["", "plan plan@1 plan@2", "keep=plan@2", "plan plan@2"],
+        ["-plan", "plan2 plan@1", "yes", "plan2 plan@1"],
+        ["plan", "plan2 plan@1", "keep=plan@1", "plan plan@1"],
+        ["plan plan@1", "!plan !plan@1", "keep=plan@1", "plan plan@1"],
+        // A confirmed erasure stands, even if a fork has left a release listed.
+        ["plan -plan@1", "!plan plan@1", "yes", "!plan plan@1"],
+    ]);
+}
+
+#[test]
+fn patterns_answer_for_releases() {
+    let both = "plan plan@1 plan@2";
+    check_all(&[
+        ["plan", both, "keep=plan@*", both],
+        ["plan", both, "keep=* drop=plan@2", "plan plan@1"],
+        ["plan", both, "keep=plan", "plan"],
+        ["plan plan@1", "plan -plan@1", "keep=*", "plan -plan@1"],
+        ["plan plan@1", "plan -plan@1", "keep=plan@*", "plan plan@1"],
+        [both, both, "drop=plan@1", "plan plan@2"],
+        [both, both, "drop=plan", ""],
+        ["plan !plan@1", "plan plan@1", "drop=plan@1", "plan !plan@1"],
+    ]);
+}
+
+#[test]
+fn patterns_answer_for_recalls() {
+    check_all(&[
+        ["", "recall", "drop=recall", ""],
+        ["recall", "recall", "drop=recall", ""],
+        ["recall", "cleared", "drop=recall", "recall"],
+        ["", "cleared", "keep=recall", "cleared"],
+        ["recall", "-recall", "keep=recall", "recall"],
+        ["recall", "-recall", "keep=*", "-recall"],
+        ["bus", "-bus", "keep=bus", "-bus"],
+    ]);
+}
+
+#[test]
+fn preview_names_what_stays_unconfirmed() {
+    let heads = Heads::new();
+    let newest = "plan plan@1 recall";
+    assert_eq!(heads.check(["plan", newest, "", "plan recall"]), ["recall"]);
+    assert!(heads.check(["plan", newest, "yes", newest]).is_empty());
+}
