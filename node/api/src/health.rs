@@ -116,7 +116,7 @@ checks! {
     /// A release that this home has saved or uses has an open warning.
     Recalled "recalled" Warning;
     /// The record of those releases was damaged, and has been set aside.
-    HoldingsDamaged "holdings_damaged" Warning;
+    LocalReleasesDamaged "local_releases_damaged" Warning;
     /// The last exported site holds an entry that has since been erased, blocked or recalled.
     SiteOutdated "site_outdated" Warning;
     /// Adopted files are hidden because their entry was erased or blocked, and await deletion.

@@ -64,7 +64,7 @@ pub const PLAIN_MODE: u32 = 0o644;
 pub const SOCKET_PATH_BYTES_MAX: usize = 107;
 
 /// Name of the private record of the releases that this home has saved or uses.
-pub const HOLDINGS_FILE: &str = "holdings.cbor";
+pub const LOCAL_RELEASES_FILE: &str = "local-releases.cbor";
 /// Name of the file [`Home::invitation_addresses`].
 pub const INVITATION_ADDRESSES_FILE: &str = "invitation-addresses";
 
@@ -111,14 +111,14 @@ impl Home {
         self.root.join("counties.csv")
     }
 
-    /// Path of [`HOLDINGS_FILE`].
+    /// Path of [`LOCAL_RELEASES_FILE`].
     pub fn local_releases(&self) -> PathBuf {
-        self.root.join(HOLDINGS_FILE)
+        self.root.join(LOCAL_RELEASES_FILE)
     }
 
     /// Path to which a damaged record of the local releases is moved.
     pub fn damaged_local_releases(&self) -> PathBuf {
-        self.root.join("holdings.damaged")
+        self.root.join("local-releases.damaged")
     }
 
     /// Path of the mail state file, which holds the unsent emails and the events already reported.

@@ -51,8 +51,6 @@ check-foreign_head =
        *[other] { $count } Stände wurden
     } mit dem Schlüssel dieses Kreises signiert, aber nicht auf diesem Rechner. Hat niemand diesen Rechner zurückgesetzt oder kopiert, ist der Schlüssel gestohlen: den Knoten anhalten und { $kreisnetz } recover --stolen ausführen
 check-foreign_head-hint = andernfalls: { $kreisnetz } acknowledge
-check-holdings_damaged = das Verzeichnis der gespeicherten Versionen war beschädigt; Warnungen dazu können fehlen
-check-holdings_damaged-hint = den Knoten anhalten, holdings.cbor aus einer Sicherung kopieren, falls vorhanden, und { $path } löschen
 check-index_rebuilding = der Suchindex wird neu angelegt; manche Einträge werden noch nicht gefunden
 check-index_rebuilding-hint = bitte abwarten; den Stand zeigt: { $kreisnetz } status
 check-item = { $name } ({ $detail })
@@ -62,6 +60,8 @@ check-key_missing-left = Ihr Kreis ist ausgetreten, die Schlüssel sind vernicht
 check-lag = die Kataloge wurden zuletzt { $ago } mit einem anderen Knoten abgeglichen
 check-lag-hint = { $kreisnetz } peers
 check-lag-never = seit dem Start wurden die Kataloge mit keinem anderen Knoten abgeglichen
+check-local_releases_damaged = das Verzeichnis der gespeicherten Versionen war beschädigt; Warnungen dazu können fehlen
+check-local_releases_damaged-hint = den Knoten anhalten, local-releases.cbor aus einer Sicherung kopieren, falls vorhanden, und { $path } löschen
 check-mail =
     { $problem }{ $waiting ->
         [0] {""}

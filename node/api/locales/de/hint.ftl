@@ -200,7 +200,6 @@ hint-not_found-compare_counties =
 hint-not_found-county = geben Sie Kurznamen, AGS oder amtlichen Namen an: uelzen, 03360, Uelzen
 hint-not_found-file = den Pfad prüfen; Ordner, die es nicht gibt, werden nicht angelegt
 hint-not_found-held_version = vermerkte Versionen: { $versions }
-hint-not_found-holding = geben Sie KREIS/NAME oder einen Kreis an; offene Warnungen nennt: { $kreisnetz } posteingang
 hint-not_found-identity =
     den Befehl aus der E-Mail verwenden; er enthält die Kennung
     der Knoten meldet sich, sobald er verbunden ist: { $kreisnetz } pending
@@ -214,6 +213,7 @@ hint-not_found-invitation =
     ohne Verbindung eine Datei weitergeben: { $kreisnetz } export bundle -o DATEI
 hint-not_found-key = { $kreisnetz } config show
 hint-not_found-key_identity = die Datei des Blatts (--sheet DATEI), eine Sicherung (--from DATEI) oder eine neuere Satzung (--network DATEI) angeben
+hint-not_found-local_release = geben Sie KREIS/NAME oder einen Kreis an; offene Warnungen nennt: { $kreisnetz } posteingang
 hint-not_found-mirror = den Namen der Quelle nennt jeder gespiegelte Eintrag: { $kreisnetz } zeige NAME
 hint-not_found-nearest = meinten Sie „{ $nearest }“?
 hint-not_found-no_addresses =

@@ -51,8 +51,6 @@ check-foreign_head =
        *[other] { $count } heads were
     } signed with this county's key, but not on this machine. If nobody restored or cloned this machine, the key is stolen: stop the node and run { $kreisnetz } recover --stolen
 check-foreign_head-hint = otherwise: { $kreisnetz } acknowledge
-check-holdings_damaged = the record of the versions that you have saved was damaged; warnings about them may be missing
-check-holdings_damaged-hint = stop the node, copy holdings.cbor from a backup if you have one, and delete { $path }
 check-index_rebuilding = the search index is being rebuilt; some entries are not found yet
 check-index_rebuilding-hint = nothing to do; { $kreisnetz } status says when it is done
 check-item = { $name } ({ $detail })
@@ -62,6 +60,8 @@ check-key_missing-left = your county has left the network, and its keys are dest
 check-lag = the catalogs were last compared with another node's { $ago }
 check-lag-hint = { $kreisnetz } peers
 check-lag-never = the catalogs were not compared with another node's since the start
+check-local_releases_damaged = the record of the versions that you have saved was damaged; warnings about them may be missing
+check-local_releases_damaged-hint = stop the node, copy local-releases.cbor from a backup if you have one, and delete { $path }
 check-mail =
     { $problem }{ $waiting ->
         [0] {""}

@@ -200,7 +200,6 @@ hint-not_found-compare_counties =
 hint-not_found-county = a county has a slug, an AGS or an official name: uelzen, 03360, Uelzen
 hint-not_found-file = check the path; missing folders are not created
 hint-not_found-held_version = recorded versions: { $versions }
-hint-not_found-holding = give COUNTY/SLUG or a county; to list the open warnings: { $kreisnetz } inbox
 hint-not_found-identity =
     use the command from its e-mail, which contains the identity
     its node makes itself known once it is connected: { $kreisnetz } pending
@@ -214,6 +213,7 @@ hint-not_found-invitation =
     without a connection, pass on a file: { $kreisnetz } export bundle -o FILE
 hint-not_found-key = { $kreisnetz } config show
 hint-not_found-key_identity = give the file of the sheet with --sheet FILE, a backup with --from FILE, or a newer charter with --network FILE
+hint-not_found-local_release = give COUNTY/SLUG or a county; to list the open warnings: { $kreisnetz } inbox
 hint-not_found-mirror = each mirrored entry names its source: { $kreisnetz } show NAME
 hint-not_found-nearest = did you mean "{ $nearest }"?
 hint-not_found-no_addresses =

@@ -8,14 +8,14 @@ use kreisnetz_api::failure::Failure;
 
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::proposals;
-use kreisnetz_home::{HOLDINGS_FILE, charter_file, io_failure, is_absent};
+use kreisnetz_home::{LOCAL_RELEASES_FILE, charter_file, io_failure, is_absent};
 use kreisnetz_replica::index::SYNONYMS_FILE;
 
 /// The files at the top of the home that a backup contains. Another one needs a new `SCHEMA`.
 const FILES: [&str; 6] = [
     "config.toml",
     SYNONYMS_FILE,
-    HOLDINGS_FILE,
+    LOCAL_RELEASES_FILE,
     kreisnetz_home::INVITATION_ADDRESSES_FILE,
     charter_file::FILE_NAME,
     kreisnetz_home::policy::FILE_NAME,

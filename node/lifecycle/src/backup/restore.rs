@@ -18,7 +18,7 @@ use super::{CATALOG, METADATA};
 use crate::backup::clear_home;
 use crate::backup::verify::{VerifiedBackup, absent_slugs};
 use kreisnetz_home::{
-    AtomicFile, FOLDER_MODE, HOLDINGS_FILE, Home, PLAIN_MODE, SECRET_MODE, create_folder,
+    AtomicFile, FOLDER_MODE, Home, LOCAL_RELEASES_FILE, PLAIN_MODE, SECRET_MODE, create_folder,
     io_failure, store, write_new,
 };
 
@@ -151,7 +151,7 @@ fn write_member(home: &Home, name: &str, source: &mut dyn Read) -> Result<(), Fa
         create_folder(folder, FOLDER_MODE)?;
     }
 
-    let mode = if ["config.toml", HOLDINGS_FILE].contains(&name) {
+    let mode = if ["config.toml", LOCAL_RELEASES_FILE].contains(&name) {
         SECRET_MODE
     } else {
         PLAIN_MODE

@@ -343,9 +343,9 @@ impl QueryView {
         let damaged = home.damaged_local_releases();
         if damaged.exists() {
             checks.report(
-                CheckId::HoldingsDamaged,
-                msg!("check-holdings_damaged"),
-                msg!("check-holdings_damaged-hint", path = damaged),
+                CheckId::LocalReleasesDamaged,
+                msg!("check-local_releases_damaged"),
+                msg!("check-local_releases_damaged-hint", path = damaged),
             );
         }
 

@@ -171,9 +171,9 @@ impl QueryView {
         if found.is_empty() {
             return Err(Failure::new(
                 ErrorCode::NotFound,
-                msg!("error-not_found-holding", ref = %name),
+                msg!("error-not_found-local_release", ref = %name),
             )
-            .hint(msg!("hint-not_found-holding")));
+            .hint(msg!("hint-not_found-local_release")));
         }
 
         let entry = Reference::qualified(name);

@@ -81,7 +81,7 @@ fn read(home: &Home) -> Result<Option<LocalReleases>, Failure> {
     match kreisnetz_cbor::decode::<Vec<(EntryKey, Vec<LocalRelease>)>>(&bytes, FILE_BYTES_MAX) {
         Ok(list) => Ok(Some(LocalReleases(list.into_iter().collect()))),
         Err(error) => {
-            tracing::warn!(event = "holdings_damaged", path = %path.display(), %error, "the record of the saved releases is damaged");
+            tracing::warn!(event = "local_releases_damaged", path = %path.display(), %error, "the record of the saved releases is damaged");
             fs::rename(path, home.damaged_local_releases())
                 .map_err(|error| io_failure(path, &error))?;
             Ok(None)

@@ -53,7 +53,7 @@ impl Editor<'_> {
     }
 
     /// Returns `county/slug` of the published entry that `action` is about.
-    pub(super) fn subject(&self, action: &Action) -> Option<String> {
+    pub(super) fn about(&self, action: &Action) -> Option<String> {
         match action {
             Action::Use { reference } => Some(reference.clone()),
             Action::Change { slug }
@@ -66,8 +66,8 @@ impl Editor<'_> {
         }
     }
 
-    pub(super) fn subject_link(&self, action: &Action) -> Option<Link> {
-        self.ui.entry_link(&self.subject(action)?)
+    pub(super) fn about_link(&self, action: &Action) -> Option<Link> {
+        self.ui.entry_link(&self.about(action)?)
     }
 }
 

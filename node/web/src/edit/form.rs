@@ -35,7 +35,7 @@ struct Page<'a> {
     user: String,
     title: String,
     intro: Option<String>,
-    subject: Option<Link>,
+    about: Option<Link>,
     /// The text of the question that the form answers.
     question: Vec<Token>,
     /// Links to related tasks and proposals.
@@ -150,26 +150,24 @@ pub(super) fn page(
     } else {
         None
     };
-    let subject = editor
-        .subject(action)
+    let about = editor
+        .about(action)
         .or(question.map(str::to_owned))
         .and_then(|reference| ui.show_if_stored(&reference));
-    let question_text = match &subject {
+    let question_text = match &about {
         Some(data) if question.is_some() => description(data),
         _ => Vec::new(),
     };
 
-    let has_version = subject
+    let has_version = about
         .as_ref()
         .is_some_and(|data| data.entry.version.is_some() && data.entry.mirror.is_none());
-    let is_subject_recalled = subject.as_ref().is_some_and(is_recalled);
-    let releases = subject.as_ref().map_or(&[][..], |data| &data.releases);
+    let has_recall = about.as_ref().is_some_and(is_recalled);
+    let releases = about.as_ref().map_or(&[][..], |data| &data.releases);
     layout.first.retain(|field| match field.name {
         "versions" => !releases.is_empty(),
         "update" => (has_version || is_short || !releases.is_empty()) && proposal.slug.is_some(),
-        "despite_recall" => {
-            is_subject_recalled || mistakes.iter().any(|mistake| mistake.key == field.name)
-        }
+        "despite_recall" => has_recall || mistakes.iter().any(|mistake| mistake.key == field.name),
         _ => true,
     });
 
@@ -219,8 +217,8 @@ pub(super) fn page(
         title,
         intro: wording::intro(ui, action, is_short),
         question: question_text,
-        subject: subject.as_ref().map(|data| subject_link(ui, data)),
-        pointers: pointers(editor, proposal, is_subject_recalled),
+        about: about.as_ref().map(|data| about_link(ui, data)),
+        pointers: pointers(editor, proposal, has_recall),
         is_stored_now: ui.parameter("saved").is_some(),
         errors_title,
         errors,
@@ -300,7 +298,7 @@ fn is_recalled(data: &ShowData) -> bool {
     data.entry.recalled || recalls.any(|recall| recall.all_clear.is_none())
 }
 
-fn subject_link(ui: &Ui<'_>, data: &ShowData) -> Link {
+fn about_link(ui: &Ui<'_>, data: &ShowData) -> Link {
     let entry = &data.entry;
     // The title of a profile is the name of its publisher.
     let text = if entry.kind == Kind::County {
@@ -367,7 +365,7 @@ fn pointers(editor: &Editor<'_>, proposal: &Proposal, is_recalled: bool) -> Vec<
         _ => {}
     }
 
-    if editor.subject(action).is_some() {
+    if editor.about(action).is_some() {
         let mut open = editor.service.list().unwrap_or_default().into_iter();
         if let Some(other) = open.find(|other| other.action == *action) {
             pointers.push(pointer(

@@ -98,7 +98,7 @@ fn other_tasks(editor: &Editor<'_>) -> Vec<Link> {
     let ui = editor.ui;
     let link = |label: Message, path: &str| Link::new(ui.say(label), ui.to(path));
     let slug = Kind::County.name().to_owned();
-    let has_profile = editor.subject_link(&Action::Change { slug }).is_some();
+    let has_profile = editor.about_link(&Action::Change { slug }).is_some();
 
     let mut links = vec![link(msg!("edit-ours"), &ui.own_county_path())];
     if has_profile {
@@ -139,12 +139,12 @@ fn published_link(ui: &Ui<'_>, reference: &str) -> Option<Link> {
 fn proposal_table(editor: &Editor<'_>, proposals: &[Summary]) -> Table {
     let ui = editor.ui;
     let rows = proposals.iter().map(|summary| {
-        let subject = Cell::new(wording::proposal_title(ui, summary))
+        let title = Cell::new(wording::proposal_title(ui, summary))
             .note(wording::title(ui, &summary.action, false))
             .link(editor.preview_href(&summary.id, false));
         let author = Cell::new(wording::user(ui, &summary.author));
         let changed = Cell::new(ui.say(instant(summary.changed, ui.now)));
-        Row::new(vec![subject, author, changed], false)
+        Row::new(vec![title, author, changed], false)
     });
 
     let columns = [

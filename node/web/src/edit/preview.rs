@@ -43,7 +43,7 @@ struct Page<'a> {
     expiry: String,
     errors: Vec<String>,
     warnings: Vec<String>,
-    subject: Option<Link>,
+    about: Option<Link>,
     /// Additional details of the proposal.
     facts: Vec<Detail>,
     changes: Vec<Change>,
@@ -245,7 +245,7 @@ pub(super) fn page(
         expiry: ui.say(msg!("edit-expiry", value = %LIFETIME_DAYS)),
         errors,
         warnings: warnings(ui, &proposal, &preview),
-        subject: editor.subject_link(&summary.action),
+        about: editor.about_link(&summary.action),
         facts: facts(ui, &proposal, &preview),
         addresses: plan::addresses(
             ui.language,
@@ -346,9 +346,9 @@ fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
     }
 
     if let Action::Use { reference } = &summary.action
-        && let Some(subject) = ui.show_if_stored(reference)
+        && let Some(shown) = ui.show_if_stored(reference)
     {
-        let entry = subject.entry;
+        let entry = shown.entry;
         let licence = match &entry.licence {
             Some(licence) => Some(labels::licence(ui.language, licence.as_untrusted())),
             None => labels::missing_licence(ui.language, &entry),

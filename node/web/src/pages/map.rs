@@ -186,10 +186,10 @@ impl View {
             Some(land) => parse_facet_value("land", land)?,
             None => String::new(),
         };
-        let subject = ui.parameter("ref");
+        let reference = ui.parameter("ref");
         let show = match ui.parameter("show") {
             Some(show) => show,
-            None if subject.is_some() => "adopters",
+            None if reference.is_some() => "adopters",
             None => "publishers",
         };
 
@@ -213,7 +213,7 @@ impl View {
             places: Vec::new(),
         };
 
-        match (show, subject) {
+        match (show, reference) {
             ("publishers", _) => view.add_members(ui, None)?,
             (MODEL_REGION, _) => {
                 view.title = ui.say(msg!("web-map-model-regions-title"));

@@ -245,7 +245,7 @@ fn exported_bundle_does_not_reveal_installed_versions() {
     let backup = json(updated, &["backup", "create", folder])["file"].clone();
     let spare = town.visitor("spare");
     json(&spare, &["backup", "restore", backup.as_str().unwrap()]);
-    let record = |node: &Node| node.home.join(kreisnetz_home::HOLDINGS_FILE);
+    let record = |node: &Node| node.home.join(kreisnetz_home::LOCAL_RELEASES_FILE);
     town.nodes[2].stop();
     let [maker, behind, updated] = &town.nodes[..] else {
         panic!("three nodes")

@@ -30,7 +30,7 @@ fn keeps_adopted_files_until_the_adoption_ends() {
     let adopted = retained_for(adopter, "Adopted");
 
     // Without this file the adopted version is unpinned, so the next version replaces it.
-    fs::remove_file(adopter.home.join(kreisnetz_home::HOLDINGS_FILE)).unwrap();
+    fs::remove_file(adopter.home.join(kreisnetz_home::LOCAL_RELEASES_FILE)).unwrap();
     publish_asset(publisher, "kuubu", "2.0.0");
     adopter.start();
     // Housekeeping updates the retention reasons before it fetches.

@@ -437,13 +437,13 @@ fn damaged_record_shows_in_status() {
     let mut town = recalled();
     let user = &mut town.nodes[1];
     user.stop();
-    fs::write(user.home.join("holdings.cbor"), "damaged").unwrap();
+    fs::write(user.home.join("local-releases.cbor"), "damaged").unwrap();
     user.start();
     user.wait_ready();
 
     assert!(is_warned(user));
     assert!(
         user.failing_checks()
-            .contains(&"holdings_damaged".to_owned())
+            .contains(&"local_releases_damaged".to_owned())
     );
 }
