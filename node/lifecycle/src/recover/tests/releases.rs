@@ -84,7 +84,7 @@ impl Heads {
     }
 
     /// Checks the recovered catalog, and returns the slugs of the changes that stay unconfirmed.
-    /// `input` has the user's patterns, or the answer to every question.
+    /// `input` has the user's patterns, or the answer to the questions.
     #[track_caller]
     fn check(&self, [trusted, newest, input, expected]: [&str; 4]) -> Vec<String> {
         let case = format!("{trusted} | {newest} | {input}");
@@ -95,9 +95,10 @@ impl Heads {
             let patterns = words.filter_map(|word| word.strip_prefix(option));
             patterns.map(str::to_owned).collect()
         };
-        let answer = match input {
+        let answer = |change: &RecentChange| match input {
             "yes" => Some(true),
             "no" => Some(false),
+            "no-for-releases" if change.slug != "plan" => Some(false),
             _ => None,
         };
 
@@ -107,7 +108,7 @@ impl Heads {
             &patterns("drop="),
             &patterns("keep="),
             |_| false,
-            |_| Ok(answer),
+            |change| Ok(answer(change)),
         )
         .unwrap();
         let added = added_entries(&selection, None, false);
@@ -194,6 +195,12 @@ fn kept_release_keeps_its_asset() {
         ["-plan", "plan2 plan@1", "yes", "plan2 plan@1"],
         ["plan", "plan2 plan@1", "keep=plan@1", "plan plan@1"],
         ["plan plan@1", "!plan !plan@1", "keep=plan@1", "plan plan@1"],
+        [
+            "plan plan@1",
+            "!plan !plan@1",
+            "no-for-releases",
+            "plan plan@1",
+        ],
         // A confirmed erasure stands, even if a fork has left a release listed.
         ["plan -plan@1", "!plan plan@1", "yes", "!plan plan@1"],
     ]);
@@ -206,6 +213,7 @@ fn patterns_answer_for_releases() {
         ["plan", both, "keep=plan@*", both],
         ["plan", both, "keep=* drop=plan@2", "plan plan@1"],
         ["plan", both, "keep=plan", "plan"],
+        ["plan", "-plan plan@1", "keep=*", "-plan plan@1"],
         ["plan plan@1", "plan -plan@1", "keep=*", "plan -plan@1"],
         ["plan plan@1", "plan -plan@1", "keep=plan@*", "plan plan@1"],
         [both, both, "drop=plan@1", "plan plan@2"],
