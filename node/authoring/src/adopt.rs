@@ -432,7 +432,7 @@ pub(crate) fn select(
         return Ok(selection);
     }
 
-    require_provider(snapshot, &resolved.key, request)?;
+    require_provider(snapshot, &resolved, request)?;
     let entry_key = resolved.key.clone();
     let name = snapshot.name(&entry_key);
 
@@ -517,13 +517,15 @@ fn stage_of(entry: &Entry) -> Option<Stage> {
     Some(entry.adoption()?.stage())
 }
 
-/// Checks that we may adopt from the publisher of `key`.
+/// Checks that we may adopt from the publisher of `resolved`.
 fn require_provider(
     snapshot: &Snapshot,
-    key: &EntryKey,
+    resolved: &Resolved,
     request: &AdoptRequest,
 ) -> Result<(), Failure> {
+    let key = &resolved.key;
     if key.publisher == snapshot.own_id() {
+        snapshot.require_leaf(resolved)?;
         return Err(Failure::new(
             ErrorCode::Usage,
             msg!("error-usage-own_entry", ref = request.reference),

@@ -674,6 +674,8 @@ fn releases_are_in_no_list_or_count() {
     assert_eq!(references(&view.search(&all).unwrap()), [KUUBU]);
     assert_eq!(references(&search(&view, "kuubu")), [KUUBU]);
     assert_eq!(view.listed_entries(), 1);
+    let mistyped = view.find_text("uelzen/kuub").unwrap_err();
+    assert_eq!(mistyped.suggestions(), [KUUBU]);
 }
 
 #[test]

@@ -137,6 +137,10 @@ impl Snapshot {
         }
 
         let similar = self.db.leaves_matching(publisher, |slug| {
+            // Only the slug of a release has two hyphens in a row.
+            if slug.contains("--") {
+                return false;
+            }
             *compared += 1;
             similarity(query, slug).is_some()
         });
