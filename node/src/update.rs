@@ -4,7 +4,10 @@ use std::collections::BTreeMap;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{FetchRequest, File, FileChange, Operation, ShowRequest, Update, terminal};
+use kreisnetz_api::{
+    FetchRequest, File, FileChange, Operation, ReleaseState, ShowRequest, Update, terminal,
+};
+use kreisnetz_wording::recalls::marked;
 use kreisnetz_wording::text::capitalize;
 
 use crate::asset_files::fetch;
@@ -123,7 +126,9 @@ pub(crate) fn render(update: &Update, screen: &Screen) -> String {
 pub(crate) fn render_notes(update: &Update, screen: &Screen) -> String {
     let mut text = String::new();
     for release in &update.releases {
-        let version = capitalize(&screen.say(release.label.name()));
+        let name = capitalize(&screen.say(release.label.name()));
+        let is_recalled = release.state == ReleaseState::Recalled;
+        let version = marked(screen.language, name, is_recalled);
         let message = if release.notes.is_some() {
             msg!("update-release", version)
         } else {

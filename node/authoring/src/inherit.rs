@@ -136,10 +136,7 @@ fn previous_identity<'v>(
     own: &KnownPublisher,
     name: &str,
 ) -> Result<&'v KnownPublisher, Failure> {
-    let publishers = snapshot.derived.publishers.values();
-    let earlier: Vec<_> = publishers
-        .filter(|known| is_earlier_identity(snapshot, own, known))
-        .collect();
+    let earlier: Vec<_> = earlier_identities(snapshot, own).collect();
     match earlier[..] {
         [only] => Ok(only),
         [] => Err(no_old_catalog(name)),
@@ -151,6 +148,14 @@ fn previous_identity<'v>(
             Err(naming_failure(name, NamingError::Ambiguous { slugs }))
         }
     }
+}
+
+pub(crate) fn earlier_identities<'v>(
+    snapshot: &'v Snapshot,
+    own: &KnownPublisher,
+) -> impl Iterator<Item = &'v KnownPublisher> {
+    let publishers = snapshot.derived.publishers.values();
+    publishers.filter(move |known| is_earlier_identity(snapshot, own, known))
 }
 
 /// Whether `known` is another identity of our county, and has a catalog.

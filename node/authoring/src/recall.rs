@@ -83,7 +83,7 @@ fn recallable(snapshot: &Snapshot, asset: &EntryKey) -> Result<KnownReleases, Fa
     Ok(listed)
 }
 
-/// Returns the releases that `request` selects, or `None` if it says nothing about them.
+/// Returns the releases that `request` selects, or `None` if there is a choice and it makes none.
 fn select(
     sources: &PlanSources,
     asset: &Slug,
@@ -91,15 +91,19 @@ fn select(
     pins: &[String],
     request: &RecallRequest,
 ) -> Result<Option<BTreeSet<ReleaseId>>, Failure> {
+    let leaves = sources.release_leaves(asset)?;
     if pins.is_empty() && request.before.is_none() {
-        return Ok(request
-            .all
-            .then(|| listed.all.iter().map(Release::id).collect()));
+        // Withdrawn releases are named too, because their files could be published again.
+        let unerased = leaves.iter().filter(|leaf| !leaf.is_erased());
+        let all = unerased
+            .filter_map(|leaf| leaf.slug().release_id())
+            .collect();
+        return Ok((request.all || listed.all.is_empty()).then_some(all));
     }
     if request.all {
         return Err(usage(msg!("error-usage-recall_all")));
     }
-    if sources.release_leaves(asset)?.is_empty() {
+    if leaves.is_empty() {
         return Err(usage(
             msg!("error-usage-recall_versions", ref = listed.asset),
         ));
@@ -129,7 +133,7 @@ fn coverage(
     listed: &KnownReleases,
     ids: &BTreeSet<ReleaseId>,
 ) -> Result<Vec<Message>, Failure> {
-    if listed.all.is_empty() {
+    if listed.all.is_empty() && ids.is_empty() {
         return Ok(vec![msg!("warning-recall_unlimited")]);
     }
     let covered = if ids.is_empty() {
@@ -156,7 +160,7 @@ fn coverage(
             ]);
         }
     }
-    Ok(vec![covered])
+    Ok(vec![covered, msg!("warning-recall_no_offer")])
 }
 
 pub(super) fn plan(
@@ -182,14 +186,13 @@ pub(super) fn plan(
     let roots = match (words(&request.reason), words(&request.all_clear)) {
         (Some(reason), None) => {
             require_recallable(&snapshot.require_leaf(&resolved)?, &name)?;
-            if selected.is_none() && !listed.all.is_empty() {
+            let Some(ids) = selected else {
                 return Err(Failure::new(
                     ErrorCode::MissingInput,
                     msg!("error-missing_input-recall_versions"),
                 )
                 .hint(msg!("hint-missing_input-recall_versions", ref = name)));
-            }
-            let ids = selected.unwrap_or_default();
+            };
             let mut notes = coverage(&snapshot, &resolved.key, &listed, &ids)?;
             notes.push(msg!("warning-backup_advised"));
             change_set.warnings = notes.into_iter().map(Warning::new).collect();
@@ -208,8 +211,9 @@ pub(super) fn plan(
                 .collect::<Result<_, Failure>>()?
         }
         (None, Some(text)) => {
+            let names_releases = !pins.is_empty() || request.before.is_some();
             let is_meant = |recall: &Recall| match &selected {
-                Some(ids) if !request.all => {
+                Some(ids) if names_releases => {
                     !recall.releases.is_empty() && recall.releases.is_subset(ids)
                 }
                 _ => true,

@@ -90,6 +90,11 @@ pub(crate) fn plan(
             set.warnings.push(Warning::new(
                 msg!("warning-erasure_words", where = %slug.asset()),
             ));
+            let asset = sources.signed(&slug.asset())?;
+            if asset.is_some_and(|asset| asset.pictures().is_some()) {
+                let message = msg!("warning-erasure_pictures", where = %slug.asset());
+                set.warnings.push(Warning::new(message));
+            }
         }
     }
     set.warnings.extend(unlisting_warnings(sources, &set)?);

@@ -437,9 +437,11 @@ impl Recovery<'_> {
     fn with_warnings(&self, mut response: ApiResponse<RecoverData>) -> ApiResponse<RecoverData> {
         let fetched = &self.catalogs.fetched;
         let has_bundle = matches!(self.inputs.file, Some(SourceFile::Bundle(_)));
+        // An alarmed home has received the newest catalog that was signed elsewhere.
+        let is_alarmed = self.source == CatalogSource::Trusted;
         if self.leaves_alone {
             response = response.warn(msg!("warning-leave_alone"));
-        } else if fetched.catalog.is_none() && !has_bundle {
+        } else if fetched.catalog.is_none() && !has_bundle && !is_alarmed {
             response = response.warn(msg!("warning-recover_no_copy"));
         } else if fetched.responded == 0 {
             response = response.warn(msg!("warning-recover_offline"));

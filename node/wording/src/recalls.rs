@@ -2,7 +2,7 @@
 
 use kreisnetz_api::i18n::{Language, Message, Value, msg};
 use kreisnetz_api::{
-    InboxEvent, InboxItem, InboxKind, RecallInfo, ReleaseInfo, ReleaseLabel, ShowData,
+    InboxEvent, InboxItem, InboxKind, RecallInfo, ReleaseInfo, ReleaseLabel, ReleaseState, ShowData,
 };
 
 use super::text::{entry_name, join_nonempty, line, quoted};
@@ -42,7 +42,15 @@ pub fn of_other_releases(language: Language, data: &ShowData) -> impl Iterator<I
             .iter()
             .all(|item| item.event.recall() != Some(recall))
     });
-    others.map(move |recall| text(language, recall))
+    let is_fine = data
+        .releases
+        .iter()
+        .any(|release| release.state == ReleaseState::Offered);
+    others.map(move |recall| {
+        let is_spared = is_fine && recall.all_clear.is_none();
+        let spared = is_spared.then(|| language.say(msg!("recall-offer-spared")));
+        join_nonempty([Some(text(language, recall)), spared], " ")
+    })
 }
 
 /// Describes a recall, or its all-clear.
@@ -92,9 +100,27 @@ pub(crate) fn warning(
         _ => {}
     }
 
-    let versions = Value::list(unresolved.releases.iter().map(ReleaseLabel::name));
-    sentences.push(language.say(msg!("recall-unresolved", versions)));
+    let (named, others): (Vec<_>, Vec<_>) = unresolved.releases.iter().partition(|release| {
+        item.event
+            .recall()
+            .is_none_or(|recall| names(recall, release))
+    });
+    if !named.is_empty() {
+        let versions = Value::list(named.into_iter().map(ReleaseLabel::name));
+        sentences.push(language.say(msg!("recall-unresolved", versions)));
+    }
+    if !others.is_empty() {
+        let versions = Value::list(others.into_iter().map(ReleaseLabel::name));
+        sentences.push(language.say(msg!("recall-unresolved-unnamed", versions)));
+    }
     Some(sentences.join(" "))
+}
+
+/// Whether the reason of `recall` was written about `release`. It also covers releases that are unknown
+/// or no longer listed, but those may have quite another fault.
+fn names(recall: &RecallInfo, release: &ReleaseLabel) -> bool {
+    let mut named = recall.releases.iter();
+    recall.releases.is_empty() || named.any(|named| named.release_id == release.release_id)
 }
 
 /// Returns how to end the open warning of `item`, if it has one.
@@ -110,13 +136,20 @@ pub fn steps(item: &InboxItem) -> Option<Message> {
 }
 
 /// Returns the affected versions and a short text for a row that already names the entry. `None`
-/// unless `item` is an open warning about known versions, whose recall is in force.
+/// unless `item` is an open warning about versions that a recall in force names.
 pub fn in_row(language: Language, item: &InboxItem) -> Option<(String, String)> {
     let unresolved = item.unresolved.as_ref().filter(|open| open.is_in_force)?;
     let recall = item
         .event
         .recall()
         .filter(|recall| recall.all_clear.is_none())?;
+    if !unresolved
+        .releases
+        .iter()
+        .all(|release| names(recall, release))
+    {
+        return None;
+    }
     let names = unique_versions(&unresolved.releases)?;
 
     let is_used = matches!(&unresolved.releases[..], [only] if only.version == item.version_before);

@@ -457,6 +457,6 @@ error-withdrawn = Der Eintrag wurde zurückgezogen
 error-withdrawn-copy = { $ref } wurde vom Herausgeber aus Rechts- oder Datenschutzgründen zurückgezogen
 error-withdrawn-proposal = Der Eintrag wurde zurückgezogen und lässt sich nicht mehr ändern. Sie können einen neuen anlegen.
 error-withdrawn-reason = { $ref } wurde vom Herausgeber zurückgezogen: { TERM($reason, of: "withdraw-reason") }
-error-withdrawn-recall = { $ref } wurde vom Herausgeber zurückgerufen: { $text }
+error-withdrawn-recall = { $ref } wurde zurückgezogen. Außerdem liegt ein Rückruf für den Eintrag oder eine seiner Fassungen vor: { $text }
 error-withdrawn-release = Der Herausgeber führt diese Version von { $ref } nicht mehr auf
 error-withdrawn-unblocked = { $ref } war von den Treuhändern gesperrt. Die Sperre ist aufgehoben, der Eintrag liegt hier aber noch nicht wieder vor

@@ -466,7 +466,7 @@ report-settings = Geänderte Einstellungen
 
 resolve-gone = { $ref }: { $version } ist als entfernt vermerkt
 resolve-kept = { $ref }: { $version } bleibt im Einsatz; bei einem weiteren Rückruf werden Sie erneut gewarnt
-resolve-nothing = Es wurde keine Warnung beendet. Der Name eines Kreises steht nur für Warnungen wegen einer Sperre; nennen Sie sonst den Eintrag oder eine Version als EINTRAG@VERSION.
+resolve-nothing = Dazu ist keine Warnung offen. Der Name eines Kreises steht nur für Warnungen wegen einer Sperre. Eine Version ohne Warnung tragen Sie mit EINTRAG@VERSION aus.
 resolve-open = { $ref }: Für { $version } ist die Warnung noch offen
 resolve-recorded = Bei künftigen Rückrufen werden Sie gewarnt: { $ref }, { $version }.
 resolve-would = Erledigt würde { $ref }, { $version }.

@@ -436,6 +436,6 @@ error-withdrawn = the entry was withdrawn
 error-withdrawn-copy = { $ref } was withdrawn by its publisher for legal or data protection reasons
 error-withdrawn-proposal = The entry has been withdrawn and can no longer be changed. You can create a new one.
 error-withdrawn-reason = { $ref } was withdrawn by its publisher: { TERM($reason, of: "withdraw-reason") }
-error-withdrawn-recall = { $ref } was recalled by its publisher: { $text }
+error-withdrawn-recall = { $ref } was withdrawn. Its publisher has also recalled it, or a version of it: { $text }
 error-withdrawn-release = the publisher no longer lists this version of { $ref }
 error-withdrawn-unblocked = { $ref } was blocked by the trustees. The block has ended, but the entry has not arrived here again

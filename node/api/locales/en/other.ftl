@@ -445,7 +445,7 @@ report-settings = Changed settings
 
 resolve-gone = { $ref }: { $version } is recorded as removed
 resolve-kept = { $ref }: { $version } stays in use; a further recall warns you again
-resolve-nothing = No warning was ended. A county's name stands only for warnings about blocks; otherwise name the entry, or one version as REF@VERSION.
+resolve-nothing = There is no open warning by that name. A county's name stands only for warnings about blocks. To remove a version without a warning from the record, give REF@VERSION.
 resolve-open = { $ref }: the warning about { $version } is still open
 resolve-recorded = You will be warned of later recalls of { $ref }, { $version }.
 resolve-would = Would resolve { $ref }, { $version }.

@@ -3,16 +3,18 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{Problem, ProblemKind, ProblemLevel};
-use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::draft::{Draft, Resolved};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Manifest;
-use kreisnetz_entries::release::{Release, is_lower};
+use kreisnetz_entries::release::{Release, ReleaseId, is_lower};
 use kreisnetz_entries::schema::Path;
+use kreisnetz_entries::{EntryKey, Slug};
+use kreisnetz_replica::EntryState;
 
 use super::{Part, Planner};
 use crate::files::located;
+use crate::inherit::earlier_identities;
 
 impl Planner<'_> {
     /// Returns the entries to sign for a draft: its own, and then the release of an asset with files.
@@ -78,6 +80,10 @@ impl Planner<'_> {
             return refusal(msg!("problem-files_erased"));
         }
 
+        if let Some(message) = self.refusal_by_earlier_identity(&key.slug, release.id())? {
+            return refusal(message);
+        }
+
         let mut problems = Vec::new();
         if let Some(before) = listed
             .all
@@ -105,6 +111,34 @@ impl Planner<'_> {
             ));
         }
         Ok(problems)
+    }
+
+    /// Says why an earlier identity of our county stands against the release `id` of the asset `slug`.
+    fn refusal_by_earlier_identity(
+        &self,
+        slug: &Slug,
+        id: ReleaseId,
+    ) -> Result<Option<Message>, Failure> {
+        let snapshot = &self.snapshot;
+        let is_new = self.sources.leaf(slug)?.is_none();
+        for earlier in earlier_identities(snapshot, snapshot.own()?) {
+            let asset = EntryKey::new(earlier.identity.publisher(), slug.clone());
+            // Our asset would take its place, without its releases and recalls.
+            if is_new
+                && let Some(live) = snapshot.stored_entry(&asset)?.live()
+                && live.release.is_some()
+            {
+                return Ok(Some(
+                    msg!("problem-files_not_inherited", from = %asset.publisher),
+                ));
+            }
+            // `publish --from` copies no tombstones.
+            let release = snapshot.stored_entry(&asset.of_release(id))?;
+            if matches!(release, EntryState::Erased { .. }) {
+                return Ok(Some(msg!("problem-files_erased")));
+            }
+        }
+        Ok(None)
     }
 }
 

@@ -360,10 +360,14 @@ async fn undo_of_a_correction_keeps_the_release() {
 #[tokio::test]
 async fn new_identity_copies_ids_and_numbers() {
     let old = maker_of(&["1.0", "2.0", "3.0"]).await;
-    withdraw(&old, "plan@1.0", "mistake").await;
+    withdraw(&old, "plan@1.0", "legal").await;
     recall(&old, "plan@3.0").await;
     let [new] = network(["uelzen"]);
     old.replicate_to(&new).await;
+    assert_eq!(
+        errors(publish_files(&new, "Zeder", "4.0").await),
+        ["files_not_inherited"]
+    );
 
     let request = PublishRequest {
         slugs: vec![SLUG.into()],
@@ -377,6 +381,21 @@ async fn new_identity_copies_ids_and_numbers() {
     assert_eq!(listed(&new), listed(&old));
     assert_eq!(
         errors(publish_files(&new, "Zeder", "4.0").await),
+        ["files_recalled"]
+    );
+    assert_eq!(
+        errors(publish_files(&new, "Ahorn", "4.0").await),
+        ["files_erased"]
+    );
+}
+
+#[tokio::test]
+async fn recall_of_a_withdrawn_asset_names_its_releases() {
+    let node = maker_of(&["1.0"]).await;
+    withdraw(&node, SLUG, "mistake").await;
+    recall(&node, SLUG).await;
+    assert_eq!(
+        errors(publish_files(&node, "Ahorn", "1.0").await),
         ["files_recalled"]
     );
 }

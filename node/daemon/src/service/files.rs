@@ -73,8 +73,14 @@ impl Node {
         let asset = self
             .asset(request.reference, request.manifest, requester)
             .await?;
-        // Somebody who has only read the README has nothing to remove after a recall.
-        let is_saved = !request.dry_run && readme::pick(request.path.as_deref()).is_none();
+        // Somebody who has only read the README has nothing to remove after a recall, unless there is
+        // no other file.
+        let has_other_files = asset
+            .files
+            .as_ref()
+            .is_some_and(|files| files.summary.files > 1);
+        let is_only_read = has_other_files && readme::pick(request.path.as_deref()).is_some();
+        let is_saved = !request.dry_run && !is_only_read;
         let selection = FileSelection::from_path(request.path);
         let fetching = self
             .assets

@@ -141,6 +141,11 @@ impl LocalRelease {
             .is_some_and(|head| head.epoch != *epoch || head.publisher != *publisher)
     }
 
+    fn is_placeholder(&self) -> bool {
+        let is_unknown = self.manifest().is_none() && self.revision.is_none();
+        is_unknown && !self.has_files && self.warning.is_none()
+    }
+
     pub(crate) fn is_same(&self, other: &Self) -> bool {
         self.digest() == other.digest()
     }
@@ -233,6 +238,8 @@ impl LocalReleases {
     pub fn adopt(&mut self, entry_key: &EntryKey, new: &LocalRelease) {
         self.add(entry_key, new);
         let all = self.0.entry(entry_key.clone()).or_default();
+        // A record that only stood for the adoption's unknown release would attract every later recall.
+        all.retain(|known| known.is_same(new) || !known.is_placeholder());
         let adopted = all.iter().position(|known| known.is_same(new));
         for (index, local_release) in all.iter_mut().enumerate() {
             local_release.is_adopted = Some(index) == adopted;

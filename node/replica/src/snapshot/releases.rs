@@ -259,12 +259,16 @@ impl Snapshot {
             objections = self.objections(entry_key, wanted.digest())?;
         }
         // The stored catalog may be older than the one that these came from.
-        for held in recorded {
+        for held in &recorded {
             objections.extend(self.standing_objections(entry_key, held)?);
         }
+        // Every recall covers a thief's release, but none says what is wrong with it.
+        let disowning = objections
+            .iter()
+            .find(|objection| recorded.iter().any(|held| held.is_disowned_by(objection)));
 
         let name = || self.name(entry_key);
-        let refusal = match objections.first() {
+        let refusal = match disowning.or(objections.first()) {
             Some(Objection::Recall(_)) => Failure::new(
                 ErrorCode::Recalled,
                 msg!("error-recalled-ref", ref = name()),

@@ -271,6 +271,44 @@ fn recovery_warns_of_a_release_that_the_thief_has_undone() {
 }
 
 #[test]
+fn old_recall_does_not_explain_a_thiefs_release() {
+    let mut town = adopted(&["1.0"]);
+    release(&town.nodes[0], "1.1").ok();
+    recall(&town.nodes[0], "1.1").ok();
+    let mut thief = steal_key(&mut town);
+    release(&thief, "1.2").ok();
+    wait_version(&town.nodes[1], GUIDE, "1.2");
+    download(&town.nodes[1], GUIDE);
+    thief.stop();
+
+    recover_from_theft(&mut town, &[]);
+    let user = &town.nodes[1];
+    assert_eq!(data(user, "inbox")["items"][0]["has_new_keys"], true);
+    let inbox = user.converse(&["inbox"], "");
+    assert_says(&inbox, &["does not name what you have"]);
+}
+
+#[test]
+fn update_ends_the_doubt_about_the_release_in_use() {
+    let town = adopted(&["1.0"]);
+    let [maker, user] = &town.nodes[..] else {
+        unreachable!()
+    };
+    recall(maker, "1.0").ok();
+    settle(&town);
+    data(user, "resolve uelzen/leitfaden --gone");
+    for version in ["1.1", "1.2"] {
+        release(maker, version).ok();
+    }
+    settle(&town);
+    data(user, "adopt uelzen/leitfaden --update");
+
+    recall(maker, "1.1").ok();
+    settle(&town);
+    assert!(!is_warned(user));
+}
+
+#[test]
 fn thief_who_reuses_a_version_does_not_taint_its_files() {
     let mut town = adopted(&["1.0"]);
     let mut thief = steal_key(&mut town);
