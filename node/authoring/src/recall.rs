@@ -174,7 +174,6 @@ pub(super) fn plan(
     let slug = resolved.key.slug.clone();
     let name = snapshot.name(&resolved.key);
     let listed = recallable(&snapshot, &resolved.key)?;
-    let selected = select(sources, &slug, &listed, &pins, request)?;
 
     let mut change_set = ChangeSet::default();
     let words = |text: &Option<String>| {
@@ -186,7 +185,7 @@ pub(super) fn plan(
     let roots = match (words(&request.reason), words(&request.all_clear)) {
         (Some(reason), None) => {
             require_recallable(&snapshot.require_leaf(&resolved)?, &name)?;
-            let Some(ids) = selected else {
+            let Some(ids) = select(sources, &slug, &listed, &pins, request)? else {
                 return Err(Failure::new(
                     ErrorCode::MissingInput,
                     msg!("error-missing_input-recall_versions"),
@@ -211,6 +210,7 @@ pub(super) fn plan(
                 .collect::<Result<_, Failure>>()?
         }
         (None, Some(text)) => {
+            let selected = select(sources, &slug, &listed, &pins, request)?;
             let names_releases = !pins.is_empty() || request.before.is_some();
             let is_meant = |recall: &Recall| match &selected {
                 Some(ids) if names_releases => {
