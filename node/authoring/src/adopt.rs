@@ -354,6 +354,7 @@ fn add(
                 .of_entry(&key, &snapshot.derived)
                 .into_iter()
                 .filter(|held| held.digest() != target.local_release.digest())
+                .filter(|held| !held.is_placeholder())
                 .map(|held| (key.clone(), held.clone()))
                 .collect();
             earlier = snapshot.describe_local_releases(&others)?;

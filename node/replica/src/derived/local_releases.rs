@@ -141,7 +141,8 @@ impl LocalRelease {
             .is_some_and(|head| head.epoch != *epoch || head.publisher != *publisher)
     }
 
-    fn is_placeholder(&self) -> bool {
+    /// Whether this only stands for a use whose release is not known. Adopting a release replaces it.
+    pub fn is_placeholder(&self) -> bool {
         let is_unknown = self.manifest().is_none() && self.revision.is_none();
         is_unknown && !self.has_files && self.warning.is_none()
     }
@@ -238,7 +239,7 @@ impl LocalReleases {
     pub fn adopt(&mut self, entry_key: &EntryKey, new: &LocalRelease) {
         self.add(entry_key, new);
         let all = self.0.entry(entry_key.clone()).or_default();
-        // A record that only stood for the adoption's unknown release would attract every later recall.
+        // A placeholder would attract every later recall.
         all.retain(|known| known.is_same(new) || !known.is_placeholder());
         let adopted = all.iter().position(|known| known.is_same(new));
         for (index, local_release) in all.iter_mut().enumerate() {

@@ -301,7 +301,8 @@ fn update_ends_the_doubt_about_the_release_in_use() {
         release(maker, version).ok();
     }
     settle(&town);
-    data(user, "adopt uelzen/leitfaden --update");
+    let updated = data(user, "adopt uelzen/leitfaden --update");
+    assert_eq!(updated["earlier"], Value::Array(Vec::new()));
 
     recall(maker, "1.1").ok();
     settle(&town);
