@@ -2,6 +2,7 @@
 
 use std::fs;
 
+use kreisnetz_daemon::daemon::Timing;
 use serde_json::Value;
 
 use crate::assets::write_asset;
@@ -82,7 +83,11 @@ fn new_identity_inherits_entries() {
     fs::remove_dir_all(&old.home).unwrap();
     fs::remove_file(old.sheet()).unwrap();
 
-    town.join("03351", "celle");
+    // Only members get a former member's files, and a holder's network task learns of an admission
+    // after its store. So the copy waits for a holder, as it does in production.
+    town.join_with("03351", "celle", |node| {
+        node.timing.spread_time = Timing::DEFAULT.spread_time;
+    });
     let (adopter, new) = (&town.nodes[0], &town.nodes[3]);
     let new_id = id(new);
     wait_for("the old catalog", || {

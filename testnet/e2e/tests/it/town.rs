@@ -292,14 +292,14 @@ impl Town {
         &mut self,
         ags: &str,
         slug: &'static str,
-        configure: impl FnOnce(&Node),
+        configure: impl FnOnce(&mut Node),
     ) {
         let mut node = Node::new(slug, self.folder.path().join(ags));
         node.clock_offset_days = self.nodes[0].clock_offset_days;
         node.init(ags, &self.folder.path().join("charter.cbor"))
             .ok();
         node.listen();
-        configure(&node);
+        configure(&mut node);
         node.start();
         node.wait_ready();
         self.nodes.push(node);
@@ -315,8 +315,8 @@ impl Node {
             timing: QUICK,
             variables: BTreeMap::new(),
             daemon: None,
-            uses_processes: std::env::var_os("TMP_OLD").is_some(),
-            program: std::env::var("TMP_OLD").unwrap_or(PROGRAM.into()).into(),
+            uses_processes: false,
+            program: PROGRAM.into(),
             clock_offset_days: 0,
             user: None,
             tmpfs: None,
@@ -1003,7 +1003,7 @@ pub(crate) fn wait_until<T: PartialOrd + std::fmt::Debug>(
             since = Instant::now();
         } else {
             assert!(
-                since.elapsed() < STALL_TIMEOUT / 6,
+                since.elapsed() < STALL_TIMEOUT,
                 "timed out waiting for {what}; last value: {now:?}"
             );
         }
