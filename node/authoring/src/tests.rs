@@ -708,9 +708,11 @@ async fn rejects_reuse_of_ineligible_entries() {
     assert_eq!(refused("uelzen/nonsense").await.exit_code(), 4);
     assert_eq!(refused("uelzen/county").await.code(), ErrorCode::Usage);
     assert_eq!(refused("loerrach/x").await.code(), ErrorCode::NotFound);
+    assert_eq!(refused("coesfeld/bus").await.code(), ErrorCode::NotFound);
+    let own = adopt(&uelzen, "uelzen/buergerbus", |_| {}).await;
     assert_eq!(
-        *refused("coesfeld/county").await.message(),
-        msg!("error-usage-own_entry", ref = "coesfeld/county")
+        *own.unwrap_err().message(),
+        msg!("error-usage-own_entry", ref = "uelzen/buergerbus")
     );
     assert_eq!(
         refused("buergerbus").await.suggestions(),
