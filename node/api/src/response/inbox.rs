@@ -164,12 +164,6 @@ macro_rules! events {
 }
 
 events! {
-    // Every recall covers such a release, and would distract from the fact that it may be a thief's.
-    /// The publisher no longer lists a release that this home has saved.
-    "unlisted" => Unlisted {
-        /// Whether the publisher has changed its keys since it listed the release.
-        has_new_keys: bool,
-    },
     /// A recall may affect the version that this county uses.
     "recall" => Recall {
         /// Omitted if the recall can no longer be read.
@@ -194,6 +188,11 @@ events! {
     "publisher_returned" => PublisherReturned {
         /// The last day on which the publisher signed before its silence.
         last_day: Day,
+    },
+    /// The publisher no longer lists a release that this home has saved.
+    "unlisted" => Unlisted {
+        /// Whether the publisher has changed its keys since it listed the release.
+        has_new_keys: bool,
     },
     /// A local entry is invalid, so no node indexes it.
     "refused" => Refused {

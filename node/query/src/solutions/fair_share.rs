@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use kreisnetz_api::InboxItem;
+use kreisnetz_api::{InboxEvent, InboxItem};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_replica::derived::{KnownPublisher, Row};
 
@@ -100,7 +100,9 @@ pub(crate) fn messages(mut items: Vec<InboxItem>) -> Vec<InboxItem> {
             hold_back_excess(&mut queue);
         }
         for (turn, (position, item)) in queue.into_iter().enumerate() {
-            let order = (is_informational, urgency, turn, position);
+            // Old recalls also cover a thief's release, and would distract from where it came from.
+            let is_disowned = item.event == InboxEvent::Unlisted { has_new_keys: true };
+            let order = (!is_disowned, is_informational, urgency, turn, position);
             turns.push((order, item));
         }
     }
