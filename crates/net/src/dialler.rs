@@ -579,8 +579,7 @@ impl Dialler {
                 if let Some(occupant) = by
                     && known.is_configured(&address)
                 {
-                    let contact = Contact::new(occupant, vec![address]);
-                    self.learn(AddressSource::Answered, [contact], entropy);
+                    self.learn_occupant(occupant, address, entropy);
                 }
             }
             DialOutcome::Denied => {
@@ -595,6 +594,23 @@ impl Dialler {
             DialOutcome::Aborted => self.backoff.defer(&peer, now_ms + BACKOFF_MS_MIN),
         }
         self.choose_anchors(now);
+    }
+
+    /// Makes `occupant` a contact, in place of the peer that answered at `address` before it. No
+    /// catalog may ever list that earlier peer, so nothing else would remove it.
+    fn learn_occupant(
+        &mut self,
+        occupant: PeerId,
+        address: Multiaddr,
+        entropy: impl FnMut() -> u64,
+    ) {
+        let mut contacts: Vec<Contact> = self
+            .learned(AddressSource::Answered)
+            .filter(|(peer, addresses)| *peer != occupant && !addresses.contains(&address))
+            .map(|(peer, addresses)| Contact::new(peer, addresses.to_vec()))
+            .collect();
+        contacts.push(Contact::new(occupant, vec![address]));
+        self.replace(AddressSource::Answered, contacts, entropy);
     }
 
     /// Records that a peer is now connected. Called for its first connection, and for each further
@@ -1465,6 +1481,23 @@ mod tests {
         unreached.next(at(0), anyone).unwrap();
         unreached.failed(at(0), numbered(0), answered, || 0);
         assert_eq!(unreached.known().count(), 1);
+    }
+
+    #[test]
+    fn forgets_who_answered_at_an_address_before() {
+        let mut dialler = dialler(1);
+        for occupant in [7, 8, 9] {
+            let answered = DialOutcome::Answered {
+                address: address(0),
+                by: Some(numbered(occupant)),
+            };
+            dialler.visit_begun(numbered(0));
+            dialler.failed(at(0), numbered(0), answered, || 0);
+        }
+
+        let known: Vec<_> = dialler.known().copied().collect();
+        assert_eq!(known.len(), 2, "{known:?}");
+        assert!(known.contains(&numbered(9)));
     }
 
     #[test]
