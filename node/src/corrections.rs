@@ -1,6 +1,6 @@
 //! Corrected command lines for an entry that was named without its publisher.
 
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, Failure};
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_entries::reference::Reference;
 
@@ -17,8 +17,9 @@ pub(super) fn add(failure: Failure, words: &[String]) -> Failure {
         return failure;
     };
     let publishers = failure.suggested_publishers();
-    let lacks_publisher =
-        failure.code() == ErrorCode::NotFound && Reference::split(typed).publisher.is_none();
+    let lacks_publisher = typed
+        .parse()
+        .is_ok_and(|reference: Reference| reference.publisher().is_none());
     if !lacks_publisher || publishers.is_empty() {
         return failure;
     }

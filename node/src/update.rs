@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
-    FetchRequest, File, FileChange, Operation, ReleaseState, ShowRequest, Update, terminal,
+    FetchRequest, File, FileChange, Operation, ReleaseInfo, ReleaseState, ShowRequest, Update,
+    terminal,
 };
 use kreisnetz_wording::recalls::marked;
 use kreisnetz_wording::text::capitalize;
@@ -119,13 +120,13 @@ pub(crate) fn render(update: &Update, screen: &Screen) -> String {
         text += &message_line(screen, msg!("update-files-unknown"));
     }
 
-    text + &render_notes(update, screen)
+    text + &render_notes(&update.releases, screen)
 }
 
-/// Renders the notes of each release since the adopted one.
-pub(crate) fn render_notes(update: &Update, screen: &Screen) -> String {
+/// Renders the notes of each release.
+pub(crate) fn render_notes(releases: &[ReleaseInfo], screen: &Screen) -> String {
     let mut text = String::new();
-    for release in &update.releases {
+    for release in releases {
         let name = capitalize(&screen.say(release.label.name()));
         let is_recalled = release.state == ReleaseState::Recalled;
         let version = marked(screen.language, name, is_recalled);

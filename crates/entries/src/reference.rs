@@ -127,6 +127,15 @@ pub struct Parts<'a> {
     pub version: Option<&'a str>,
 }
 
+impl<'a> Parts<'a> {
+    /// Returns the publisher if the text is `NAME/`.
+    pub fn only_publisher(self) -> Option<&'a str> {
+        let has_more = !self.slug.is_empty() || self.version.is_some();
+        self.publisher
+            .filter(|name| !has_more && !name.contains('/'))
+    }
+}
+
 /// The version or the ID of a release, after the `@` in a reference.
 #[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct Pin(Version);
@@ -205,8 +214,13 @@ pub fn from_page_url(url: &str) -> Option<String> {
     let segments: Vec<&str> = path.split('/').collect();
     (0..segments.len()).find_map(|start| match &segments[start..] {
         ["entries", county, slug]
-        | ["entries", county, slug, "adopters" | "manifest"]
-        | ["entries", county, slug, "files", ..] => {
+        | [
+            "entries",
+            county,
+            slug,
+            "adopters" | "manifest" | "files.zip",
+        ]
+        | ["entries", county, slug, "files" | "read", ..] => {
             let slug = slug.strip_suffix(".json").unwrap_or(slug);
             Some(format!("{county}/{slug}"))
         }

@@ -16,6 +16,7 @@ use std::fmt;
 
 use crate::Problem;
 use crate::i18n::{Language, Message, Value, msg};
+use kreisnetz_entries::reference::{Parts, Reference};
 
 /// A user-facing error.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -131,20 +132,20 @@ impl Failure {
         }
     }
 
-    /// Returns the publishers of those suggestions that have exactly the slug that was asked for.
-    pub fn suggested_publishers(&self) -> Vec<&str> {
-        let Some(Cause::UnknownEntry {
-            suggestions,
-            slug: Some(slug),
-            ..
-        }) = self.cause()
-        else {
-            return Vec::new();
+    /// Returns those suggestions that have exactly the slug that was asked for.
+    pub fn namesakes(&self) -> impl Iterator<Item = Parts<'_>> {
+        let asked = match self.cause() {
+            Some(Cause::UnknownEntry { slug, .. }) => slug.as_deref(),
+            _ => None,
         };
-        let end = format!("/{slug}");
-        suggestions
-            .iter()
-            .filter_map(|reference| reference.strip_suffix(&end))
+        let suggested = self.suggestions().iter().map(|name| Reference::split(name));
+        suggested.filter(move |parts| Some(parts.slug) == asked)
+    }
+
+    /// Returns the publishers of [`Self::namesakes`].
+    pub fn suggested_publishers(&self) -> Vec<&str> {
+        self.namesakes()
+            .filter_map(|parts| parts.publisher)
             .collect()
     }
 

@@ -9,6 +9,7 @@ use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::EntryName;
+use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::schema::{self, Field, SetBy, Shape};
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_replica::derived::KnownPublisher;
@@ -132,9 +133,10 @@ pub fn with_header(draft: &DraftText) -> String {
 ///
 /// `usage` if that comment names another entry, since it is then unclear which one is meant.
 pub fn from_file(path: String, slug: Option<&str>, text: String) -> Result<DraftText, Failure> {
-    let header = text
-        .lines()
-        .find_map(|line| line.strip_prefix(HEADER)?.trim().split_once('@'));
+    let header = text.lines().find_map(|line| {
+        let parts = Reference::split(line.strip_prefix(HEADER)?.trim());
+        Some((parts.name, parts.version?))
+    });
     let based_on = match header {
         Some((original, base)) if Some(original) == slug => vec![base.to_owned()],
         Some((original, _)) => {

@@ -77,12 +77,7 @@ pub(super) async fn run(session: &mut Session<'_>, mut args: AdoptArgs) -> Resul
     sign(session, async |session, node| {
         // Afterwards, the earlier version is no longer known.
         let update = if request.update {
-            let preview = AdoptRequest {
-                dry_run: true,
-                ..request.clone()
-            };
-            let name = node.call(&preview).await?.data.reference;
-            update::load(session, node, &name).await
+            update::load(session, node, &request.reference).await
         } else {
             None
         };
@@ -375,10 +370,15 @@ fn render_plan(data: &AdoptData, screen: &Screen) -> String {
     let mut rows = Vec::new();
     if data.release.is_known() {
         let text = screen.say(msg!("adopt-version-private"));
+        // The label of the row already says "version".
+        let name = match (&data.release.version, data.release.released) {
+            (None, Some(day)) => screen.say(msg!("adopt-version-dated", day)),
+            _ => short_name(screen.language, &data.release),
+        };
         rows.push(Fact::new(
             screen,
             msg!("adopt-version"),
-            format!("{}, {text}", short_name(screen.language, &data.release)),
+            format!("{name}, {text}"),
         ));
     }
     rows.extend(licence_fact(data, screen));

@@ -5,15 +5,14 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_api::{
-    AdoptionItem, AdoptionsRequest, AnswerSource, ApiResponse, FetchData, FetchRequest,
-    ReleaseState, ShowData, ShowRequest,
+    AnswerSource, ApiResponse, FetchData, FetchRequest, OwnUse, ReleaseInfo, ReleaseState,
+    ShowData, ShowRequest,
 };
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::text::slugify;
 use kreisnetz_wording::text::{join_nonempty, line};
 
 use crate::asset_files::{export, fetch, is_verified, planned_fetch, readme, warnings};
-use crate::client::Client;
 use crate::handover::connect_for_files;
 use crate::render::layout::{command, marked_line, message_line};
 use crate::render::page::Page;
@@ -65,55 +64,27 @@ pub(super) async fn run(session: &mut Session<'_>, args: DownloadArgs) -> Result
     let page = if data.dry_run {
         render_plan(data, session.screen).into()
     } else {
-        let context = Context::load(session, &node, data).await;
-        render(data, &context, session.screen)
+        let request = ShowRequest {
+            reference: data.reference.to_string(),
+            diff: false,
+            lang: session.lang(),
+        };
+        // The files are saved, so an entry that cannot be shown is no error.
+        let shown = node.call(&request).await.ok().map(|shown| shown.data);
+        render(data, shown.as_ref(), session)
     };
     session.print_page("download", &response, page)?;
     Ok(0)
 }
 
-/// What the catalogs say about a saved release. The files are there, so no lookup is an error.
-struct Context {
-    shown: Option<ShowData>,
-    ours: Option<AdoptionItem>,
-    /// Whether the release is the one on offer, and this home can report its use.
-    may_adopt: bool,
-}
-
-impl Context {
-    async fn load(session: &Session<'_>, node: &Client, saved: &FetchData) -> Self {
-        let adoptions = node.call(&AdoptionsRequest::default()).await;
-        let ours = adoptions
-            .ok()
-            .and_then(|response| response.data.into_active(&saved.reference));
-
-        let mut request = ShowRequest {
-            reference: saved.reference.to_string(),
-            diff: ours.is_some(),
-            lang: session.lang(),
-        };
-        let mut shown = node.call(&request).await;
-        // The adopted version may be unknown.
-        if shown.is_err() && request.diff {
-            request.diff = false;
-            shown = node.call(&request).await;
-        }
-        let shown = shown.ok().map(|response| response.data);
-
-        let entry = shown.as_ref().map(|shown| &shown.entry);
-        let is_offered = entry.is_some_and(|entry| entry.is_offered())
-            && shown
-                .iter()
-                .flat_map(|shown| &shown.releases)
-                .all(|release| {
-                    release.state != ReleaseState::Offered || release.label == saved.release
-                });
-        Self {
-            shown,
-            ours,
-            may_adopt: is_offered && warnings(saved).is_empty() && !session.output.is_reader,
-        }
-    }
+/// Whether the `saved` release is the one on offer, and nothing speaks against using it.
+fn is_adoptable(saved: &FetchData, shown: &ShowData) -> bool {
+    let mut others = shown
+        .releases
+        .iter()
+        .filter(|release| release.label != saved.release);
+    let has_other_offer = others.any(|release| release.state == ReleaseState::Offered);
+    shown.entry.is_offered() && !has_other_offer && warnings(saved).is_empty()
 }
 
 /// Returns `SLUG-VERSION` or `SLUG-DATE`, without the characters of a version that a path or a shell would interpret.
@@ -156,14 +127,13 @@ fn render_plan(data: &FetchData, screen: &Screen) -> String {
     message_line(screen, plan) + &message_line(screen, msg!("nothing-written"))
 }
 
-fn render(data: &FetchData, context: &Context, screen: &Screen) -> Page {
+fn render(data: &FetchData, shown: Option<&ShowData>, session: &Session<'_>) -> Page {
+    let screen = session.screen;
     let reference = &data.reference;
     let to = data.to.as_deref().unwrap_or_default();
     if !is_verified(data) {
         return marked_line(screen, Mark::Warning, msg!("adopt-saved", to)).into();
     }
-
-    let shown = context.shown.as_ref();
 
     let (title, signer) = match shown {
         Some(shown) => (line(&shown.entry.title), line(&shown.entry.publisher.name)),
@@ -188,9 +158,13 @@ fn render(data: &FetchData, context: &Context, screen: &Screen) -> Page {
         text += &format!("  {}", command(screen, msg!("download-start", path)));
     }
 
-    let is_update = context.may_adopt && context.ours.as_ref().is_some_and(|ours| ours.newer);
-    if is_update && let Some(update) = shown.and_then(|shown| shown.update.as_ref()) {
-        text += &update::render_notes(update, screen);
+    // A reader cannot report a use.
+    let adoptable = shown.filter(|shown| !session.output.is_reader && is_adoptable(data, shown));
+    if let Some(shown) = adoptable
+        && shown.own_use == OwnUse::Outdated
+    {
+        let saved = data.release.release_id.as_deref();
+        text += &update::render_notes(ReleaseInfo::since_adopted(&shown.releases, saved), screen);
     }
     let mut unresolved = shown.iter().flat_map(|shown| &shown.unresolved);
     if unresolved.any(|item| item.reference == data.reference) {
@@ -201,10 +175,10 @@ fn render(data: &FetchData, context: &Context, screen: &Screen) -> Page {
         );
     }
 
-    let next = match context.ours {
-        Some(_) if is_update => screen.say(msg!("download-next-update", ref = reference)),
-        None if context.may_adopt => screen.say(msg!("download-next", ref = reference)),
-        _ => String::new(),
+    let next = match adoptable.map(|shown| shown.own_use) {
+        Some(OwnUse::Outdated) => screen.say(msg!("download-next-update", ref = reference)),
+        Some(OwnUse::None) => screen.say(msg!("download-next", ref = reference)),
+        Some(OwnUse::Current) | None => String::new(),
     };
     Page::from(text).with_footer(String::new(), next)
 }

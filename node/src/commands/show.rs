@@ -8,13 +8,13 @@ mod versions;
 
 use std::path::PathBuf;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::{msg, shell_quote, size};
 use kreisnetz_api::{
     Admission, ApiResponse, CharterRequest, FetchRequest, File, PublisherRequest, ShowData,
     ShowRequest, WarningKind, terminal,
 };
-use kreisnetz_entries::reference::Reference;
+use kreisnetz_entries::reference::{OWN_NAME, Reference};
 use kreisnetz_entries::task;
 use kreisnetz_entries::vocabulary::TOPIC;
 use kreisnetz_wording::{self as wording, difference};
@@ -241,9 +241,10 @@ fn render_selected(
 
 /// Extracts the publisher name from `NAME/`, `self` or the URL of a publisher's page.
 fn explicit_county(text: &str) -> Option<&str> {
-    let before_slash = text.strip_suffix('/').filter(|name| !name.contains('/'));
-    let own = (text == "self").then_some(text);
-    before_slash.or(own).or_else(|| page_url::publisher(text))
+    if text == OWN_NAME {
+        return Some(text);
+    }
+    page_url::publisher(text).or_else(|| Reference::split(text).only_publisher())
 }
 
 async fn show_county(
@@ -253,7 +254,7 @@ async fn show_county(
     args: &ShowArgs,
 ) -> Result<u8, Failure> {
     // A reader has no publisher document, so scripts get the error.
-    if name == "self" && session.output.is_reader && !session.global.json {
+    if name == OWN_NAME && session.output.is_reader && !session.global.json {
         let charter = backend.call(&CharterRequest { contents: false }).await?;
         let text = session
             .screen
@@ -287,15 +288,12 @@ async fn show_other(
     args: &ShowArgs,
     failure: Failure,
 ) -> Result<u8, Failure> {
-    let end = format!("/{name}");
-    let entry = failure
-        .suggestions()
-        .iter()
-        .find(|reference| reference.ends_with(&end));
+    let namesake = failure.namesakes().find(|parts| parts.slug == name);
+    let entry = namesake.map(|parts| parts.name);
     let is_county = county::is_official(name);
     let is_task = task::by_label(name).is_some();
     let is_list = View::by_name(name).is_some() || TOPIC.term(name).is_some();
-    let is_view = failure.code() == ErrorCode::NotFound && is_list;
+    let is_view = is_list && matches!(failure.cause(), Some(Cause::UnknownEntry { .. }));
 
     match county::find(&backend, name).await {
         Ok(found) => {

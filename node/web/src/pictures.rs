@@ -130,8 +130,7 @@ fn gallery(ui: &Ui<'_>, entry: &Entry) -> Gallery {
 
 /// Returns the label that the author gave to a file or folder.
 pub(crate) fn file_label(ui: &Ui<'_>, data: &ShowData, path: &str) -> Option<String> {
-    let files = data.body.get("files")?.as_array()?;
-    let file = files.iter().find(|file| file["path"] == path)?;
-    let (_, label) = best_translation(ui.language, &file["label"])?;
+    let file = data.stated_files().find(|file| file.path == path)?;
+    let (_, label) = best_translation(ui.language, file.label)?;
     Some(line(&label.into())).filter(|label| label.contains(char::is_alphanumeric))
 }

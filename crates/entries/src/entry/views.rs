@@ -448,7 +448,11 @@ mod tests {
             .chain(["body"])
             .collect();
 
-        for source in [include_str!("views.rs"), include_str!("../entry.rs")] {
+        for source in [
+            include_str!("views.rs"),
+            include_str!("recall.rs"),
+            include_str!("../entry.rs"),
+        ] {
             let code = source.split("mod tests").next().unwrap();
             for method in ["get", "items", "map", "text", "texts", "uint"] {
                 for call in code.split(&format!(".{method}(\"")).skip(1) {

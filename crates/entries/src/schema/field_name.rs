@@ -2,7 +2,7 @@
 
 macro_rules! field_names {
     ($($variant:ident => $name:literal,)*) => {
-        /// A field of the body. It finds that field where an entry has been converted, such as to JSON.
+        /// A field of an entry. It finds that field where an entry has been converted, such as to JSON.
         #[derive(Clone, Copy, Debug, Eq, PartialEq)]
         pub enum FieldName {
             $($variant,)*
@@ -19,7 +19,7 @@ macro_rules! field_names {
         #[test]
         fn every_name_is_in_a_schema() {
             for name in [$($name),*] {
-                let mut fields = super::all().flat_map(|schema| schema.body);
+                let mut fields = super::all().flat_map(|schema| [&super::envelope(schema), schema.body].concat());
                 assert!(fields.any(|field| field.name == name), "{name}");
             }
         }
@@ -30,22 +30,35 @@ field_names! {
     About => "about",
     AllClear => "all_clear",
     Amount => "amount",
+    Commit => "commit",
     Conditions => "conditions",
     Deadline => "deadline",
+    Description => "description",
+    Features => "features",
+    Files => "files",
+    Keywords => "keywords",
     Left => "left",
     Licence => "licence",
     MaintainedUntil => "maintained_until",
     Maintenance => "maintenance",
+    Mirror => "mirror",
+    Modified => "modified",
+    Pages => "pages",
     Pictures => "pictures",
     Privacy => "privacy",
     Product => "product",
     Recommendation => "recommendation",
+    ReleaseNotes => "release_notes",
+    Released => "released",
     Releases => "releases",
     Repository => "repository",
     Requirements => "requirements",
+    Searchable => "searchable",
     Since => "since",
     Stage => "stage",
     Successor => "successor",
+    Summary => "summary",
+    Title => "title",
     Url => "url",
     Uses => "uses",
     ValidUntil => "valid_until",

@@ -21,6 +21,7 @@ adopt-recorded = { $version } auf diesem Rechner vermerkt; nichts wurde veröffe
 adopt-resolve = Nach dem Einspielen der neuen Version: { $kreisnetz } erledigen { $release } --gone
 adopt-saved = Im Ordner { $to } abgelegt
 adopt-version = Version
+adopt-version-dated = vom { $day }
 adopt-version-private = bleibt auf diesem Rechner und in seinen Sicherungen
 adopt-would-fetch =
     { $count ->

@@ -21,6 +21,7 @@ adopt-recorded = Recorded on this machine: { $version }. Nothing was published
 adopt-resolve = After installing the new version: { $kreisnetz } resolve { $release } --gone
 adopt-saved = Saved in { $to }
 adopt-version = Version
+adopt-version-dated = of { $day }
 adopt-version-private = stays on this machine and in its backups
 adopt-would-fetch =
     { $count ->

@@ -18,6 +18,8 @@ pub enum Cause {
         /// The part of `typed` that names the entry, spelt as a slug.
         slug: Option<String>,
     },
+    /// A name is neither a publisher's nor a county's.
+    UnknownPublisher,
     /// The block applies to the entry that was asked for, which did exist.
     BlockedEntry,
     /// A search has too many words or filters.

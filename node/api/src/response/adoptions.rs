@@ -112,15 +112,6 @@ impl AdoptionItem {
     }
 }
 
-impl AdoptionsData {
-    /// Returns our adoption of the entry `name`, unless it has ended.
-    pub fn into_active(self, name: &EntryName) -> Option<AdoptionItem> {
-        self.items
-            .into_iter()
-            .find(|item| item.reference == *name && item.stage != Stage::Ended)
-    }
-}
-
 impl Document for AdoptionsData {
     const SCHEMA: &'static str = "kreisnetz.adoptions/1";
 }

@@ -68,6 +68,17 @@ pub struct ReleaseInfo {
     pub is_adopted: bool,
 }
 
+impl ReleaseInfo {
+    /// Returns the releases after the adopted one, up to the one with the ID `last`. Like `releases`,
+    /// they are sorted newest first.
+    pub fn since_adopted<'a>(releases: &'a [Self], last: Option<&str>) -> &'a [Self] {
+        let end = releases.iter().position(|release| release.is_adopted);
+        let later = &releases[..end.unwrap_or(0)];
+        let is_last = |release: &Self| release.label.release_id.as_deref() == last;
+        &later[later.iter().position(is_last).unwrap_or(later.len())..]
+    }
+}
+
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Label, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[label(label = "show-version-{}")]

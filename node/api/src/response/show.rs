@@ -67,6 +67,8 @@ pub struct ShowData {
     /// The messages with an open warning about this entry or, if it is ours, about what it builds on.
     #[serde(default)]
     pub unresolved: Vec<crate::InboxItem>,
+    #[serde(default)]
+    pub own_use: OwnUse,
     /// Changes since the version that this county adopted; `null` unless requested.
     pub diff: Option<Vec<Difference>>,
     /// The releases and files behind `diff`.
@@ -84,6 +86,26 @@ pub struct ShowData {
     pub trust: TrustChain,
 }
 
+/// A file or folder as an entry names it.
+#[derive(Clone, Copy, Debug)]
+pub struct StatedFile<'a> {
+    pub path: &'a str,
+    /// The label in each language, or `null`.
+    pub label: &'a Value,
+}
+
+/// How this county uses an entry.
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum OwnUse {
+    /// It has no adoption of the entry, or has ended it.
+    #[default]
+    None,
+    Current,
+    /// It uses another release than the one on offer.
+    Outdated,
+}
+
 impl ShowData {
     /// Returns the reference with the release that the request has named, if any.
     pub fn pinned_reference(&self) -> String {
@@ -95,6 +117,16 @@ impl ShowData {
 
     pub fn field(&self, name: FieldName) -> Option<&Value> {
         self.body.get(name.as_str())
+    }
+
+    pub fn stated_files(&self) -> impl Iterator<Item = StatedFile<'_>> {
+        let files = self.field(FieldName::Files).and_then(Value::as_array);
+        files.into_iter().flatten().filter_map(|file| {
+            Some(StatedFile {
+                path: file["path"].as_str()?,
+                label: &file["label"],
+            })
+        })
     }
 
     /// Returns the entry that an adoption or a recall is about.

@@ -2,8 +2,9 @@
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{Difference, Update};
+use kreisnetz_api::{Difference, ReleaseInfo, Update};
 use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::schema::FieldName;
 use kreisnetz_replica::LiveEntry;
 use kreisnetz_replica::derived::{LocalRelease, in_use};
 use serde_json::{Map, Value};
@@ -52,18 +53,13 @@ impl QueryView {
             files.map(|digest| digest.to_string())
         };
         let shown = found.release_id().map(|id| id.to_string());
-        let later = self
-            .release_list(found, lang)?
-            .into_iter()
-            .take_while(|release| !release.is_adopted);
-        let releases: Vec<_> = later
-            .skip_while(|release| release.label.release_id != shown)
-            .collect();
+        let listed = self.release_list(found, lang)?;
+        let releases = ReleaseInfo::since_adopted(&listed, shown.as_deref()).to_vec();
 
         let [before, after] = [&before, &found.entry].map(|entry| {
             let mut fields = self.diffed_fields(entry);
             if earlier_files.is_some() {
-                fields.remove("release_notes");
+                fields.remove(FieldName::ReleaseNotes.as_str());
             }
             fields
         });

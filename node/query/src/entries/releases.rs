@@ -4,6 +4,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::SuggestedCommand;
 use kreisnetz_api::{InboxEvent, InboxItem, ReleaseInfo, ReleaseState, UntrustedText, moment_of};
 use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_replica::LiveEntry;
 use kreisnetz_replica::derived::{Adoption, LocalRelease, Objection, in_use};
@@ -12,22 +13,22 @@ use crate::QueryView;
 use crate::solutions::item::{best_text, title};
 
 /// Fields whose change is no revision: they only describe an entry, or have a message of their own.
-const WORDING: [&str; 15] = [
-    "words",
-    "pages",
-    "searchable",
-    "commit",
-    "files",
-    "pictures",
-    "successor",
-    "modified",
-    "title",
-    "summary",
-    "description",
-    "keywords",
-    "features",
-    "release_notes",
-    "mirror",
+const WORDING: [FieldName; 15] = [
+    FieldName::Words,
+    FieldName::Pages,
+    FieldName::Searchable,
+    FieldName::Commit,
+    FieldName::Files,
+    FieldName::Pictures,
+    FieldName::Successor,
+    FieldName::Modified,
+    FieldName::Title,
+    FieldName::Summary,
+    FieldName::Description,
+    FieldName::Keywords,
+    FieldName::Features,
+    FieldName::ReleaseNotes,
+    FieldName::Mirror,
 ];
 
 /// How an entry has changed since we adopted it.
@@ -220,7 +221,7 @@ fn facts(entry: &Entry) -> TreeMap {
         .iter()
         .chain(entry.body().into_iter().flat_map(TreeMap::iter));
     fields
-        .filter(|(key, _)| *key != "body" && !WORDING.contains(key))
+        .filter(|(key, _)| *key != "body" && !WORDING.iter().any(|name| name.as_str() == *key))
         .map(|(key, value)| (key, value.clone()))
         .collect()
 }

@@ -3,14 +3,14 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{
-    ApiResponse, ApiResult, CountySize, FileCounts, Link, MembershipBasis, ShowData, ShowRequest,
-    SigningHead, TrustChain, UntrustedText, Warning, WarningKind, moment_of,
+    ApiResponse, ApiResult, CountySize, FileCounts, Link, MembershipBasis, OwnUse, ShowData,
+    ShowRequest, SigningHead, TrustChain, UntrustedText, Warning, WarningKind, moment_of,
 };
 use kreisnetz_catalog::admission::Membership;
 use kreisnetz_entries::entry::Status;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::Stage;
-use kreisnetz_replica::derived::KnownPublisher;
+use kreisnetz_replica::derived::{KnownPublisher, in_use};
 use kreisnetz_replica::{LiveEntry, Resolved, Scope};
 
 use crate::entries::gate::Requester;
@@ -88,6 +88,7 @@ impl QueryView {
             recalls,
             other_recalls,
             unresolved: self.unresolved_about(&found.key(), user_lang)?,
+            own_use: self.own_use(found)?,
             diff: None,
             update: None,
             releases: self.release_list(found, user_lang)?,
@@ -115,6 +116,16 @@ impl QueryView {
             data.update = Some(update);
         }
         Ok(data)
+    }
+
+    fn own_use(&self, found: &LiveEntry<'_>) -> Result<OwnUse, Failure> {
+        let Some(adoption) = in_use(&self.derived, self.own_id(), &found.key()) else {
+            return Ok(OwnUse::None);
+        };
+        if !adoption.names_product() && self.has_other_offer(found, adoption)? {
+            return Ok(OwnUse::Outdated);
+        }
+        Ok(OwnUse::Current)
     }
 
     /// Compares the size of another county with ours.

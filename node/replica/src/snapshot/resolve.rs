@@ -1,7 +1,7 @@
 //! Finds the entry or the publisher that a user has named.
 
 use kreisnetz_api::UntrustedText;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::reference::Reference;
@@ -342,18 +342,15 @@ impl Snapshot {
 pub fn naming_failure(name: &str, error: NamingError) -> Failure {
     match error {
         NamingError::NoIdentity => needs_identity(),
-        NamingError::Unknown {
-            nearest: Some(nearest),
-        } => Failure::new(
+        NamingError::Unknown { nearest } => Failure::new(
             ErrorCode::NotFound,
             msg!("error-not_found-county", county = name),
         )
-        .hint(msg!("hint-not_found-nearest", %nearest)),
-        NamingError::Unknown { nearest: None } => Failure::new(
-            ErrorCode::NotFound,
-            msg!("error-not_found-county", county = name),
-        )
-        .hint(msg!("hint-not_found-county")),
+        .hint(match nearest {
+            Some(nearest) => msg!("hint-not_found-nearest", %nearest),
+            None => msg!("hint-not_found-county"),
+        })
+        .with_cause(Cause::UnknownPublisher),
         NamingError::NoCatalog { slug } => Failure::new(
             ErrorCode::NotFound,
             msg!("error-not_found-no_catalog", county = %slug),

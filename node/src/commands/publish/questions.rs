@@ -3,15 +3,14 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{
-    AssetDraftsRequest, DraftText, FetchProgress, FetchRequest, File, Problem, ProblemLevel,
-    choice, terminal,
+    AssetDraftsRequest, DraftRequest, DraftText, FetchProgress, FetchRequest, File, Problem,
+    ProblemLevel, choice, terminal,
 };
 use kreisnetz_authoring::share::document::{DEFAULT_LICENCE, TYPES, type_named_in};
 use kreisnetz_authoring::share::fields::{
     apply_stated, fields_of, is_software, objections, set_main_task, set_text, text_of,
 };
 use kreisnetz_authoring::share::{Evidence, Share};
-use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::schema::{Level, licence};
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::text::{normalise, slugify};
@@ -110,7 +109,11 @@ pub(super) async fn describe(
     }
     let assets = client.call(&AssetDraftsRequest {}).await?.data.items;
     let earlier = match &answers.replace {
-        Some(slug) => Some(by_slug(&assets, slug)?),
+        Some(name) => {
+            let slug = session.reference(name)?;
+            let named = client.call(&DraftRequest { slug }).await?.data;
+            Some(by_slug(&assets, named.slug.as_deref().unwrap_or(name))?)
+        }
         None => {
             let likely = share.predecessor(&assets, &found, answers.title.as_deref());
             ask_replaced(session, &assets, likely, is_software(&found.guessed))?
@@ -505,7 +508,7 @@ fn follow_title(guessed: &mut Table, title: &str) {
 fn by_slug<'a>(assets: &'a [DraftText], slug: &str) -> Result<&'a DraftText, Failure> {
     let found = assets
         .iter()
-        .find(|asset| asset.slug.as_deref() == Some(Reference::split(slug).slug));
+        .find(|asset| asset.slug.as_deref() == Some(slug));
     found.ok_or_else(|| {
         Failure::new(
             ErrorCode::NotFound,

@@ -116,6 +116,7 @@ fn kuubu(language: Language) -> ApiResponse<ShowData> {
         costs: Default::default(),
         size: None,
         similar_list: Vec::new(),
+        own_use: Default::default(),
         diff: None,
         releases: Vec::new(),
         pinned: None,

@@ -7,6 +7,7 @@ use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::{Label, Message, msg, size};
 use kreisnetz_api::{Entry, FetchData, File, ShowData};
 use kreisnetz_entries::path::PICTURE_COPIES;
+use kreisnetz_entries::reference::from_page_url;
 use kreisnetz_wording::labels;
 use kreisnetz_wording::text::{join_nonempty, line};
 
@@ -99,10 +100,9 @@ impl<'a> FileList<'a> {
         let mut list = Self::of_entry(ui, data, limit);
         if data.files.is_empty()
             && !ui.is_public()
-            && let Some(stated) = data.body.get("files").and_then(|files| files.as_array())
             && let Some((link, _)) = list.files.first_mut()
         {
-            let paths = stated.iter().filter_map(|file| file["path"].as_str());
+            let paths = data.stated_files().map(|file| file.path);
             let names: Vec<_> = paths.take(limit).map(|path| line(&path.into())).collect();
             link.note = names.join(", ");
         }
@@ -270,7 +270,7 @@ pub(crate) fn page(ui: &Ui<'_>, list: Result<FetchData, Failure>) -> Result<Resp
         },
     };
 
-    let reference = reference_in(&ui.path);
+    let reference = from_page_url(&ui.path).unwrap_or_default();
     let entry = ui.entry_link(&reference);
     let name = entry.as_ref().map_or(&reference, |entry| &entry.text);
     let explanation = ui.say(case.text());
@@ -292,12 +292,6 @@ pub(crate) fn page(ui: &Ui<'_>, list: Result<FetchData, Failure>) -> Result<Resp
         status,
         ..Response::html(&page)?
     })
-}
-
-/// Returns `county/slug` of a path below `/entries/{county}/{slug}`.
-fn reference_in(path: &str) -> String {
-    let segments: Vec<_> = path.split('/').skip(2).take(2).collect();
-    segments.join("/")
 }
 
 fn general_error_page(ui: &Ui<'_>, failure: &Failure) -> Result<Response, Failure> {

@@ -22,7 +22,9 @@ const READ: [&str; 5] = ["ok", "withdrawn", "withdrawn", "blocked", "not_admitte
 const BROWSING: &[Row] = &[
     ("show REF", READ),
     ("show REF --files", READ),
+    ("show REF --file data.txt -o - -n", READ),
     ("download REF -n", READ),
+    ("new --answer REF", READ),
     ("compare REF uelzen/anderes", READ),
 ];
 #[rustfmt::skip]
@@ -31,6 +33,7 @@ const EXACT: &[Row] = &[
     // An entry can be blocked as long as its name is in a catalog, but not twice.
     ("trust REF", ["ok", "ok", "ok", "ok", "not_admitted"]),
     ("charter propose -o - -n --block REF", ["ok", "ok", "ok", "usage", "not_admitted"]),
+    ("charter propose -o - -n --unblock REF", ["usage", "usage", "usage", "ok", "usage"]),
     // Only the first entry was downloaded.
     ("resolve REF --keep -n", ["ok", "not_found", "not_found", "not_found", "not_found"]),
 ];
@@ -39,6 +42,7 @@ const EXACT: &[Row] = &[
 const OWN: &[Row] = &[
     ("edit REF", ["ok", "withdrawn", "withdrawn", "blocked", "usage"]),
     ("withdraw REF --reason mistake -n", ["ok", "withdrawn", "withdrawn", "blocked", "usage"]),
+    ("publish FILE --replace REF --version 2.0.0 -n", ["ok", "withdrawn", "withdrawn", "blocked", "usage"]),
     ("recall REF --reason Fehler --all -n", ["ok", "ok", "ok", "ok", "usage"]),
 ];
 const PAGE_STATUS: [u16; 5] = [200, 410, 410, 410, 404];
@@ -93,14 +97,19 @@ fn names(node: &Node) -> Vec<String> {
 /// Returns the slug of the command's error, or "ok" if its output names the entry `slug`.
 fn outcome(node: &Node, command: &str, reference: &str, slug: &str) -> String {
     let file = node.home.join("proposal.cbor");
+    let text = node.home.join("neu.txt");
+    std::fs::write(&text, "neu").unwrap();
     let line = command
         .replace("REF", reference)
+        .replace("FILE", text.to_str().unwrap())
         .replace("-o -", &format!("-o {}", file.display()))
         + " --json";
     let output = node.run(&line.split(' ').collect::<Vec<_>>());
+    // A draft is a text within the JSON, so its quotes are escaped.
+    let printed = output.stdout.replace('\\', "");
     let names_entry = ["\"", "/", "-"]
         .iter()
-        .any(|before| output.stdout.contains(&format!("{before}{slug}\"")));
+        .any(|before| printed.contains(&format!("{before}{slug}\"")));
     match output.json()["error"]["slug"].as_str() {
         Some(error) => error.to_owned(),
         None if names_entry => "ok".to_owned(),
@@ -185,7 +194,7 @@ fn all_spellings_name_the_same_entry() {
             for (command, expected) in BROWSING.iter().chain(EXACT) {
                 // By its id, the trustees can block an entry whose catalog they do not have.
                 let is_unchecked =
-                    index == 2 && command.starts_with("charter") && *reference == spellings[0];
+                    index == 2 && command.contains("--block") && *reference == spellings[0];
                 expect(
                     other,
                     command,
@@ -211,7 +220,14 @@ fn all_spellings_name_the_same_entry() {
         expect(other, command, "da", "da", "ok");
     }
     for (command, _) in EXACT {
-        expect(other, command, "uelz/da", "da", "not_found");
+        // `--unblock` looks only among the blocked entries.
+        let refusal = if command.contains("--unblock") {
+            "usage"
+        } else {
+            "not_found"
+        };
+        expect(other, command, "uelz/da", "da", refusal);
+        expect(other, command, "uelz/gesperrt", "gesperrt", refusal);
     }
     for (command, _) in OWN {
         expect(owner, command, "uelz/da", "da", "not_found");

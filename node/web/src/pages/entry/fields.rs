@@ -35,16 +35,24 @@ impl Fields {
         let mut features = Value::Null;
         let mut requirements = Value::Null;
         if entry.kind == Kind::Asset {
-            features = body.remove("features").unwrap_or_default();
-            requirements = body.remove("requirements").unwrap_or_default();
+            features = body
+                .remove(FieldName::Features.as_str())
+                .unwrap_or_default();
+            requirements = body
+                .remove(FieldName::Requirements.as_str())
+                .unwrap_or_default();
         }
 
         // The first screen shows these.
-        for name in ["deadline", "amount", "recommendation"] {
-            body.remove(name);
+        for name in [
+            FieldName::Deadline,
+            FieldName::Amount,
+            FieldName::Recommendation,
+        ] {
+            body.remove(name.as_str());
         }
         if !entry.is_outside() {
-            body.remove("released");
+            body.remove(FieldName::Released.as_str());
         }
 
         let body_facts = fields::all(language, &entry.kind, &body);
