@@ -11,7 +11,6 @@ use tantivy::{TantivyDocument, TantivyError};
 
 use crate::schema::{self, Fields, INDEX_VERSION};
 use crate::searcher::Searcher;
-use crate::tokenizer::{self, LabelTokenizer, WordTokenizer};
 use crate::writer::{PAYLOAD_MARKER, WriteError, Writer, payload};
 
 #[derive(Debug, thiserror::Error)]
@@ -129,9 +128,6 @@ impl Index {
     }
 
     fn with_searcher(inner: tantivy::Index) -> tantivy::Result<Self> {
-        let tokenizers = inner.tokenizers();
-        tokenizers.register(tokenizer::NAME, WordTokenizer::default());
-        tokenizers.register(tokenizer::LABELS_NAME, LabelTokenizer::default());
         let fields: Arc<Fields> = Arc::new(schema::schema().1);
         let searcher = Searcher::open(&inner, fields)?;
         Ok(Self { inner, searcher })

@@ -12,7 +12,7 @@ use tantivy::schema::IndexRecordOption;
 
 use crate::analysis::{Form, Token, compound, stem, thesaurus, words};
 use crate::limits::{CORRECTIONS_MAX, SIMILAR_WORDS_MAX, TYPO_LETTERS};
-use crate::schema::{SUBJECT_CLASSES, TextClass};
+use crate::schema::{ENTRY_CLASSES, SUBJECT_CLASSES, TextClass};
 use crate::scoring::Corpus;
 use crate::synonyms::Synonyms;
 use crate::tokenizer::{part_term, word_terms};
@@ -257,7 +257,8 @@ impl<'a> Interpreter<'a> {
     fn neighbours(&mut self, pair: [&Form; 2]) -> tantivy::Result<Alternatives> {
         let [one, other] = pair.map(|half| &half.german.stem);
         let mut ways: Alternatives = Vec::new();
-        for class in self.classes {
+        // The words of the files have no positions.
+        for class in &self.classes[..ENTRY_CLASSES] {
             for stems in [[one, other], [other, one]] {
                 let terms = stems.map(|stem| Term::from_field_text(class.field, stem));
                 let phrase = PhraseQuery::new(terms.into());

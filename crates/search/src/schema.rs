@@ -8,7 +8,7 @@ use crate::{DocumentId, tokenizer};
 
 /// Index format version. Bump it whenever the fields, their contents or the analysis change. An
 /// index with a different version is rebuilt.
-pub(crate) const INDEX_VERSION: u32 = 15;
+pub(crate) const INDEX_VERSION: u32 = 16;
 
 /// A class of text, such as title or summary, with its scoring parameters.
 #[derive(Clone, Copy, Debug)]
@@ -64,6 +64,10 @@ pub(crate) fn schema() -> (Schema, Fields) {
     let words = TextFieldIndexing::default()
         .set_tokenizer(tokenizer::NAME)
         .set_index_option(IndexRecordOption::WithFreqsAndPositions);
+    // A list has each word once, and in no order.
+    let list = TextFieldIndexing::default()
+        .set_tokenizer(tokenizer::LIST_NAME)
+        .set_index_option(IndexRecordOption::Basic);
     let stems = TextFieldIndexing::default()
         .set_tokenizer(tokenizer::LABELS_NAME)
         .set_index_option(IndexRecordOption::WithFreqs);
@@ -84,7 +88,7 @@ pub(crate) fn schema() -> (Schema, Fields) {
         class("other", &words, 2.4, 36),
         class("summary", &words, 2.0, 36),
         class("description", &words, 1.0, 240),
-        class("content", &words, 0.3, 2000),
+        class("content", &list, 0.3, 2000),
     ];
     let labels = class("labels", &stems, 1.0, 24);
 

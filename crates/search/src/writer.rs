@@ -16,6 +16,7 @@ use crate::entry;
 use crate::limits::{WRITER_BUFFER_BYTES, WRITER_THREADS};
 use crate::schema::{self, Fields, INDEX_VERSION};
 use crate::searcher::Searcher;
+use crate::tokenizer::{self, Caches};
 
 /// Number of failed merges after which a purge is aborted.
 const PURGE_FAILURES_MAX: u32 = 16;
@@ -51,6 +52,7 @@ pub struct Writer {
     inner: IndexWriter,
     fields: Fields,
     searcher: Searcher,
+    _caches: Arc<Caches>,
 }
 
 impl std::fmt::Debug for Writer {
@@ -78,6 +80,7 @@ impl Writer {
             inner,
             fields: schema::schema().1,
             searcher,
+            _caches: tokenizer::register(index.tokenizers()),
         })
     }
 

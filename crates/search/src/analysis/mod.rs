@@ -107,11 +107,7 @@ pub(crate) struct Place {
 
 /// Calls `visit` with each word of `text` as it is written, except for stop words.
 pub(crate) fn for_each_word(text: &str, mut visit: impl FnMut(&str, Place)) {
-    let text: Cow<'_, str> = if text.is_ascii() || is_nfc(text) {
-        text.into()
-    } else {
-        text.nfc().collect()
-    };
+    let text = composed(text);
     let capitals = Capitalization::from_text(&text);
     let language = language_of(&text).unwrap_or(Language::German);
 
@@ -147,6 +143,31 @@ pub(crate) fn for_each_word(text: &str, mut visit: impl FnMut(&str, Place)) {
             }
             previous_end = part.end;
         }
+    }
+}
+
+/// Calls `visit` with each part of a word that may have hyphens, and with their concatenation. The flag
+/// is [`Place::may_be_compound`].
+pub(crate) fn for_each_part(word: &str, mut visit: impl FnMut(&str, bool)) {
+    let word = composed(word);
+    for group in groups::split(&word) {
+        if let Some(joined) = join(&word, &group)
+            && is_indexable(&joined)
+        {
+            visit(&joined, false);
+        }
+        let parts = group.parts.into_iter().map(|part| &word[part]);
+        for raw in parts.filter(|raw| is_indexable(raw)) {
+            visit(raw, true);
+        }
+    }
+}
+
+fn composed(text: &str) -> Cow<'_, str> {
+    if text.is_ascii() || is_nfc(text) {
+        text.into()
+    } else {
+        text.nfc().collect()
     }
 }
 
