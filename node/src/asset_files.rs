@@ -13,8 +13,8 @@ use kreisnetz_api::endpoint::Cbor;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, Value, msg};
 use kreisnetz_api::{
-    ContentRequest, FetchData, FetchProgress, FetchRequest, File, FileOrigin, ManifestRequest,
-    Warning,
+    ContentRequest, FetchData, FetchProgress, FetchRequest, File, FileOrigin, FileRequest,
+    ManifestRequest, Warning,
 };
 use kreisnetz_blobs::{Export, ExportError};
 use kreisnetz_entries::manifest::Manifest;
@@ -165,12 +165,38 @@ pub(crate) async fn export(
         despite_recall: fetched.recalled,
     };
     let source = client.download(&content, session.time_spent).await?;
-    let written = write_folder(session, source, manifest, to).await;
-    if written.is_err() {
-        // A stream that has begun cannot say that its entry was erased. A new request can.
-        client.call(&request).await?;
+    let Err(Unsaved { failure, path }) = write_folder(session, source, manifest, to).await else {
+        return Ok(());
+    };
+
+    // A stream that has begun cannot say what is wrong. When asked for the one file, the node
+    // verifies it, and sets a damaged copy aside. It also says if the entry was erased.
+    if let Some(path) = path {
+        let file = FileRequest {
+            reference: content.reference,
+            manifest: content.manifest,
+            despite_recall: content.despite_recall,
+            path,
+        };
+        client.download(&file, session.time_spent).await?;
     }
-    written
+    Err(failure)
+}
+
+/// Why a folder was not saved.
+struct Unsaved {
+    failure: Failure,
+    /// The file that was being written, if any.
+    path: Option<String>,
+}
+
+impl From<Failure> for Unsaved {
+    fn from(failure: Failure) -> Self {
+        Self {
+            failure,
+            path: None,
+        }
+    }
 }
 
 async fn write_folder(
@@ -178,7 +204,7 @@ async fn write_folder(
     source: ChunkReader,
     manifest: Manifest,
     to: &Path,
-) -> Result<(), Failure> {
+) -> Result<(), Unsaved> {
     let total = manifest.bytes();
     let written = Arc::new(AtomicU64::new(0));
     let writer = FolderWriter {
@@ -195,7 +221,7 @@ async fn write_folder(
             () = tokio::time::sleep(POLL_INTERVAL) => progress.update(&mut session.output, written.load(Ordering::Relaxed)),
         }
     };
-    let result = result.map_err(Failure::internal).flatten();
+    let result = result.unwrap_or_else(|error| Err(Failure::internal(error).into()));
     progress.finish(&mut session.output, result.is_ok());
     result
 }
@@ -209,13 +235,17 @@ struct FolderWriter {
 }
 
 impl FolderWriter {
-    fn write(&self, mut source: ChunkReader, manifest: &Manifest) -> Result<(), Failure> {
+    fn write(&self, mut source: ChunkReader, manifest: &Manifest) -> Result<(), Unsaved> {
         let Some(export) = self.as_user(|| Export::begin(&self.folder, manifest))? else {
             return Ok(());
         };
         let written = export.files().iter().try_for_each(|file| {
             let content = source.by_ref().take(file.size());
-            self.as_user(|| export.write(file, content))?;
+            self.as_user(|| export.write(file, content))
+                .map_err(|failure| Unsaved {
+                    failure,
+                    path: Some(file.path().to_string()),
+                })?;
             self.written.fetch_add(file.size(), Ordering::Relaxed);
             Ok(())
         });
@@ -224,7 +254,7 @@ impl FolderWriter {
             self.home.as_user(&self.folder, || drop(export));
             return written;
         }
-        self.as_user(|| export.finish())
+        Ok(self.as_user(|| export.finish())?)
     }
 
     /// Runs `work` on the folder with the user's rights.

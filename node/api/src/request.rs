@@ -148,7 +148,8 @@ endpoints! {
         /// file yet.
         FileRequest => Download, Route::get("/v1/entries/{county}/{slug}/files/{*path}").long();
         /// Downloads the files that make up an asset's folder, one after the other, in the order and with
-        /// the sizes of its manifest. Fails with status 409 unless the node has them all.
+        /// the sizes of its manifest. Fails with status 409 unless the node has them all. The node does not
+        /// verify these bytes, so compare each file with the SHA-256 in the manifest.
         ContentRequest => Concatenated, Route::get("/v1/entries/{county}/{slug}/content").long();
         /// Exports catalogs as a bundle.
         ExportRequest => Bundle, Route::get("/v1/export").long();

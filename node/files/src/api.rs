@@ -164,27 +164,32 @@ impl Assets {
         spawn_blocking(open).await.map_err(Failure::internal)?
     }
 
-    /// Verifies a file's checksums and opens it. If the SHA-256 does not match, marks the file set
-    /// as invalid and deletes its files. Blocking.
+    /// Verifies a file's checksums and opens it. Blocking.
     pub(super) fn read_verified(&self, id: &Digest, file: &ManifestFile) -> Result<File, Failure> {
         if !self.store.holds(id, &file.into()) {
             return Err(not_stored());
         }
-        match self.store.read(file) {
-            Ok(file) => Ok(file),
-            Err(ReadError::Incomplete) => Err(not_stored()),
-            Err(ReadError::Io(error)) => Err(Failure::new(
+        let opened = self.store.read(file);
+        opened.map_err(|error| self.read_failure(id, error))
+    }
+
+    /// Explains why a file of the set `id` cannot be read. If the SHA-256 does not match, marks the
+    /// set as invalid and deletes its files.
+    pub(super) fn read_failure(&self, id: &Digest, error: ReadError) -> Failure {
+        match error {
+            ReadError::Incomplete => not_stored(),
+            ReadError::Io(error) => Failure::new(
                 ErrorCode::StoreDamaged,
                 msg!("error-store_damaged-why", why = %error),
             )
-            .hint(msg!("hint-store_damaged-why"))),
-            Err(ReadError::ChecksumMismatch) => {
+            .hint(msg!("hint-store_damaged-why")),
+            ReadError::ChecksumMismatch => {
                 tracing::warn!(event = "false_checksum", set = %id, "manifest has a wrong SHA-256; deleting its files");
-                self.store
-                    .set_valid(id, false)
-                    .map_err(|error| write_failure(&error))?;
+                if let Err(error) = self.store.set_valid(id, false) {
+                    return write_failure(&error);
+                }
                 self.collect_garbage();
-                Err(checksum_mismatch())
+                checksum_mismatch()
             }
         }
     }

@@ -99,19 +99,14 @@ impl Archive {
         output.flush().map_err(failed)
     }
 
-    /// Checks the hashes of all files. Blocking.
-    pub fn verify(&self) -> Result<(), Failure> {
-        for file in self.tree()? {
-            self.assets.read_verified(&self.set, file)?;
-        }
-        Ok(())
-    }
-
     /// Writes the bytes of all files with nothing between them. Blocking.
+    ///
+    /// The files are not verified. The receiver has to do that anyway, before it relies on them.
     pub fn write_content(&self, mut output: impl Write) -> Result<(), Failure> {
         let failed = |error| into_failure(error, "sending files");
         for file in self.tree()? {
-            let mut content = self.assets.read_verified(&self.set, file)?;
+            let opened = self.assets.store.open_unverified(file);
+            let mut content = opened.map_err(|error| self.assets.read_failure(&self.set, error))?;
             io::copy(&mut content, &mut output).map_err(failed)?;
         }
         output.flush().map_err(failed)

@@ -53,6 +53,12 @@ pub enum ReadError {
 }
 
 impl BlobStore {
+    /// Opens a complete file, which may have been damaged since it was stored.
+    pub fn open_unverified(&self, file: &ManifestFile) -> Result<File, ReadError> {
+        let opened = self.open_complete(&file.into())?;
+        opened.map(|(data, _)| data).ok_or(ReadError::Incomplete)
+    }
+
     /// Opens a complete file after verifying its hashes. The check is cached for files of 1 MiB or
     /// more. Modifying the file invalidates the cached result.
     ///
@@ -61,7 +67,7 @@ impl BlobStore {
     /// Fails if the file is incomplete, does not match the SHA-256 or cannot be read.
     pub fn read(&self, file: &ManifestFile) -> Result<File, ReadError> {
         let blob = Blob::from(file);
-        let (mut data, _) = self.open_complete(&blob)?.ok_or(ReadError::Incomplete)?;
+        let mut data = self.open_unverified(file)?;
         let modified = data.metadata()?.modified()?;
 
         let entry = self.checksums.entry(blob);

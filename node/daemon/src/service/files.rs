@@ -13,7 +13,6 @@ use kreisnetz_api::{
 use kreisnetz_entries::readme;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_files::{Archive, FileSelection};
-use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_query::{PermittedAsset, Requester};
 use kreisnetz_replica::Scope;
 use tokio::sync::watch;
@@ -137,7 +136,7 @@ impl Node {
         self.assets.archive(&asset).await
     }
 
-    /// Opens all files of an asset and verifies them, because a stream that has begun cannot say what is wrong.
+    /// Opens all files of a fully downloaded asset for a client.
     pub(crate) async fn open_content(
         &self,
         request: ContentRequest,
@@ -146,10 +145,7 @@ impl Node {
         let asset = self
             .asset(request.reference, request.manifest, requester)
             .await?;
-        let archive = self.assets.archive(&asset).await?;
-        spawn_blocking(move || archive.verify().map(|()| archive))
-            .await
-            .map_err(Failure::internal)?
+        self.assets.archive(&asset).await
     }
 
     /// Looks up an asset by `reference`. If given, `manifest` selects its files.

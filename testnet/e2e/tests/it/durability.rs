@@ -142,6 +142,32 @@ fn backup_names_a_damaged_file_and_keeps_the_last_complete_one() {
 }
 
 #[test]
+fn damaged_copy_is_never_saved_and_then_fetched_again() {
+    let town = Town::started(2);
+    let [publisher, reader] = &town.nodes[..] else {
+        unreachable!()
+    };
+    publish(publisher, "kuubu", BYTES);
+    wait_version(reader, ASSET, "2.1.0");
+    download(reader, ASSET);
+    damage(reader, BYTES, 3);
+
+    let folder = town.folder().join("saved");
+    let refused = reader.run(&[
+        "download",
+        ASSET,
+        "--to",
+        folder.to_str().unwrap(),
+        "--json",
+    ]);
+    assert_eq!(refused.json()["error"]["slug"], "files_incomplete");
+    assert!(!folder.exists());
+
+    let saved = download(reader, ASSET).path().join("daten.bin").exists();
+    assert!(saved && is_intact(reader, BYTES));
+}
+
+#[test]
 fn damaged_copies_repair_each_other() {
     let mut town = holders(3);
     // Each of the three groups is intact at only one node.
