@@ -7,6 +7,7 @@ use kreisnetz_api::{
     ApiResponse, Entry, Moment, OverviewData, OverviewRequest, Publisher, SearchRequest, ShowData,
     ShowRequest, StatusRequest,
 };
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::licence;
 use kreisnetz_entries::schema::{self, Listing};
 
@@ -283,9 +284,11 @@ impl<'a> Ui<'a> {
         Some(self.language)
     }
 
-    /// Returns a search request that covers all searchable entry kinds.
+    /// Returns a search request that covers all searchable entry kinds. A use is found through what it uses.
     pub(crate) fn search_request(&self, limit: u64) -> SearchRequest {
-        let kinds = schema::names(|schema| schema.listing >= Listing::Search);
+        let kinds = schema::names(|schema| {
+            schema.listing >= Listing::Search && schema.name != Kind::Adoption.name()
+        });
         SearchRequest {
             kind: kinds
                 .into_iter()

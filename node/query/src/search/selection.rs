@@ -13,6 +13,7 @@ use kreisnetz_api::FacetValue;
 use kreisnetz_api::facets::MIN_ADOPTERS;
 use kreisnetz_api::search_limits::FACET_VALUES_MAX;
 use kreisnetz_entries::county::CountyType;
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::MODEL_REGION;
 use kreisnetz_home::clock::day_of;
 use kreisnetz_identity::{Class, PublisherId};
@@ -112,6 +113,7 @@ pub(super) struct Selector<'a> {
     origins: HashMap<PublisherId, Origin, RandomState>,
     today: Date,
     shows_expired: bool,
+    asks_for_uses: bool,
     counted_facets: Option<&'a [&'a str]>,
 }
 
@@ -123,6 +125,9 @@ impl<'a> Selector<'a> {
         counted_facets: Option<&'a [&'a str]>,
     ) -> Self {
         let publishers = view.searched();
+        let mut kinds = filters.facets.get(KIND).into_iter().flatten();
+        let asks_for_uses =
+            kinds.any(|kind| kind == Kind::Adoption.name()) || filters.adopted_by.is_some();
         Self {
             view,
             filters,
@@ -131,6 +136,7 @@ impl<'a> Selector<'a> {
                 .collect(),
             today: view.today(),
             shows_expired,
+            asks_for_uses,
             counted_facets,
         }
     }
@@ -145,8 +151,12 @@ impl<'a> Selector<'a> {
             .is_none_or(|counted| counted.contains(&facet))
     }
 
-    /// Whether `row` may become a hit or count for a facet.
+    /// Whether `row` may become a hit of a list, or count for one of its facets.
     pub(super) fn may_count(&self, row: &Row) -> bool {
+        // Most entries are uses, and each would repeat the name of what it uses.
+        if row.adoption.is_some() && !self.asks_for_uses {
+            return false;
+        }
         let tolerated = if self.counts_any_facet() { 1 } else { 0 };
         self.failed_facets(row).nth(tolerated).is_none() && !self.is_ruled_out(row)
     }
@@ -206,11 +216,11 @@ impl<'a> Selector<'a> {
     /// Returns the facets whose filters `row` fails. Each filter runs only when it is reached.
     fn failed_facets<'r>(&'r self, row: &'r Row) -> impl Iterator<Item = &'a str> + use<'a, 'r> {
         let facets = &self.filters.facets;
-        let is_about_county = facets.contains_key(PUBLISHER) || self.filters.adopted_by.is_some();
+        let shows_uses = self.asks_for_uses || facets.contains_key(PUBLISHER);
         let missing_filter = if !row.has_listed_kind() && !facets.contains_key(KIND) {
             Some(KIND)
-        } else if row.is_product_use() && !is_about_county {
-            // It has the product's name, so any other list would show the product once for each user.
+        } else if row.is_product_use() && !shows_uses {
+            // It has the product's name, so any other search would show the product once for each user.
             Some(PUBLISHER)
         } else {
             None

@@ -90,7 +90,7 @@ pub(super) struct Group {
 
 /// Returns the entry kinds that count as solutions.
 pub(super) fn solution_kinds() -> Vec<String> {
-    let names = schema::names(|schema| schema.adoptable || schema.name == Kind::Adoption.name());
+    let names = schema::names(|schema| schema.adoptable);
     names.into_iter().map(str::to_owned).collect()
 }
 
