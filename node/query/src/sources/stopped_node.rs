@@ -1,9 +1,13 @@
 //! Serves queries directly from the home of a stopped node.
 
+use std::sync::Arc;
+use std::thread;
+
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{instant, msg};
 use kreisnetz_api::{ApiResult, CharterData, CharterOperation, ExportRequest, moment_of};
 use kreisnetz_identity::Timestamp;
+use kreisnetz_replica::derived::Derived;
 use kreisnetz_replica::index::IndexView;
 
 use crate::{Context, HomeView, Query, QueryView, open_stopped};
@@ -19,6 +23,21 @@ pub struct StoppedNode {
     home: Home,
     catalogs: QueryView,
     view: HomeView,
+    /// Declared last, so that it holds the last reference.
+    _rows: FreedInBackground,
+}
+
+/// Frees the rows on another thread. That takes long with a whole country, and a command that exits
+/// need not wait for it.
+#[derive(Debug)]
+struct FreedInBackground(Option<Arc<Derived>>);
+
+impl Drop for FreedInBackground {
+    fn drop(&mut self) {
+        let derived = self.0.take();
+        // Without a thread, the rows are freed here, along with the closure.
+        let _ = thread::Builder::new().spawn(move || drop(derived));
+    }
 }
 
 impl StoppedNode {
@@ -26,8 +45,10 @@ impl StoppedNode {
     pub fn open(home: &Home, config: &Config, now: Timestamp) -> Result<Self, Failure> {
         let charter = charter_file::load(home)?;
         let policy = policy::read(&policy::path(home))?;
+        let catalogs = query_store(home, || open_stopped(home, charter, policy, now))?;
         Ok(Self {
-            catalogs: query_store(home, || open_stopped(home, charter, policy, now))?,
+            _rows: FreedInBackground(Some(Arc::clone(&catalogs.derived))),
+            catalogs,
             view: HomeView::new(home, config),
             home: home.clone(),
         })

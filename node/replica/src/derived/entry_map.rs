@@ -53,6 +53,13 @@ impl<T: Clone> EntryMap<T> {
         range.into_iter().flatten().map(|(_, value)| value)
     }
 
+    pub(super) fn keys(&self) -> impl Iterator<Item = EntryKey> {
+        self.0.iter().flat_map(|(publisher, catalog)| {
+            let slugs = catalog.keys();
+            slugs.map(|slug| EntryKey::new(*publisher, slug.clone()))
+        })
+    }
+
     /// Returns everything, sorted by publisher and slug.
     pub(super) fn values(&self) -> impl Iterator<Item = &T> {
         self.0.values().flat_map(|catalog| catalog.values())

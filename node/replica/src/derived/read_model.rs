@@ -15,6 +15,7 @@ use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_identity::PublisherId;
 
 use super::entry_map::EntryMap;
+use super::resolver::Resolver;
 use super::{Key, Row};
 
 thread_local! {
@@ -138,22 +139,28 @@ impl ReadModel {
         self.unlink(&row);
     }
 
-    /// Moves the rows whose references `resolve` now leads to other entries.
-    pub(crate) fn redirect(&mut self, resolve: impl Fn(&EntryRef) -> EntryKey) {
-        let mut moved = Vec::new();
-        for row in self.rows.values().inspect(|_| touch(1)) {
-            if row.about.is_empty() {
-                continue;
-            }
-            let targets: Vec<EntryKey> = row.about.iter().map(&resolve).collect();
-            if targets != self.targets_of(row) {
-                moved.push((Arc::clone(row), targets));
-            }
-        }
+    /// Moves the rows whose references `resolver` now leads to other entries.
+    pub(super) fn redirect(&mut self, resolver: Resolver<'_>) {
+        // A reference to a member leads where it says. So only those rows can move that refer to
+        // somebody else, or that have been moved before.
+        let lists = self.by_target.0.iter();
+        let to_others = lists
+            .filter(|(target, _)| !resolver.is_current(&target.publisher))
+            .flat_map(|(_, rows)| rows.iter());
+        let moved_before = self.redirected.keys().filter_map(|key| self.rows.get(&key));
+        let rows: BTreeMap<EntryKey, Arc<Row>> = to_others
+            .chain(moved_before)
+            .map(|row| (row.entry_key.clone(), Arc::clone(row)))
+            .collect();
+        touch(rows.len());
 
-        for (row, targets) in moved {
-            self.unlink(&row);
-            self.link(&row, targets);
+        for row in rows.into_values() {
+            let about = row.about.iter();
+            let targets: Vec<EntryKey> = about.map(|named| resolver.resolve(named)).collect();
+            if targets != self.targets_of(&row) {
+                self.unlink(&row);
+                self.link(&row, targets);
+            }
         }
     }
 

@@ -21,6 +21,12 @@ impl Resolver<'_> {
         EntryKey::new(publisher, reference.slug().clone())
     }
 
+    /// Whether references to `publisher` stay as they are.
+    pub(super) fn is_current(self, publisher: &PublisherId) -> bool {
+        self.membership
+            .is_none_or(|membership| membership.is_member_or_own(publisher))
+    }
+
     /// Returns the current identity of `publisher`. For a non-member, this is the member with the
     /// same AGS, if there is exactly one.
     ///

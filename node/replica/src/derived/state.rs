@@ -142,7 +142,7 @@ impl Derived {
             membership: Some(membership),
             publishers: &self.publishers,
         };
-        self.model.redirect(|named| resolver.resolve(named));
+        self.model.redirect(resolver);
 
         // The block of a single release may have begun or ended.
         for view in before.as_deref().into_iter().chain([membership]) {
