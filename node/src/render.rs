@@ -4,6 +4,7 @@
 
 pub(crate) mod entry_row;
 pub(crate) mod layout;
+pub(crate) mod markdown;
 pub(crate) mod members;
 pub mod page;
 pub(crate) mod preview;

@@ -40,6 +40,11 @@ pub fn decode(bytes: &[u8]) -> Result<String, DecodeError> {
     Ok(text.into_owned())
 }
 
+/// Like [`decode`], but one damaged character does not cost the whole text.
+pub fn decode_lossy(bytes: &[u8]) -> String {
+    decode(bytes).unwrap_or_else(|_| String::from_utf8_lossy(bytes).into_owned())
+}
+
 /// Whether `bytes` contains a Latin letter or a punctuation mark in UTF-8. Other valid sequences
 /// arise by chance, such as `ß“` in Windows-1252.
 fn has_utf8_letters(bytes: &[u8]) -> bool {

@@ -23,6 +23,7 @@ pub mod language;
 pub mod lenient;
 mod local_node;
 pub mod manifest;
+pub mod markdown;
 pub mod naming;
 pub mod path;
 pub mod product;

@@ -19,6 +19,13 @@ pub fn pick<'a>(paths: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     ranked.min().map(|(_, path)| path)
 }
 
+/// Returns the path of the README in `manifest`. A link or an empty file has no text of its own.
+pub fn in_manifest(manifest: &Manifest) -> Option<&str> {
+    let files = manifest.files().iter();
+    let texts = files.filter(|file| file.size() > 0 && !matches!(file.mode(), FileMode::Link(_)));
+    pick(texts.map(|file| file.path().as_str()))
+}
+
 /// Returns the README of `manifest`, unless it is empty or exceeds [`BYTES_MAX`].
 pub fn shown(manifest: &Manifest) -> Option<&ManifestFile> {
     let path = pick(manifest.files().iter().map(|file| file.path().as_str()))?;

@@ -17,12 +17,13 @@ use crate::schema::release::NUMBER_MAX;
 use crate::tree::{Tree, TreeMap};
 
 /// The fields that an asset leaves to its release. The two share `files`.
-const FIELDS: [&str; 7] = [
+const FIELDS: [&str; 8] = [
     "licence",
     "version",
     "released",
     "release_notes",
     "commit",
+    "readme",
     "manifest",
     "pages",
 ];

@@ -18,9 +18,10 @@ use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{DraftText, File, Problem, ProblemLevel};
 use kreisnetz_blobs::open_beneath;
 use kreisnetz_entries::draft::{DRAFT_BYTES_MAX, is_excluded};
-use kreisnetz_entries::encoding::decode;
+use kreisnetz_entries::encoding::decode_lossy;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::FileMode;
+use kreisnetz_entries::markdown::is_markdown;
 use kreisnetz_entries::path::{PICTURE_COPIES, SafePath, WHOLE_FOLDER};
 use kreisnetz_entries::vocabulary::AssetType;
 use kreisnetz_entries::{readme, text};
@@ -297,7 +298,7 @@ impl Share {
 
     fn read(&self, name: &str) -> Option<String> {
         let bytes = self.tree.as_ref()?.read(name, DRAFT_BYTES_MAX as u64)?;
-        Some(decode(&bytes).unwrap_or_else(|_| git::decode_leniently(&bytes)))
+        Some(decode_lossy(&bytes))
     }
 
     fn format_of(&self, path: &str) -> Option<FileFormat> {
@@ -367,7 +368,8 @@ impl Share {
 
     fn software_evidence(&self, problems: &mut Vec<Problem>) -> Evidence {
         let mut stated = self.read_publiccode(problems);
-        let readme = self.readme().and_then(|name| self.read(name));
+        let markdown = self.readme().filter(|name| is_markdown(name));
+        let readme = markdown.and_then(|name| self.read(name));
         let (heading, sentence) = evidence::title_and_summary(&readme.unwrap_or_default());
         let (stem, _) = evidence::split_version(self.stem());
         let name = text_of(&stated, "title")

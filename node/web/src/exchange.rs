@@ -3,6 +3,7 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{Moment, Publisher};
+use kreisnetz_entries::markdown::is_markdown;
 
 /// A file of an entry that a user wants to read in the browser.
 #[derive(Clone, Debug)]
@@ -15,11 +16,6 @@ pub struct TextFile {
 
 impl TextFile {
     pub const BYTES_MAX: u64 = 1024 * 1024;
-
-    pub(crate) fn is_markdown(path: &str) -> bool {
-        let path = path.to_ascii_lowercase();
-        path.ends_with(".md") || path.ends_with(".markdown")
-    }
 
     /// Whether a file with this path and size can be viewed as text in the browser.
     pub(crate) fn is_offered(path: &str, bytes: u64) -> bool {
@@ -39,7 +35,7 @@ impl TextFile {
         ];
         let end = path.rsplit(['.', '/']).next().unwrap_or(path);
         let is_plain = PLAIN.iter().any(|plain| end.eq_ignore_ascii_case(plain));
-        (1..=Self::BYTES_MAX).contains(&bytes) && (is_plain || Self::is_markdown(path))
+        (1..=Self::BYTES_MAX).contains(&bytes) && (is_plain || is_markdown(path))
     }
 }
 

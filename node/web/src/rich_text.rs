@@ -5,21 +5,19 @@
 //! Authors also write prose, whose meaning must not change. So marks inside a word stay as they are
 //! (`Schüler*innen`, `3*400`), and so does the number or sign before a line (`15. März`, `+ 20 %`).
 
-mod html;
 pub(crate) mod readme;
 
 use std::ops::Range;
 
 use kreisnetz_api::terminal;
-use pulldown_cmark::{Event, LinkType, Options, Parser, Tag, TagEnd};
+use kreisnetz_entries::markdown::table_options;
+use pulldown_cmark::{Event, LinkType, Parser, Tag, TagEnd};
 
 use crate::links::external_host;
 
 /// Maximum size of the rendered output. Tables and link references can make the output much larger
 /// than the source.
 const OUTPUT_BYTES_MAX: usize = 192 * 1024;
-/// Maximum number of table cells in a file, including empty ones.
-const CELLS_MAX: usize = 60_000;
 /// Maximum nesting depth of elements. Deeper elements are shown as plain text.
 const DEPTH_MAX: usize = 12;
 /// Levels of nesting that a list or a table needs: for itself, a row and a cell.
@@ -131,17 +129,6 @@ struct Open {
     visible: Option<usize>,
 }
 
-fn options(source: &str) -> Options {
-    let columns = source.lines().map(|line| line.matches('|').count()).max();
-    let cells = columns.unwrap_or_default() * source.matches(['\n', '\r']).count();
-    let mut options = Options::empty();
-    let has_table = ["|-", "| -", "|:", "| :"]
-        .iter()
-        .any(|rule| source.contains(rule));
-    options.set(Options::ENABLE_TABLES, has_table && cells <= CELLS_MAX);
-    options
-}
-
 impl Writer {
     /// Returns a writer for a section of a page, which has its `h2` already.
     fn below_heading() -> Self {
@@ -155,7 +142,7 @@ impl Writer {
     fn markdown(&mut self, source: &str, picture: &str) {
         self.keeps_backslashes = has_windows_path(source);
 
-        let mut events = Parser::new_ext(source, options(source)).into_offset_iter();
+        let mut events = Parser::new_ext(source, table_options(source)).into_offset_iter();
         while let Some((event, range)) = events.next() {
             if self.cut_if_full() {
                 break;
@@ -246,7 +233,11 @@ impl Writer {
     fn separate(&mut self, tag: TagEnd) {
         if !matches!(
             tag,
-            TagEnd::Emphasis | TagEnd::Strong | TagEnd::Link | TagEnd::Image
+            TagEnd::Emphasis
+                | TagEnd::Strong
+                | TagEnd::Strikethrough
+                | TagEnd::Link
+                | TagEnd::Image
         ) {
             self.push(Token::Markup("\n"));
         }
@@ -345,6 +336,7 @@ impl Writer {
             Tag::TableCell => ("<td>", "</td>"),
             Tag::Emphasis => ("<em>", "</em>"),
             Tag::Strong => ("<b>", "</b>"),
+            Tag::Strikethrough => ("<del>", "</del>"),
             Tag::Image { .. } => ("", "]"),
             _ => ("", ""),
         }

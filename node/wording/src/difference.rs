@@ -52,7 +52,7 @@ pub fn labelled(
     let is_in_reference =
         || resolve(language, kind, parent).is_some_and(|(_, shape)| is_reference(&shape));
     match (parent, last) {
-        ("manifest" | "pictures", _) | ("", "words") => return None,
+        ("manifest" | "pictures", _) | ("", "words" | "readme") => return None,
         // The path of an added or removed file says enough.
         (_, "role")
             if parent.starts_with("files")

@@ -8,8 +8,10 @@ use crate::manifest::{
     ManifestFile,
 };
 use crate::path::SafePath;
+use crate::readme;
 use crate::schema::{Issue, Level, Path, slug};
 use crate::tree::{Tree, TreeMap};
+use crate::vocabulary::AssetType;
 use crate::vocabulary::MAIN_ROLES;
 
 /// File roles that are displayed as images.
@@ -97,6 +99,11 @@ pub(super) fn add_manifests(
     }
     if !pictures.is_empty() {
         manifests.pictures = add("pictures", &pictures);
+    }
+
+    let is_software = body.text("type") == Some(AssetType::Software.value());
+    if is_software && let Some(path) = manifests.files.as_ref().and_then(readme::in_manifest) {
+        body.insert("readme", Tree::from(path));
     }
     manifests
 }

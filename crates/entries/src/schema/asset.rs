@@ -8,7 +8,7 @@
 
 use super::check::Check;
 use super::envelope::{ABOUT, COSTS, FILES, MANIFEST, PAGES, PERIOD, SEARCHABLE, WORDS};
-use super::release::{COMMIT, LICENCE, NOTES, RELEASED, VERSION_NAME};
+use super::release::{COMMIT, LICENCE, NOTES, README, RELEASED, VERSION_NAME};
 use super::{
     Facet, Field, Issue, Kind, Label, Listing, Path, Schema, Shape, Targets, licence, mirror, slug,
 };
@@ -25,7 +25,7 @@ pub(super) const ASSET: Schema = Schema {
     tasks_max: 30,
     adoptable: true,
     listing: Listing::Start,
-    shown_elsewhere: &["type", "version", "costs", "mirror"],
+    shown_elsewhere: &["type", "version", "costs", "mirror", "readme"],
     facets: &[
         Facet::field("licence"),
         Facet::field("type"),
@@ -44,6 +44,7 @@ pub(super) const ASSET: Schema = Schema {
         VERSION_NAME,
         NOTES,
         COMMIT,
+        README,
         Field::optional("repository", Shape::Url, "Quelltext", "source code"),
         Field::optional(
             "maintained_until",

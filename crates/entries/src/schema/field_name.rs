@@ -47,6 +47,7 @@ field_names! {
     Pictures => "pictures",
     Privacy => "privacy",
     Product => "product",
+    Readme => "readme",
     Recommendation => "recommendation",
     ReleaseNotes => "release_notes",
     Released => "released",

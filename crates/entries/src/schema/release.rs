@@ -33,6 +33,7 @@ pub(super) const RELEASE: Schema = Schema {
         RELEASED,
         NOTES,
         COMMIT,
+        README,
         FILES,
         MANIFEST.with_presence(Presence::Required),
         PAGES,
@@ -68,6 +69,10 @@ pub(super) const COMMIT: Field = Field::optional(
     "git commit",
 )
 .set_on_publish();
+
+/// Lets a reader know of the README before it has the manifest.
+pub(super) const README: Field =
+    Field::optional("readme", Shape::Line { max: 64 }, "README", "README").set_on_publish();
 
 /// The ID in the slug must be that of the manifest.
 fn rules(check: &mut Check<'_>) {

@@ -119,6 +119,11 @@ impl ShowData {
         self.body.get(name.as_str())
     }
 
+    /// Returns the path of the README, if this is software that has one.
+    pub fn readme_path(&self) -> Option<&str> {
+        self.field(FieldName::Readme)?.as_str()
+    }
+
     pub fn stated_files(&self) -> impl Iterator<Item = StatedFile<'_>> {
         let files = self.field(FieldName::Files).and_then(Value::as_array);
         files.into_iter().flatten().filter_map(|file| {

@@ -57,7 +57,7 @@ pub(crate) fn is_repository(folder: &Path) -> bool {
 }
 
 /// Reads UTF-8, and takes other bytes for Latin-1. Git stores a text as it was typed.
-pub(crate) fn decode_leniently(bytes: &[u8]) -> String {
+fn decode_leniently(bytes: &[u8]) -> String {
     let mut text = String::new();
     for chunk in bytes.utf8_chunks() {
         text += chunk.valid();

@@ -1,7 +1,7 @@
 //! Reads suggestions from a name, a remote, a README and a licence text. The author sees each of them.
 
-use kreisnetz_entries::text;
-use pulldown_cmark::{Event, HeadingLevel, Parser, Tag, TagEnd};
+use kreisnetz_entries::{markdown, readme, text};
+use pulldown_cmark::{Event, HeadingLevel, Tag, TagEnd};
 use toml::Table;
 
 use super::fields::is_fit;
@@ -87,50 +87,18 @@ pub(super) fn web_address(remote: &str) -> Option<String> {
 }
 
 /// Returns the paths that the README at `name` shows as pictures, in Markdown or HTML. They need not exist.
-pub(super) fn pictures(name: &str, readme: &str) -> Vec<String> {
-    let mut addresses = Vec::new();
-    for event in Parser::new(readme) {
-        match event {
-            Event::Start(Tag::Image { dest_url, .. }) => addresses.push(dest_url.into_string()),
-            Event::Html(html) | Event::InlineHtml(html) => {
-                let values = html.split("src=").skip(1);
-                let quoted = values.filter_map(|value| value.split(['"', '\'']).nth(1));
-                addresses.extend(quoted.map(str::to_owned));
-            }
-            _ => {}
-        }
-    }
-
+pub(super) fn pictures(name: &str, source: &str) -> Vec<String> {
     let mut paths = Vec::new();
-    for path in addresses
-        .iter()
-        .filter_map(|address| resolve(name, address))
-    {
-        if !paths.contains(&path) {
+    for event in markdown::read(source).events {
+        if let Event::Start(Tag::Image { dest_url, .. }) = event
+            && let Some(address) = dest_url.split(['?', '#']).next()
+            && let Some(path) = readme::resolve(name, &address.replace("%20", " "))
+            && !paths.contains(&path)
+        {
             paths.push(path);
         }
     }
     paths
-}
-
-/// Returns the path to which `address` leads from the file `name`, unless it leaves the folder.
-fn resolve(name: &str, address: &str) -> Option<String> {
-    let address = address.split(['?', '#']).next()?.replace("%20", " ");
-    let mut parts = Vec::new();
-    if !address.starts_with('/') {
-        parts.extend(name.split('/'));
-        parts.pop();
-    }
-    for part in address.split('/') {
-        match part {
-            "" | "." => {}
-            ".." => {
-                parts.pop()?;
-            }
-            _ => parts.push(part),
-        }
-    }
-    Some(parts.join("/"))
 }
 
 /// Returns the licence that `files`, as names and texts, seem to grant.
@@ -171,11 +139,11 @@ fn licence(text: &str) -> Option<String> {
 }
 
 /// Returns the heading that a README opens with, and the first sentence of its introduction.
-pub(super) fn title_and_summary(readme: &str) -> (Option<String>, Option<String>) {
+pub(super) fn title_and_summary(source: &str) -> (Option<String>, Option<String>) {
     let mut title = None;
     let mut block = String::new();
     let mut is_in_image = false;
-    for event in Parser::new(readme) {
+    for event in markdown::read(source).events {
         match event {
             Event::Start(Tag::Heading { level, .. })
                 if level > HeadingLevel::H1 || title.is_some() =>

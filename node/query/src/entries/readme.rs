@@ -58,11 +58,8 @@ impl QueryView {
 }
 
 fn decode(file: &ManifestFile, bytes: &[u8]) -> Readme {
-    // One damaged character must not hide the whole text.
-    let text =
-        encoding::decode(bytes).unwrap_or_else(|_| String::from_utf8_lossy(bytes).into_owned());
     Readme {
         path: file.path().as_str().into(),
-        text: text.into(),
+        text: encoding::decode_lossy(bytes).into(),
     }
 }

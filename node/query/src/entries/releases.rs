@@ -13,11 +13,12 @@ use crate::QueryView;
 use crate::solutions::item::{best_text, title};
 
 /// Fields whose change is no revision: they only describe an entry, or have a message of their own.
-const WORDING: [FieldName; 15] = [
+const WORDING: [FieldName; 16] = [
     FieldName::Words,
     FieldName::Pages,
     FieldName::Searchable,
     FieldName::Commit,
+    FieldName::Readme,
     FieldName::Files,
     FieldName::Pictures,
     FieldName::Successor,

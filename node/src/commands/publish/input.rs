@@ -12,7 +12,7 @@ use kreisnetz_authoring::publiccode::Publiccode;
 use kreisnetz_authoring::share::Share;
 use kreisnetz_authoring::{draft_text, files};
 use kreisnetz_entries::draft::{DRAFT_BYTES_MAX, is_excluded};
-use kreisnetz_entries::encoding::decode;
+use kreisnetz_entries::encoding::decode_lossy;
 use kreisnetz_home::entropy::token;
 use kreisnetz_home::proposals::{FOLDER, INCOMING_FOLDER};
 use kreisnetz_home::{Home, SECRET_MODE, Scratch, io_failure, read_file, read_prefix, replace};
@@ -276,7 +276,7 @@ fn peek(session: &Session<'_>, path: &Path) -> Option<String> {
     let bytes = session
         .as_user(path, || read_prefix(path, DRAFT_BYTES_MAX as u64))
         .ok()?;
-    Some(decode(&bytes).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned()))
+    Some(decode_lossy(&bytes))
 }
 
 /// Returns whether the user's file `path` is known not to exist.
@@ -304,7 +304,7 @@ pub(crate) fn parent(path: &Path) -> &Path {
 /// Reads a draft. Validation reports invalid UTF-8 and an oversized file.
 pub(crate) fn read_draft(session: &mut Session<'_>, path: &Path) -> Result<DraftText, Failure> {
     let bytes = session.read(path, DRAFT_BYTES_MAX as u64)?;
-    let text = decode(&bytes).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned());
+    let text = decode_lossy(&bytes);
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     let stem = name.strip_suffix(".toml").unwrap_or(&name);
     let slug = match stem.rsplit_once(EDITED_MARK) {

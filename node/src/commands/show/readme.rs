@@ -4,15 +4,16 @@ use std::io::Read;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{msg, shell_quote};
-use kreisnetz_api::{ApiResponse, FetchRequest, FileRequest, Readme, ShowData, terminal};
-use kreisnetz_entries::vocabulary::AssetType;
+use kreisnetz_api::{ApiResponse, FetchRequest, FileRequest, Readme, ShowData};
+use kreisnetz_entries::encoding::decode_lossy;
 use kreisnetz_home::blocking::spawn_blocking;
+use unicode_width::UnicodeWidthStr;
 
 use super::file::spool;
 use crate::asset_files::{self, fetch};
-use crate::fit;
 use crate::handover::connect_synced;
 use crate::render::layout::command;
+use crate::render::markdown;
 use crate::render::screen::Screen;
 use crate::session::Session;
 
@@ -30,10 +31,11 @@ pub(super) fn excerpt(data: &ShowData, screen: &Screen) -> String {
         msg!("view-readme", ref = shell_quote(&data.pinned_reference())),
     );
     let Some(readme) = &data.readme else {
-        return if may_exist(data) { hint } else { String::new() };
+        let can_be_fetched = data.readme_path().is_some() && !data.entry.recalled;
+        return if can_be_fetched { hint } else { String::new() };
     };
 
-    let (mut text, is_cut) = quote(readme.text.as_untrusted(), screen.columns());
+    let (mut text, is_cut) = quote(readme, screen.columns());
     if is_cut {
         text += &hint;
     }
@@ -41,66 +43,28 @@ pub(super) fn excerpt(data: &ShowData, screen: &Screen) -> String {
 }
 
 /// Returns the first lines of `readme` at a width of `columns`, and whether there are more. They are
-/// marked as a quotation, so that they cannot pass for the facts below them.
-fn quote(readme: &str, columns: usize) -> (String, bool) {
-    let text = terminal::block(&readable_lines(readme).join("\n"));
-    let text = fit::lines(
-        text.trim_end(),
-        columns.min(EXCERPT_COLUMNS_MAX).saturating_sub(QUOTE.len()),
-    );
-    let mut lines = text.lines();
+/// marked as a quotation, so that they cannot pass for the facts above them.
+fn quote(readme: &Readme, columns: usize) -> (String, bool) {
+    let width = columns.min(EXCERPT_COLUMNS_MAX).saturating_sub(QUOTE.len());
+    let all = lines(readme, width);
+    // The terminal would continue a longer line without the mark.
+    let fitting = all.iter().take_while(|line| line.width() <= width);
+
     let mut quoted = String::new();
-    for line in lines.by_ref().take(EXCERPT_LINES) {
+    for line in fitting.take(EXCERPT_LINES) {
         quoted += format!("{QUOTE}{line}").trim_end();
         quoted.push('\n');
     }
-    (quoted, lines.next().is_some())
+    let is_cut = quoted.lines().count() < all.len();
+    (quoted, is_cut)
 }
 
-fn may_exist(data: &ShowData) -> bool {
-    let entry = &data.entry;
-    let is_software = entry.subtype.as_deref() == Some(AssetType::Software.value());
-    // Without the list of files, only fetching it can tell.
-    let may_be_listed = data.files.is_empty() || asset_files::readme(&data.files).is_some();
-    is_software && entry.files.is_some() && !entry.recalled && may_be_listed
-}
-
-/// Leaves out badges, logos and HTML tags, which fill the first screen of many READMEs.
-fn readable_lines(text: &str) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    let mut is_in_tag = false;
-    for line in text.lines().map(str::trim) {
-        let words = if line.starts_with("![") || line.starts_with("[![") {
-            String::new()
-        } else if is_in_tag || (line.starts_with('<') && !line.starts_with("<http")) {
-            without_tags(line, &mut is_in_tag)
-        } else {
-            line.to_owned()
-        };
-        // A stray `<` must not hide the rest of the text.
-        if line.is_empty() {
-            is_in_tag = false;
-        }
-
-        let follows_text = lines.last().is_some_and(|last| !last.is_empty());
-        if !words.is_empty() || (line.is_empty() && follows_text) {
-            lines.push(words);
-        }
-    }
-    lines
-}
-
-fn without_tags(line: &str, is_in_tag: &mut bool) -> String {
-    let mut words = String::new();
-    for character in line.chars() {
-        match character {
-            '<' => *is_in_tag = true,
-            '>' if *is_in_tag => *is_in_tag = false,
-            _ if *is_in_tag => {}
-            _ => words.push(character),
-        }
-    }
-    words.trim().to_owned()
+fn lines(readme: &Readme, columns: usize) -> Vec<String> {
+    markdown::lines(
+        readme.path.as_untrusted(),
+        readme.text.as_untrusted(),
+        columns,
+    )
 }
 
 /// Prints the whole README, and fetches it first if `response` lacks it.
@@ -112,12 +76,12 @@ pub(super) async fn print(
         Some(held) => held,
         None => load(session, &response.data.pinned_reference()).await?,
     };
-    let text = terminal::block(readme.text.as_untrusted());
+    let text = lines(&readme, session.screen.columns()).join("\n");
     response.data.readme = Some(readme);
 
     // Commands in a README are not ours, so `--home` must not be added to them.
     session.print(&response, |_, _| String::new())?;
-    session.print_for_others(&fit::lines(&text, session.screen.columns()))?;
+    session.print_for_others(&text)?;
     Ok(0)
 }
 
@@ -161,7 +125,7 @@ async fn load(session: &mut Session<'_>, reference: &str) -> Result<Readme, Fail
             .map_err(Failure::internal)?;
         Ok(Readme {
             path: file.path,
-            text: String::from_utf8_lossy(&bytes).into_owned().into(),
+            text: decode_lossy(&bytes).into(),
         })
     };
     spawn_blocking(read).await.map_err(Failure::internal)?
@@ -171,17 +135,15 @@ async fn load(session: &mut Session<'_>, reference: &str) -> Result<Readme, Fail
 mod tests {
     #[test]
     fn excerpt_counts_wrapped_lines() {
-        let (text, is_cut) = super::quote(&"Wort ".repeat(1_000), 80);
+        let readme = super::Readme {
+            path: "README.md".into(),
+            text: "Wort ".repeat(1_000).into(),
+        };
+        let (text, is_cut) = super::quote(&readme, 80);
         assert_eq!((text.lines().count(), is_cut), (15, true));
         assert!(
             text.lines()
                 .all(|line| line.starts_with("> ") && line.len() <= 80)
         );
-    }
-
-    #[test]
-    fn excerpt_skips_badges_and_tags() {
-        let text = "<p>\n<img\n src=\"a.png\">\n</p>\n\n<h1>Kasse</h1>\n\n[![CI](a)](b)\n\n1 < 2";
-        assert_eq!(super::readable_lines(text), ["Kasse", "", "1 < 2"]);
     }
 }

@@ -5,6 +5,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::msg;
+use kreisnetz_entries::markdown::is_markdown;
 use kreisnetz_wording::text::line;
 
 use crate::exchange::{Response, TextFile};
@@ -42,7 +43,7 @@ pub(crate) fn page(ui: &Ui<'_>, file: &TextFile) -> Result<Response, Failure> {
     let shown = &text[..text.floor_char_boundary(SHOWN_BYTES_MAX)];
 
     let _guard = lock_rendering();
-    let content = if TextFile::is_markdown(&file.path) {
+    let content = if is_markdown(&file.path) {
         rich_text::document(shown, &ui.say(msg!("web-read-picture")))
     } else {
         rich_text::preformatted(shown)

@@ -3,19 +3,20 @@
 //! Of HTML, only text and links remain. Foreign pictures are left out, because most are badges.
 
 use std::collections::BTreeMap;
+use std::vec::IntoIter;
 
 use kreisnetz_api::terminal;
+use kreisnetz_entries::markdown;
 use percent_encoding::percent_decode_str;
-use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
+use pulldown_cmark::{Event, Tag, TagEnd};
 
-use super::html::{self, Piece};
 use super::{Rendered, Span, Token, Writer};
 use crate::links::external_host;
 
 /// `locate` returns the URL for a relative address, if the entry has such a file. `picture` is the
 /// word that stands for an image.
 pub(crate) fn render(
-    markdown: &str,
+    source: &str,
     picture: &str,
     locate: &dyn Fn(&str) -> Option<String>,
 ) -> Rendered {
@@ -30,8 +31,7 @@ pub(crate) fn render(
         headings: BTreeMap::new(),
     };
 
-    let options = super::options(markdown) | Options::ENABLE_YAML_STYLE_METADATA_BLOCKS;
-    let mut events = Parser::new_ext(markdown, options);
+    let mut events = markdown::read(source).events.into_iter();
     while let Some(event) = events.next() {
         if renderer.writer.cut_if_full() {
             break;
@@ -67,16 +67,9 @@ struct OpenLink {
 }
 
 impl Renderer<'_> {
-    fn event(&mut self, event: Event<'_>, rest: &mut Parser<'_>) {
+    fn event(&mut self, event: Event<'_>, rest: &mut IntoIter<Event<'_>>) {
         match event {
-            Event::Start(Tag::MetadataBlock(_)) => drop(content(rest)),
-            Event::Start(Tag::Image { dest_url, .. }) => self.image(&dest_url, &content(rest)),
-            Event::Start(Tag::HtmlBlock) => {
-                self.start(&Tag::Paragraph);
-                self.html(&content(rest));
-                self.end(TagEnd::Paragraph);
-            }
-            Event::InlineHtml(tag) => self.html(&tag),
+            Event::Start(Tag::Image { dest_url, .. }) => self.image(&dest_url, &description(rest)),
             Event::Start(Tag::Link { dest_url, .. }) => self.start_link(dest_url.to_string()),
             Event::End(TagEnd::Link) => self.end_link(),
             Event::Start(tag) => self.start(&tag),
@@ -117,7 +110,10 @@ impl Renderer<'_> {
             return;
         };
         // HTML can leave a link open.
-        if !matches!(tag, TagEnd::Emphasis | TagEnd::Strong) {
+        if !matches!(
+            tag,
+            TagEnd::Emphasis | TagEnd::Strong | TagEnd::Strikethrough
+        ) {
             self.end_link();
         }
 
@@ -147,17 +143,6 @@ impl Renderer<'_> {
         name.retain(|c| c.is_alphanumeric() || "-_".contains(c));
         self.headings.entry(name).or_insert(start);
         self.writer.push(Token::Anchor(start));
-    }
-
-    fn html(&mut self, source: &str) {
-        for piece in html::pieces(source) {
-            match piece {
-                Piece::Text(text) => self.text(&text),
-                Piece::LinkStart(address) => self.start_link(address),
-                Piece::LinkEnd => self.end_link(),
-                Piece::LineBreak => self.line_break(),
-            }
-        }
     }
 
     fn line_break(&mut self) {
@@ -218,7 +203,7 @@ impl Renderer<'_> {
         }
 
         // A label must not hide that its link leaves these pages.
-        if address.contains(':') && label != address {
+        if address.contains(':') && label != address.trim_start_matches("mailto:") {
             self.writer
                 .text(&format!(" ({})", host.unwrap_or(&address)));
         }
@@ -247,20 +232,20 @@ impl Renderer<'_> {
     }
 }
 
-/// Consumes the element that has just begun, and returns its text.
-fn content(events: &mut Parser<'_>) -> String {
-    let mut content = String::new();
+/// Consumes the picture that has just begun, and returns its description.
+fn description(events: &mut IntoIter<Event<'_>>) -> String {
+    let mut description = String::new();
     let mut depth = 0_usize;
     for event in events {
         match event {
-            Event::Start(_) => depth += 1,
-            Event::End(_) if depth == 0 => break,
-            Event::End(_) => depth -= 1,
-            Event::Text(text) | Event::Code(text) | Event::Html(text) => content.push_str(&text),
+            Event::Start(Tag::Image { .. }) => depth += 1,
+            Event::End(TagEnd::Image) if depth == 0 => break,
+            Event::End(TagEnd::Image) => depth -= 1,
+            Event::Text(text) | Event::Code(text) => description.push_str(&text),
             _ => {}
         }
     }
-    content
+    description
 }
 
 #[cfg(test)]
@@ -293,6 +278,11 @@ mod tests {
     fn html_keeps_only_text_and_links() {
         let html = "<div><!-- a > b --><SCRIPT>evil()</SCRIPT>Gr&uuml;n & <a href='docs/a'>gut";
         assert_eq!(shown(html), "<p>Grün & {gut|/docs/a}</p>");
+    }
+
+    #[test]
+    fn struck_text_stays_struck() {
+        assert_eq!(shown("~~a~~ b"), "<p><del>a</del> b</p>");
     }
 
     #[test]

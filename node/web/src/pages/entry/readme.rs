@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{File, ShowData};
+use kreisnetz_entries::markdown::is_markdown;
 use kreisnetz_entries::readme::resolve;
 use kreisnetz_wording::text::line;
 use percent_encoding::percent_decode_str;
 
-use crate::exchange::TextFile;
 use crate::pages::document::{SHOWN_BYTES_MAX, lock_rendering};
 use crate::pages::files::{download_href, list_href, read_href};
 use crate::rich_text::{self, Rendered};
@@ -38,7 +38,7 @@ impl Readme {
         };
 
         let _guard = lock_rendering();
-        let mut content = if TextFile::is_markdown(path) {
+        let mut content = if is_markdown(path) {
             rich_text::readme::render(shown, &ui.say(msg!("web-read-picture")), &locate)
         } else {
             rich_text::preformatted(shown)

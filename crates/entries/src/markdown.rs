@@ -1,0 +1,270 @@
+//! Reads a Markdown file as a forge shows it. The page, the terminal and the search words of a README
+//! all start from this reading.
+
+mod html;
+
+use linkify::{LinkFinder, LinkKind};
+use pulldown_cmark::{
+    BlockQuoteKind, Event, LinkType, Options, Parser, Tag, TagEnd, TextMergeStream,
+};
+
+use self::html::Piece;
+
+/// Maximum number of table cells in a file, including empty ones.
+const CELLS_MAX: usize = 60_000;
+
+/// What a reader sees of a file.
+#[derive(Debug, Default)]
+pub struct Document<'a> {
+    /// Of HTML, only text, headings, links and pictures remain, as the events of their Markdown. Every
+    /// element is closed, except that HTML can leave a link open or close it twice.
+    pub events: Vec<Event<'a>>,
+    pub has_comments: bool,
+    /// Whether HTML hides or strikes some text. That text has no events.
+    pub has_hidden_text: bool,
+}
+
+/// Whether the file at `path` is Markdown, by its name.
+pub fn is_markdown(path: &str) -> bool {
+    let path = path.to_ascii_lowercase();
+    path.ends_with(".md") || path.ends_with(".markdown")
+}
+
+/// Enables tables, unless `source` would make far more cells than it has bytes.
+pub fn table_options(source: &str) -> Options {
+    let columns = source.lines().map(|line| line.matches('|').count()).max();
+    let cells = columns.unwrap_or_default() * source.matches(['\n', '\r']).count();
+    let has_table = ["|-", "| -", "|:", "| :"]
+        .iter()
+        .any(|rule| source.contains(rule));
+
+    let mut options = Options::empty();
+    options.set(Options::ENABLE_TABLES, has_table && cells <= CELLS_MAX);
+    options
+}
+
+/// Reads GitHub Flavored Markdown 0.29, with GitHub's alerts.
+pub fn read(source: &str) -> Document<'_> {
+    let source = without_front_matter(source);
+    let options = table_options(source)
+        | Options::ENABLE_STRIKETHROUGH
+        | Options::ENABLE_TASKLISTS
+        | Options::ENABLE_HEADING_ATTRIBUTES
+        | Options::ENABLE_GFM;
+
+    let mut reader = Reader::default();
+    for event in TextMergeStream::new(Parser::new_ext(source, options)) {
+        reader.event(event);
+    }
+    reader.document
+}
+
+/// Skips the settings for a site generator. Further down, a text between two rules is a section.
+fn without_front_matter(source: &str) -> &str {
+    let mut lines = source.split_inclusive('\n');
+    let Some(opening) = lines.next().filter(|line| line.trim_end() == "---") else {
+        return source;
+    };
+    let first_word = source[opening.len()..].split_whitespace().next();
+    if !first_word.is_some_and(|word| word.ends_with(':')) {
+        return source;
+    }
+
+    let mut length = opening.len();
+    for line in lines {
+        length += line.len();
+        if line.trim_end() == "---" {
+            return &source[length..];
+        }
+    }
+    source
+}
+
+#[derive(Default)]
+struct Reader<'a> {
+    document: Document<'a>,
+    /// The lines of the current block of HTML. A tag can span several.
+    block: String,
+    /// The names of the open elements that hide their text.
+    hiding: Vec<String>,
+    /// The number of open links, pictures and blocks of code. An address in them is not made a link.
+    verbatim: usize,
+}
+
+impl<'a> Reader<'a> {
+    fn event(&mut self, event: Event<'a>) {
+        match event {
+            Event::Start(Tag::HtmlBlock) => self.block.clear(),
+            Event::Html(line) => self.block += &line,
+            Event::End(TagEnd::HtmlBlock) => self.html_block(),
+            Event::InlineHtml(tag) => {
+                for piece in html::pieces(&tag) {
+                    self.piece(piece);
+                }
+            }
+            Event::Text(text) => self.text(&text),
+            Event::TaskListMarker(is_done) => self.text(if is_done { "[x] " } else { "[ ] " }),
+            Event::Start(Tag::BlockQuote(Some(kind))) => self.alert(kind),
+            Event::Start(Tag::Link {
+                link_type: LinkType::Email,
+                dest_url,
+                ..
+            }) => self.push(Event::Start(link(format!("mailto:{dest_url}")))),
+            other => self.push(other),
+        }
+    }
+
+    fn push(&mut self, event: Event<'a>) {
+        match &event {
+            Event::Start(Tag::Link { .. } | Tag::Image { .. } | Tag::CodeBlock(_)) => {
+                self.verbatim += 1
+            }
+            Event::End(TagEnd::Link | TagEnd::Image | TagEnd::CodeBlock) => {
+                self.verbatim = self.verbatim.saturating_sub(1);
+            }
+            // A link that HTML has left open ends with its paragraph.
+            Event::End(TagEnd::Paragraph) => self.verbatim = 0,
+            Event::Text(_) | Event::Code(_) if !self.hiding.is_empty() => return,
+            _ => {}
+        }
+        self.document.events.push(event);
+    }
+
+    /// Adds `text`, with a link for each web address in it.
+    fn text(&mut self, text: &str) {
+        let mut finder = LinkFinder::new();
+        for span in finder.kinds(&[LinkKind::Url]).spans(text) {
+            let words = span.as_str().to_owned();
+            if span.kind().is_some() && self.verbatim == 0 && words.starts_with("http") {
+                self.element(link(words.clone()), words);
+            } else {
+                self.push(Event::Text(words.into()));
+            }
+        }
+    }
+
+    fn element(&mut self, tag: Tag<'a>, text: String) {
+        let end = tag.to_end();
+        self.push(Event::Start(tag));
+        self.push(Event::Text(text.into()));
+        self.push(Event::End(end));
+    }
+
+    /// Begins a quotation with the word that GitHub puts above an alert.
+    fn alert(&mut self, kind: BlockQuoteKind) {
+        let title = match kind {
+            BlockQuoteKind::Note => "Note",
+            BlockQuoteKind::Tip => "Tip",
+            BlockQuoteKind::Important => "Important",
+            BlockQuoteKind::Warning => "Warning",
+            BlockQuoteKind::Caution => "Caution",
+        };
+        self.push(Event::Start(Tag::BlockQuote(Some(kind))));
+        self.push(Event::Start(Tag::Paragraph));
+        self.element(Tag::Strong, title.to_owned());
+        self.push(Event::End(TagEnd::Paragraph));
+    }
+
+    /// Turns the collected block into paragraphs and headings. Some of the paragraphs are empty.
+    fn html_block(&mut self) {
+        let mut end = TagEnd::Paragraph;
+        self.push(Event::Start(Tag::Paragraph));
+        for piece in html::pieces(&self.block) {
+            let Piece::Block(tag) = piece else {
+                self.piece(piece);
+                continue;
+            };
+            self.push(Event::End(end));
+            end = tag.to_end();
+            self.push(Event::Start(tag));
+        }
+        self.push(Event::End(end));
+    }
+
+    fn piece(&mut self, piece: Piece) {
+        match piece {
+            Piece::Text(text) => self.text(&text),
+            Piece::LinkStart(address) => self.push(Event::Start(link(address))),
+            Piece::LinkEnd => self.push(Event::End(TagEnd::Link)),
+            Piece::Picture {
+                address,
+                description,
+            } => self.element(picture(address), description),
+            // Inside a paragraph, no other block can begin.
+            Piece::LineBreak | Piece::Block(_) => self.push(Event::HardBreak),
+            Piece::Comment => self.document.has_comments = true,
+            Piece::Start { name, hides } => {
+                if hides || self.hiding.last() == Some(&name) {
+                    self.document.has_hidden_text = true;
+                    self.hiding.push(name);
+                }
+            }
+            Piece::End { name } => drop(self.hiding.pop_if(|open| *open == name)),
+        }
+    }
+}
+
+fn link(address: String) -> Tag<'static> {
+    Tag::Link {
+        link_type: LinkType::Inline,
+        dest_url: address.into(),
+        title: "".into(),
+        id: "".into(),
+    }
+}
+
+fn picture(address: String) -> Tag<'static> {
+    Tag::Image {
+        link_type: LinkType::Inline,
+        dest_url: address.into(),
+        title: "".into(),
+        id: "".into(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns the text of `source`, with links as `{address|label}` and headings after a `#`.
+    fn seen(source: &str) -> String {
+        let parts = read(source).events.into_iter().map(|event| match event {
+            Event::Text(text) | Event::Code(text) => text.trim_matches('\n').to_owned(),
+            Event::Start(Tag::Link { dest_url, .. }) => format!("{{{dest_url}|"),
+            Event::End(TagEnd::Link) => "}".to_owned(),
+            Event::Start(Tag::Heading { .. }) => "#".to_owned(),
+            _ => String::new(),
+        });
+        parts.collect()
+    }
+
+    #[test]
+    fn only_the_start_can_be_front_matter() {
+        assert_eq!(
+            seen("---\ntitle: x\n---\na\n\n---\n## b\n\nc\n\n---\n"),
+            "a#bc"
+        );
+        assert_eq!(seen("---\n# a\n\n---\n"), "#a");
+    }
+
+    #[test]
+    fn addresses_become_links_outside_code() {
+        let source = "Siehe https://a.example/x_y_z.\n\n    https://b.example";
+        assert_eq!(
+            seen(source),
+            "Siehe {https://a.example/x_y_z|https://a.example/x_y_z}.https://b.example"
+        );
+    }
+
+    #[test]
+    fn alert_has_its_title() {
+        assert_eq!(seen("> [!WARNING]\n> Nur intern."), "WarningNur intern.");
+    }
+
+    #[test]
+    fn html_gives_headings_and_hides_only_its_own_text() {
+        let source =
+            "<h1 title=\"a hidden gem\">a</h1><img hidden src=x><p hidden>b</p>\n\nc <del>d</del>";
+        assert_eq!(seen(source), "#ac ");
+    }
+}
