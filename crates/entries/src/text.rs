@@ -129,20 +129,49 @@ pub fn check(text: &str, format: TextFormat) -> Result<(), TextError> {
     }
 }
 
+/// Makes foreign Markdown fit for a text of at most `n` grapheme clusters. What would be refused as
+/// HTML or as an image is replaced by a character reference, which [`unescape_markup`] reverts.
+pub fn escape_markup(text: &str, n: usize) -> String {
+    let mut escaped = String::new();
+    let mut rest = text;
+    while let Some((before, after)) = rest.split_once('<') {
+        escaped += before;
+        escaped += if opens_tag(after) { "&lt;" } else { "<" };
+        rest = after;
+    }
+    escaped += rest;
+
+    let shortened = shorten(&escaped.replace("![", "!&#91;"), n);
+    // The cut may have gone through an autolink.
+    match check_markdown(&shortened) {
+        Ok(()) => shortened,
+        Err(_) => escape_markup(&shortened, n),
+    }
+}
+
+/// Reverts [`escape_markup`], for a place that shows all text as it is.
+pub fn unescape_markup(text: &str) -> String {
+    text.replace("&lt;", "<").replace("!&#91;", "![")
+}
+
 fn check_markdown(text: &str) -> Result<(), TextError> {
     if text.contains("![") {
         return Err(TextError::Image);
     }
-    let opens_tag = |(at, _)| {
-        let after = &text[at + 1..];
-        after.starts_with(|c: char| c.is_ascii_alphabetic() || matches!(c, '/' | '!' | '?'))
-            && !is_autolink(after)
-    };
-    if text.match_indices('<').any(opens_tag) {
+    if text
+        .match_indices('<')
+        .any(|(at, _)| opens_tag(&text[at + 1..]))
+    {
         Err(TextError::Html)
     } else {
         Ok(())
     }
+}
+
+/// Returns whether the text after a `<` looks like HTML.
+fn opens_tag(after: &str) -> bool {
+    after.starts_with(|c: char| c.is_ascii_alphabetic() || matches!(c, '/' | '!' | '?'))
+        && !is_autolink(after)
 }
 
 /// Returns whether the text after a `<` is an autolink (CommonMark 0.31, section 6.5).
@@ -384,5 +413,18 @@ mod tests {
             shorten("Portal für Ehrenamt im Landkreis", 26),
             "Portal für Ehrenamt im…"
         );
+    }
+
+    #[test]
+    fn escaped_markup_is_accepted_and_can_be_reverted() {
+        let text = "`List<Akte>` < vec![1] <br> <https://a.example/>";
+        assert_eq!(unescape_markup(&escape_markup(text, 100)), text);
+        for n in 1..100 {
+            let escaped = escape_markup(text, n);
+            assert!(
+                fits(&escaped, n) && check_markdown(&escaped).is_ok(),
+                "{escaped}"
+            );
+        }
     }
 }

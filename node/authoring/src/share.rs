@@ -589,7 +589,7 @@ impl Share {
 
         for (source, notes) in sources {
             let notes = text::clean_paragraphs(&notes.unwrap_or_default());
-            let notes = text::shorten(&notes, NOTES_CHARS_MAX);
+            let notes = text::escape_markup(&notes, NOTES_CHARS_MAX);
             if is_fit("release_notes", &notes) {
                 return Some(notes);
             }

@@ -4,7 +4,9 @@
 use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{Difference, terminal};
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::schema::{self, Shape};
+use kreisnetz_entries::text::unescape_markup;
 use serde_json::Value;
 use similar::{Algorithm, DiffTag, capture_diff_slices, group_diff_ops};
 
@@ -69,6 +71,9 @@ pub fn labelled(
         // The phrase adds the unit.
         Some(field) if matches!(shape, Shape::Uint { .. }) => {
             fields::phrase(language, path, field, value)
+        }
+        _ if path.starts_with(FieldName::ReleaseNotes.as_str()) => {
+            unescape_markup(&fields::value(language, "", &shape, value))
         }
         _ => fields::value(language, "", &shape, value),
     };

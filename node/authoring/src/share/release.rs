@@ -52,13 +52,26 @@ struct Heading {
 }
 
 impl Heading {
+    fn words(&self) -> impl Iterator<Item = &str> {
+        let words = self
+            .text
+            .split(|c: char| !c.is_alphanumeric() && !".-+".contains(c));
+        words.filter(|word| !word.is_empty())
+    }
+
+    /// Whether the heading ends the section of a release whose heading has the level `own`.
+    fn ends_section(&self, own: HeadingLevel) -> bool {
+        if self.level <= own {
+            return self.words().any(|word| bare_version(word).is_some());
+        }
+        // Generators give a patch release a smaller heading than the release after it.
+        let first = self.words().next().and_then(bare_version);
+        first.is_some_and(|version| version.trim_end_matches('.').contains('.'))
+    }
+
     /// Returns the version that the heading announces. A date may stand on either side of it.
     fn version(&self) -> Option<&str> {
-        let words: Vec<&str> = self
-            .text
-            .split(|c: char| !c.is_alphanumeric() && !".-+".contains(c))
-            .collect();
-        let is_preliminary = words.iter().any(|word| {
+        let is_preliminary = self.words().any(|word| {
             let stem = word
                 .trim_end_matches(|c: char| !c.is_alphabetic())
                 .to_lowercase();
@@ -67,7 +80,7 @@ impl Heading {
         if is_preliminary {
             return None;
         }
-        let versions = words.into_iter().filter_map(bare_version);
+        let versions = self.words().filter_map(bare_version);
         versions.min_by_key(|version| !version.contains('.'))
     }
 }
@@ -95,11 +108,7 @@ pub(super) fn notes(changelog: &str, version: &str) -> Option<String> {
     let version = bare_version(version)?;
     let mut headings = headings(changelog).into_iter();
     let own = headings.find(|heading| heading.version() == Some(version))?;
-    // Generators give a patch release a smaller heading, which can be as small as those inside it.
-    let next = headings.find(|heading| {
-        heading.level <= own.level.min(HeadingLevel::H2)
-            || heading.version().is_some_and(|other| other.contains('.'))
-    });
+    let next = headings.find(|heading| heading.ends_section(own.level));
     let end = next.map_or(changelog.len(), |next| next.range.start);
 
     // The link targets of all versions follow the oldest section.
@@ -139,5 +148,12 @@ mod tests {
         assert_eq!(notes(changelog, "1.2").unwrap(), "### Neu\nc");
         assert_eq!(notes(changelog, "1.0").unwrap(), "e");
         assert_eq!(notes(changelog, "1"), None);
+    }
+
+    #[test]
+    fn only_another_release_ends_the_notes() {
+        let own = "a\n## Breaking\n### Needs PHP 8.1\nb";
+        let changelog = format!("## [4.2.0]\n{own}\n## 4.2.0 beta 1\nc");
+        assert_eq!(notes(&changelog, "4.2.0").unwrap(), own);
     }
 }

@@ -3,8 +3,9 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::SuggestedCommand;
 use kreisnetz_api::{InboxEvent, InboxItem, ReleaseInfo, ReleaseState, UntrustedText, moment_of};
-use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::entry::{Entry, LangMap};
 use kreisnetz_entries::schema::FieldName;
+use kreisnetz_entries::text::unescape_markup;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_replica::LiveEntry;
 use kreisnetz_replica::derived::{Adoption, LocalRelease, Objection, in_use};
@@ -89,7 +90,8 @@ impl QueryView {
             let live = self.stored_entry(&key.of_release(release.id()))?.live();
             list.push(ReleaseInfo {
                 label: label(release),
-                notes: live.and_then(|live| best_text(live.entry.release()?.release_notes(), lang)),
+                notes: live
+                    .and_then(|live| best_notes(live.entry.release()?.release_notes(), lang)),
                 state,
                 is_adopted: adopted == Some(release.manifest),
             });
@@ -181,7 +183,7 @@ impl QueryView {
                     is_earlier: held
                         .zip(live.release.as_ref())
                         .is_some_and(|(held, offered)| held.follows(offered)),
-                    release_notes: best_text(
+                    release_notes: best_notes(
                         entry.asset().and_then(|asset| asset.release_notes()),
                         lang,
                     ),
@@ -213,6 +215,11 @@ impl QueryView {
         }
         Ok(None)
     }
+}
+
+/// Returns release notes as their changelog has them.
+fn best_notes(notes: Option<LangMap<'_>>, lang: &str) -> Option<UntrustedText> {
+    best_text(notes, lang).map(|notes| unescape_markup(notes.as_untrusted()).into())
 }
 
 /// Returns all fields of `entry` except the descriptive ones listed in [`WORDING`].
