@@ -53,6 +53,6 @@ pub use vouch::Vouch;
 /// Maximum size of an encoded entry in bytes. Larger content belongs in the files of an asset.
 pub const ENTRY_BYTES_MAX: usize = 32 * 1024;
 /// Maximum size of the words from an entry's documents.
-pub const WORDS_BYTES_MAX: usize = 8000;
+pub const WORDS_BYTES_MAX: usize = 16_000;
 /// Maximum number of pages that an entry can state.
 pub const PAGES_MAX: u64 = 100_000;

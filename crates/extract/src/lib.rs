@@ -31,7 +31,7 @@ const RTF: &[u8] = b"{\\rtf";
 pub struct Reading {
     /// The number of pages or slides, if the file states it.
     pub pages: Option<u64>,
-    /// The distinct words between spaces, the most frequent first.
+    /// The distinct words between spaces, the nouns first.
     pub words: String,
     /// The first heading, or the largest type on the first page of a PDF. It is only a guess.
     pub title: Option<String>,

@@ -145,7 +145,8 @@ fn is_word(word: &str) -> bool {
         && check(word, TextFormat::Line).is_ok()
 }
 
-/// Returns one form of each word that a search could find, the most frequent first.
+/// Returns one form of each word that a search could find: the nouns, and then the others, each
+/// with the most frequent first.
 fn words(text: &str) -> String {
     // A change of font or of line may divide an address.
     let mut text = text.to_owned();
@@ -177,10 +178,10 @@ fn words(text: &str) -> String {
         }
     }
 
-    // Among rare words, a long noun says the most. The order reveals no sentence.
+    // People search for nouns, and among rare ones a long one says the most. The order reveals no sentence.
     let mut ranked: Vec<_> = by_stem.into_values().collect();
     ranked.sort_by_key(|(word, count)| {
-        Reverse((*count, word.starts_with(char::is_uppercase), word.len()))
+        Reverse((word.starts_with(char::is_uppercase), *count, word.len()))
     });
     list(ranked.into_iter().map(|(word, _)| word))
 }

@@ -32,12 +32,6 @@ const VAGUE: f32 = 0.35;
 /// Minimum number of letters of a stem that also matches as the start of longer words.
 const PREFIX_LETTERS_MIN: usize = 5;
 
-/// Minimum number of letters of a word that is corrected although an entry has it. Shorter words are
-/// too often one letter from another, like *Abholung* and *Abholzung*.
-const PUBLISHED_TYPO_LETTERS_MIN: usize = 10;
-/// If more entries than this have a word, it is taken to be spelled correctly.
-const PUBLISHED_TYPO_ENTRIES_MAX: u64 = 3;
-
 /// The linking elements that are tried when two words are read as one.
 const LINKS: [&str; 3] = ["", "s", "n"];
 
@@ -99,17 +93,17 @@ impl<'a> Interpreter<'a> {
             ways = self.meanings(form)?;
             ways.extend(self.written_apart(form)?);
         }
-        if token.joined.is_none() && token.parts.len() == 1 {
-            let is_found = !ways.is_empty();
-            ways.extend(self.corrected(&token.parts[0], is_found)?);
+        if ways.is_empty() && token.joined.is_none() && token.parts.len() == 1 {
+            ways = self.corrected(&token.parts[0])?;
         }
 
         if token.parts.len() > 1 && !token.has_e_prefix() {
             let mut parts = Vec::new();
             for part in &token.parts {
                 let mut ways = self.meanings(part)?;
-                let is_found = !ways.is_empty();
-                ways.extend(self.corrected(part, is_found)?);
+                if ways.is_empty() {
+                    ways = self.corrected(part)?;
+                }
                 parts.push(any(ways, 1.0));
             }
             ways.push(all(parts, CLOSE));
@@ -277,17 +271,12 @@ impl<'a> Interpreter<'a> {
     }
 
     /// Matches the words that are one typing error away, unless `form` is a known word.
-    ///
-    /// A word that `is_found` in an entry may be a name, so it is only corrected to an established word.
-    fn corrected(&mut self, form: &Form, is_found: bool) -> tantivy::Result<Alternatives> {
-        if is_found && !self.may_be_published_typo(form)? {
-            return Ok(Vec::new());
-        }
+    fn corrected(&mut self, form: &Form) -> tantivy::Result<Alternatives> {
         if !self.may_be_typo(form) {
             return Ok(Vec::new());
         }
 
-        let candidates = self.correction_candidates(form, is_found)?;
+        let candidates = self.correction_candidates(form)?;
         let mut ways = Vec::new();
         for other in candidates.into_iter().take(CORRECTIONS_MAX) {
             let found = self.meanings(&other)?;
@@ -309,30 +298,8 @@ impl<'a> Interpreter<'a> {
             && thesaurus::similar_words(&form.german).is_empty()
     }
 
-    /// Whether the entries that have `form` may have misspelled it: it is long, rare and unknown.
-    fn may_be_published_typo(&self, form: &Form) -> tantivy::Result<bool> {
-        let is_long = form.german.surface.len() >= PUBLISHED_TYPO_LETTERS_MIN;
-        Ok(is_long && !self.is_established(form)?)
-    }
-
-    /// Whether `form` is taken to be spelled correctly, because the lexicon or many entries have it.
-    fn is_established(&self, form: &Form) -> tantivy::Result<bool> {
-        let word = &form.german;
-        let is_frequent = self.corpus.frequency(&word.stem)? > PUBLISHED_TYPO_ENTRIES_MAX;
-        Ok(is_frequent || compound::consists_of_known_words(&word.surface))
-    }
-
-    /// Whether the entries that have `typed` are likely to mean `other`.
-    fn is_better_spelling(&self, other: &Form, typed: &Form) -> tantivy::Result<bool> {
-        if is_inflection(other, typed) || !self.is_established(other)? {
-            return Ok(false);
-        }
-        let frequency = |form: &Form| self.corpus.frequency(&form.german.stem);
-        Ok(frequency(other)? >= frequency(typed)?)
-    }
-
     /// Returns the listed or indexed words that are one typing error from `typed`, one per stem.
-    fn correction_candidates(&self, typed: &Form, is_found: bool) -> tantivy::Result<Vec<Form>> {
+    fn correction_candidates(&self, typed: &Form) -> tantivy::Result<Vec<Form>> {
         let mut stems = BTreeSet::new();
         let mut candidates = Vec::new();
         for other in edits(&typed.german.surface)
@@ -349,13 +316,7 @@ impl<'a> Interpreter<'a> {
                 || self.corpus.may_contain(&german)?
                 || self.corpus.may_contain(&english)?
                 || self.corpus.may_contain(&part_term(&other.german))?;
-            if !exists {
-                continue;
-            }
-            if is_found && !self.is_better_spelling(&other, typed)? {
-                continue;
-            }
-            if stems.insert(german) {
+            if exists && stems.insert(german) {
                 candidates.push(other);
             }
         }
@@ -428,16 +389,6 @@ impl<'a> Interpreter<'a> {
         };
         self.subject_classes().iter().map(range).collect()
     }
-}
-
-/// Whether the two words differ only in their endings.
-fn is_inflection(other: &Form, typed: &Form) -> bool {
-    let mut without_last = typed.german.surface.chars();
-    without_last.next_back();
-
-    other.german.stem == typed.german.stem
-        || other.english.stem == typed.english.stem
-        || other.german.surface.starts_with(without_last.as_str())
 }
 
 fn term_query(class: &TextClass, term: &str, factor: f32) -> Box<dyn Query> {

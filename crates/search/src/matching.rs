@@ -77,12 +77,12 @@ impl Matches {
         synonyms: &Synonyms,
     ) -> tantivy::Result<()> {
         let classes = &corpus.snapshot.fields.classes;
-        let mut everywhere = Interpreter::new(corpus, synonyms, classes);
-        let with_content = ways_to_hit(tokens, &mut everywhere)?;
-        self.hit_terms = everywhere.terms;
+        let mut in_entry = Interpreter::new(corpus, synonyms, &classes[..ENTRY_CLASSES]);
+        let hits = all_words(tokens, &ways_to_hit(tokens, &mut in_entry)?);
 
-        let mut interpreter = Interpreter::new(corpus, synonyms, &classes[..ENTRY_CLASSES]);
+        let mut interpreter = Interpreter::new(corpus, synonyms, classes);
         let ways = ways_to_hit(tokens, &mut interpreter)?;
+        self.hit_terms = interpreter.terms.clone();
 
         let typed = tokens.iter().map(|token| &token.text);
         for word in typed.chain(&interpreter.found_synonyms) {
@@ -95,8 +95,8 @@ impl Matches {
         // A better tier overwrites a worse one.
         for (tier, required) in [
             (Tier::Related, queries.related),
-            (Tier::Mentioned, all_words(tokens, &with_content)),
-            (Tier::Hit, queries.hits),
+            (Tier::Mentioned, queries.all_words),
+            (Tier::Hit, hits),
         ] {
             let mut clauses: Vec<_> = queries
                 .optional
@@ -142,7 +142,7 @@ impl Matches {
 
 /// The tantivy queries for the words of one search.
 struct Queries {
-    hits: BooleanQuery,
+    all_words: BooleanQuery,
     related: BooleanQuery,
     /// The generic words, which only add to the score.
     optional: Vec<Box<dyn Query>>,
@@ -157,7 +157,7 @@ impl Queries {
     ) -> tantivy::Result<Self> {
         let has_noun = tokens.iter().any(is_noun);
 
-        let hits = all_words(tokens, &ways);
+        let all_words = all_words(tokens, &ways);
         let mut related = Vec::new();
         let mut optional = Vec::new();
         for (token, mut ways) in tokens.iter().zip(ways) {
@@ -186,7 +186,7 @@ impl Queries {
         }
 
         Ok(Self {
-            hits,
+            all_words,
             related: BooleanQuery::union(related),
             optional,
         })

@@ -56,11 +56,6 @@ pub(crate) fn is_known(word: &str) -> bool {
     is_listed_with(word, &ENDINGS)
 }
 
-/// Whether a normalized word is known, or is a compound of known words.
-pub(crate) fn consists_of_known_words(word: &str) -> bool {
-    is_known(word) || (is_splittable(word) && !certain_cuts(word).is_empty())
-}
-
 /// Returns the offsets at which a normalized word divides into two words, in ascending order. A
 /// linking element stays with the first word.
 pub(crate) fn cuts(word: &str) -> Vec<usize> {

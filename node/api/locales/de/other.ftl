@@ -166,7 +166,7 @@ document-replace = Ist das eine neue Fassung eines Ihrer Einträge? Sie können 
 document-replace-entry = ja, sie ersetzt { $title } ({ $slug })
 document-replace-none = nein, ein neuer Eintrag
 document-repository = Öffentliche Adresse des Repositorys, oder - für keine [{ $default }]:
-document-searchable = Der Text wird für alle durchsuchbar: Seine Wörter werden als Suchwörter veröffentlicht (insgesamt { $value }), bei langen Texten nur die häufigsten.
+document-searchable = Der Text wird für alle durchsuchbar: Seine Wörter werden als Suchwörter veröffentlicht (insgesamt { $value }), bei langen Texten nur die häufigsten Hauptwörter.
 document-searchable-how = Mit --dry-run sehen Sie die Suchwörter. Um ohne Suchwörter zu veröffentlichen, geben Sie --searchable=nein an oder schreiben Sie searchable = false in den Entwurf.
 document-summary = Kurzbeschreibung, oder - für keine [{ $default }]:
 document-summary-foreign = In den Dateien steht dazu: { $text }

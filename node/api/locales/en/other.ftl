@@ -144,7 +144,7 @@ document-replace = Is this a new version of one of your entries? You can also ty
 document-replace-entry = yes, it replaces { $title } ({ $slug })
 document-replace-none = no, it is a new entry
 document-repository = Public address of the repository, or - for none [{ $default }]:
-document-searchable = The text becomes searchable for everybody: its words are published as search words ({ $value } in all). For a long text, only the most frequent ones are used.
+document-searchable = The text becomes searchable for everybody: its words are published as search words ({ $value } in all). A long text has room only for its most frequent nouns.
 document-searchable-how = To list the search words, use --dry-run. To publish without them, use --searchable=no, or write searchable = false in the draft.
 document-summary = Summary in German, or - for none [{ $default }]:
 document-summary-foreign = It describes itself as: { $text }

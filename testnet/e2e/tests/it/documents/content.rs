@@ -248,7 +248,7 @@ fn words_take_at_most_a_third_of_a_catalog() {
         .collect();
     write(&town, "viele/text.txt", text.join(" "));
     let third = kreisnetz_catalog::CATALOG_BYTES_MAX as usize / 3;
-    for number in 0..third / 8000 + 2 {
+    for number in 0..third / kreisnetz_entries::WORDS_BYTES_MAX + 2 {
         let draft = "kind = 'asset'\ntitle = 'Text'\ntype = 'guide'\nfiles = [{ path = 'text.txt', role = 'main' }]";
         write(&town, &format!("viele/text-{number}.toml"), draft);
     }
