@@ -142,6 +142,18 @@ impl Session<'_> {
         if !self.is_interactive() {
             return Ok(choices.swap_remove(0).value);
         }
+        self.choose_or_insist(question, choices, true, look_up)
+    }
+
+    /// Like [`Self::choose`] in an interactive session. Unless the list `has_default`, Enter only repeats
+    /// the question.
+    pub(crate) fn choose_or_insist(
+        &mut self,
+        question: impl Borrow<Message>,
+        mut choices: Vec<Choice>,
+        has_default: bool,
+        look_up: impl Fn(&str) -> Result<Vec<Choice>, Failure>,
+    ) -> Result<String, Failure> {
         loop {
             let mut seen = BTreeSet::new();
             choices.retain(|choice| seen.insert(choice.value.clone()));
@@ -150,7 +162,11 @@ impl Session<'_> {
                 self.show(&format!("  {number}  {}\n", choice.label));
             }
 
-            let answer = self.prompt(msg!("choice-number"))?;
+            let answer = if has_default {
+                self.prompt(msg!("choice-number"))?
+            } else {
+                self.flag_or_prompt(None, "", msg!("choice-required"), |_| Ok(()))?
+            };
             if answer.is_empty() {
                 return Ok(choices.swap_remove(0).value);
             }

@@ -11,6 +11,9 @@ use crate::vocabulary::{SECTION, TOPIC, Term};
 
 /// Maximum number of tasks of an entry other than a strategy.
 pub const TASKS_MAX: usize = 3;
+/// The task that fits everything, and so says nothing about an entry.
+pub const OTHER: &str = "sonstiges";
+
 /// The section of general IT tools and "Sonstiges".
 const GENERAL: &str = "general";
 

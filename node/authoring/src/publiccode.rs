@@ -93,7 +93,6 @@ impl Publiccode {
         for (path, field) in COPIED {
             reader.copy(&root, path, field);
         }
-        // The slug follows the name, which a localised name replaces in the title.
         let name = reader
             .fields
             .get("title")
@@ -174,7 +173,6 @@ fn descriptions<'a>(reader: &mut Reader<'a>, root: &Node<'a>, format_of: FormatO
     }
 
     for (language, section) in &sections {
-        reader.copy(section, "localisedName", &format!("title.{language}"));
         reader.copy(section, "shortDescription", &format!("summary.{language}"));
         reader.copy(
             section,

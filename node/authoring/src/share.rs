@@ -25,12 +25,13 @@ use kreisnetz_entries::markdown::is_markdown;
 use kreisnetz_entries::path::{PICTURE_COPIES, SafePath, WHOLE_FOLDER};
 use kreisnetz_entries::vocabulary::AssetType;
 use kreisnetz_entries::{readme, text};
-use kreisnetz_home::{Home, io_failure};
+use kreisnetz_home::{Home, io_failure, read_file};
 use kreisnetz_identity::Digest;
 use toml::{Table, Value, toml};
 
 use self::fields::{
-    fields_of, is_fit, is_main, is_software, path_of, report_unfit, take_list, text_of,
+    english_summary, fields_of, is_fit, is_main, is_software, path_of, report_unfit, take_list,
+    text_of,
 };
 use crate::files::git::{self, Checkout};
 use crate::files::is_cleanable;
@@ -54,8 +55,8 @@ const PACKAGES: &[&str] = &[
 const NOTES_CHARS_MAX: usize = 2000;
 /// Number of bytes at the start of a picture by which its format is recognised.
 const FORMAT_BYTES: u64 = 64 << 10;
-/// Maximum size of a licence file that is compared with the published one.
-const COMPARED_BYTES_MAX: u64 = 16 << 20;
+/// Maximum size of a file that is compared with the published one.
+const COMPARED_BYTES_MAX: u64 = 128 << 20;
 const README_PICTURES_MAX: usize = 2;
 /// The label by which the next release tells the README's pictures from those that the author chose.
 const README_LABEL: &str = "Bild aus der README";
@@ -76,8 +77,11 @@ pub struct Share {
 /// What the name and the files say about a [`Share`].
 #[derive(Debug, Default)]
 pub struct Evidence {
-    /// The fields that its `publiccode.yml` states.
+    /// The fields that its `publiccode.yml` states for every release.
     pub stated: Table,
+    /// The title, summary and repository in that file. They may be those of the original of a fork, so
+    /// they only stand in for the author's first answers.
+    pub proposed: Table,
     /// The suggested answers.
     pub guessed: Table,
     /// The title inside a document.
@@ -274,6 +278,25 @@ impl Share {
         ours == theirs
     }
 
+    /// Whether all of these files are among the `published` ones.
+    pub fn is_among(&self, published: &[File]) -> bool {
+        let is_published = |bytes: Option<Vec<u8>>| {
+            let digest = bytes.map(|bytes| Digest::of(&bytes).to_string());
+            published
+                .iter()
+                .any(|file| Some(&file.sha256) == digest.as_ref())
+        };
+        match &self.tree {
+            Some(tree) => self
+                .visible_files()
+                .all(|path| is_published(tree.read(path, COMPARED_BYTES_MAX))),
+            None => {
+                let read = || read_file(&self.path, COMPARED_BYTES_MAX).ok();
+                is_published(self.home.as_user(&self.path, read))
+            }
+        }
+    }
+
     /// Whether the next release of software can do without the question for its licence. That is then
     /// the `stated` one, or else the one from `before`.
     ///
@@ -368,28 +391,28 @@ impl Share {
 
     fn software_evidence(&self, problems: &mut Vec<Problem>) -> Evidence {
         let mut stated = self.read_publiccode(problems);
+        let mut proposed: Table = ["title", "summary", "repository"]
+            .into_iter()
+            .filter_map(|key| stated.remove_entry(key))
+            .collect();
+
         let markdown = self.readme().filter(|name| is_markdown(name));
         let readme = markdown.and_then(|name| self.read(name));
         let (heading, sentence) = evidence::title_and_summary(&readme.unwrap_or_default());
         let (stem, _) = evidence::split_version(self.stem());
-        let name = text_of(&stated, "title")
+        let name = text_of(&proposed, "title")
             .map(str::to_owned)
             .or(heading)
             .unwrap_or_else(|| evidence::title_of_name(stem));
-        // In a file without German, the name may be English too, and must not replace a German title.
-        if text_of(&stated, "summary").is_none()
-            && let Some(Value::Table(titles)) = stated.get_mut("title")
-        {
-            titles.remove("de");
-        }
 
-        let english = stated
-            .get("summary")
-            .and_then(|texts| texts.get("en")?.as_str());
-        let (summary, foreign_summary) = match sentence {
+        let (german, foreign) = match sentence {
             Some(sentence) if evidence::is_german(&sentence) => (Some(sentence), None),
-            other => (None, english.map(str::to_owned).or(other)),
+            other => (None, other),
         };
+        let summary = text_of(&proposed, "summary").map(str::to_owned).or(german);
+        let english = english_summary(&proposed).map(str::to_owned);
+        let foreign_summary = english.or(foreign).filter(|_| summary.is_none());
+
         let origin = self.checkout.as_ref().and_then(Checkout::origin);
         let mut guessed = Table::new();
         for (key, value) in [
@@ -404,8 +427,12 @@ impl Share {
         ] {
             evidence::suggest(&mut guessed, key, value);
         }
+        if let Some(address) = text_of(&proposed, "repository").and_then(evidence::web_address) {
+            proposed.insert("repository".into(), address.into());
+        }
         Evidence {
             stated,
+            proposed,
             guessed,
             heading: None,
             foreign_summary,
@@ -428,6 +455,10 @@ impl Share {
             ));
             return Table::new();
         };
+        // The author is asked for a summary that the file cannot give.
+        let is_asked = |key: &String| key.ends_with(".shortDescription");
+        read.problems
+            .retain(|problem| !problem.key.as_ref().is_some_and(is_asked));
         problems.extend(read.problems);
         // Authors forget to update version and date, and the file itself names no type of asset.
         for key in ["version", "released", "type"] {
@@ -470,7 +501,7 @@ impl Share {
         let checkout = self.checkout.as_ref();
         let is_top = self.is_top();
         let repository =
-            text_of(&found.stated, "repository").or(text_of(&found.guessed, "repository"));
+            text_of(&found.guessed, "repository").or(text_of(&found.proposed, "repository"));
         let has_repository =
             |fields: &Table| repository.is_some() && text_of(fields, "repository") == repository;
         only(&|_, fields| self.is_main_file_of(fields) && !is_software(fields))
@@ -523,7 +554,8 @@ impl Share {
     }
 
     /// Returns the versions that the commit or the name gives. Among several, the author has to choose.
-    pub fn versions(&self, earlier: Option<&DraftText>) -> Vec<String> {
+    /// An author who `can_be_asked` is also offered what other tags suggest.
+    pub fn versions(&self, earlier: Option<&DraftText>, can_be_asked: bool) -> Vec<String> {
         let Some(checkout) = &self.checkout else {
             return match evidence::split_version(self.stem()) {
                 (_, Some(version)) if self.looks_like_software() && is_fit("version", version) => {
@@ -548,6 +580,11 @@ impl Share {
             return vec![published.to_owned()];
         }
         if versions.is_empty() {
+            if can_be_asked {
+                let tags = checkout.tags();
+                let guesses = tags.iter().filter_map(|tag| release::version_at_end(tag));
+                versions.extend(guesses.map(str::to_owned));
+            }
             versions.push(format!("git-{:.8}", checkout.commit));
         }
         versions
@@ -579,8 +616,14 @@ impl Share {
             sources.push((name.to_owned(), notes));
         }
         if let Some(checkout) = &self.checkout {
-            for (tag, named) in self.version_tags(checkout) {
-                if named == version || tag == version {
+            let own = self.version_tags(checkout);
+            for tag in checkout.tags() {
+                let named = match own.iter().find(|(other, _)| *other == tag) {
+                    Some((_, named)) => Some(named.as_str()),
+                    None if own.is_empty() => release::version_at_end(&tag),
+                    None => None,
+                };
+                if named.is_some_and(|named| named == version || tag == version) {
                     let message = checkout.tag_message(&tag);
                     sources.push((tag, message));
                 }

@@ -2,6 +2,8 @@
 
 use spdx::{Expression, ParseMode, identifiers};
 
+use crate::text::slugify;
+
 /// Maximum length of an expression in bytes.
 pub const LICENCE_BYTES_MAX: usize = 300;
 
@@ -61,7 +63,7 @@ pub fn canonical(text: &str) -> Result<String, LicenceError> {
     if text.is_empty() || text.len() > LICENCE_BYTES_MAX {
         return Err(error());
     }
-    let slug = crate::text::slugify(text);
+    let slug = slugify(text);
     if PROPRIETARY_NAMES.contains(&slug.strip_prefix("licenseref-").unwrap_or(&slug)) {
         return Ok(PROPRIETARY.to_owned());
     }
@@ -69,8 +71,29 @@ pub fn canonical(text: &str) -> Result<String, LicenceError> {
     let spaced = text.replace('(', " ( ").replace(')', " ) ");
     let words: Vec<String> = spaced.split_whitespace().map(canonical_word).collect();
     let joined = words.join(" ").replace("( ", "(").replace(" )", ")");
-    Expression::parse_mode(&joined, MODE).map_err(|_| error())?;
-    Ok(joined)
+    if Expression::parse_mode(&joined, MODE).is_ok() {
+        return Ok(joined);
+    }
+
+    // Official names differ from their ids only in punctuation: `dl-de/by-2-0`, `CC BY 4.0`.
+    let mut names = identifiers::LICENSES.iter().map(|licence| licence.name);
+    let found = names.find(|name| !text.contains('+') && slugify(name) == slug);
+    found.map(str::to_owned).ok_or_else(error)
+}
+
+/// Whether two expressions have a licence in common. The text of the GPL does not show whether later
+/// versions are allowed, so that is ignored.
+pub fn overlaps(one: &str, other: &str) -> bool {
+    fn licences(expression: &str) -> impl Iterator<Item = &str> {
+        let words = expression.split([' ', '(', ')']);
+        let ids = words.filter(|word| !["", "AND", "OR", "WITH"].contains(word));
+        ids.map(|id| {
+            id.trim_end_matches("-only")
+                .trim_end_matches("-or-later")
+                .trim_end_matches('+')
+        })
+    }
+    licences(one).any(|id| licences(other).any(|other| other == id))
 }
 
 fn canonical_word(word: &str) -> String {
@@ -233,5 +256,11 @@ mod tests {
         ] {
             assert_eq!(family(expression), expected, "{expression}");
         }
+    }
+
+    #[test]
+    fn accepts_official_spellings() {
+        assert_eq!(canonical("dl-de/by-2-0").as_deref(), Ok("DL-DE-BY-2.0"));
+        assert_eq!(canonical("CC BY-SA 4.0").as_deref(), Ok("CC-BY-SA-4.0"));
     }
 }

@@ -367,6 +367,7 @@ error-usage-contact = „{ $value }“ ist keine gültige E-Mail-Adresse; geben 
 error-usage-contact_umlaut = Eine veröffentlichte Adresse darf keine Umlaute enthalten. Verwenden Sie Ihre Domain ohne Umlaute oder diese Schreibweise derselben Adresse: { $ascii }
 error-usage-dash = „-“ ist die Standardausgabe; hier ist der Name einer Datei nötig
 error-usage-doctor_target = „{ $value }“ ist weder eine Datei noch eine Adresse wie https://kreisnetz.landkreis-x.de oder 203.0.113.10:4480
+error-usage-document_date = { $value } ist kein vollständiges Datum
 error-usage-document_flags = Ein Entwurf enthält Titel, Art, Aufgabe, Lizenz und Version selbst, und --title und --replace gelten nur für eine einzelne Datei oder einen Ordner
 error-usage-draft_copy = { $file } ist eine Kopie des Eintrags { $slug }, heißt aber anders
 error-usage-editor = Der Editor wurde mit einem Fehler beendet oder ist nicht installiert

@@ -298,7 +298,8 @@ help-command-publish =
     PFAD: Git-Arbeitsverzeichnis (sein Commit), Ordner, Archiv oder Datei, auch für
     jede neue Version. TOML-Entwürfe und publiccode.yml beschreiben Einträge.
 
-      --title, --summary, --type, --task, --licence, --version   die Antworten
+      --title, --summary, --type, --task, --licence, --version, --date,
+      --requirements       die Antworten
       --searchable=nein    den Text eines Dokuments nicht durchsuchbar machen
       --replace KURZNAME   der Eintrag, dessen neue Fassung das ist
       --allow-secret PFAD  trotz vermuteter Zugangsdaten veröffentlichen

@@ -375,6 +375,7 @@ hint-usage-compare_number =
 hint-usage-compare_replace = nehmen Sie statt { $odd } einen Eintrag der Art { TERM($kind, of: "kind") }
 hint-usage-compare_same = nennen Sie verschiedene Einträge, nach einer Suche etwa: { $kreisnetz } vergleiche 1 2
 hint-usage-connect_source = bitten Sie ein Mitglied um eine Einladung; es erstellt sie mit dem Befehl „einladen“
+hint-usage-document_date = Schreiben Sie es wie 31.01.2026. Nennt das Dokument nur Monat oder Jahr, geben Sie dessen ersten Tag an
 hint-usage-document_flags = mehrere Dateien werden zu einem Eintrag, wenn Sie ihren Ordner angeben
 hint-usage-draft_copy = um diesen Eintrag zu ändern, nennen Sie die Datei { $slug }.toml; für einen neuen Eintrag löschen Sie die Zeile „# kreisnetz: …“
 hint-usage-editor = nennen Sie in VISUAL oder EDITOR einen installierten Editor, etwa EDITOR=nano

@@ -68,6 +68,7 @@ change-pictures = Die Bilder wurden geändert
 
 change-removed = { $label } entfernt: { $value }
 choice-number = Auswahl [1]:
+choice-required = Auswahl (Pflichtangabe):
 command-line = { $command }
 # Localised name of a suggested command.
 command-name =
@@ -153,6 +154,7 @@ course-reused = nachgenutzt
 course-running = in { $stage } seit { $day }
 course-since = { $stage } seit { $day }
 
+document-date = Datum des Dokuments, etwa 31.01.2026 (mit der Eingabetaste überspringen):
 document-description = Beschreibung, oder - für keine [wie oben]:
 document-licence = Was dürfen andere damit tun? Wählen Sie, oder nennen Sie das SPDX-Kürzel einer Lizenz.
 document-licence-again = Die Lizenzangaben in den Dateien wurden geändert, fehlen oder ließen sich nicht vergleichen. Bisherige Lizenz: { $before }
@@ -165,7 +167,11 @@ document-pages =
 document-replace = Ist das eine neue Fassung eines Ihrer Einträge? Sie können auch dessen Kurznamen eingeben.
 document-replace-entry = ja, sie ersetzt { $title } ({ $slug })
 document-replace-none = nein, ein neuer Eintrag
+document-repositories = Welche öffentliche Adresse hat Ihr Repository? Wählen Sie eine aus oder geben Sie eine andere ein; - steht für keine.
 document-repository = Öffentliche Adresse des Repositorys, oder - für keine [{ $default }]:
+document-requirements = Was braucht ein Kreis für den Betrieb? Nennen Sie Server, Datenbank und weitere Software sowie die nötigen Kenntnisse.
+document-requirements-open = Voraussetzungen (mit der Eingabetaste überspringen):
+document-requirements-stated = Voraussetzungen, oder - für keine [{ $default }]:
 document-searchable = Der Text wird für alle durchsuchbar: Seine Wörter werden als Suchwörter veröffentlicht (insgesamt { $value }), bei langen Texten nur die häufigsten Hauptwörter.
 document-searchable-how = Mit --dry-run sehen Sie die Suchwörter. Um ohne Suchwörter zu veröffentlichen, geben Sie --searchable=nein an oder schreiben Sie searchable = false in den Entwurf.
 document-summary = Kurzbeschreibung, oder - für keine [{ $default }]:
@@ -177,7 +183,7 @@ document-title = Titel [{ $default }]:
 document-titles = Wählen Sie einen Titel aus oder geben Sie einen eigenen ein.
 document-type = Worum handelt es sich?
 document-version = Version [{ $default }]:
-document-versions = Dieser Commit hat mehrere Tags. Um welche Version handelt es sich?
+document-versions = Um welche Version handelt es sich bei diesem Commit? Wählen Sie eine aus oder geben Sie eine eigene ein.
 document-words = Die Suchwörter von { $slug }:
 
 download-done = { $title } in { $to } gespeichert: { $count ->

@@ -143,6 +143,7 @@ problem-kind_not_for_class =
         [county] Ein Kreis
        *[other] Ein Partner
     } darf Einträge dieser Art nicht schreiben
+problem-licence_differs = Der Eintrag nennt die Lizenz { $licence }, die Lizenzdatei enthält aber offenbar { $actual }
 problem-licence_overruled = die publiccode.yml nennt eine andere Lizenz: { $actual }. Bitte berichtigen Sie das, denn spätere Versionen greifen auf diese Angabe zurück
 problem-licence_unconfirmed = die Lizenzangaben in den Dateien wurden geändert, fehlen oder ließen sich nicht vergleichen. Nennen Sie die Lizenz dieser Version mit --licence (bisher: { $before })
     .form = Die Lizenzangaben in den Dateien wurden geändert, fehlen oder ließen sich nicht vergleichen.
@@ -211,6 +212,7 @@ problem-text_not_trimmed = Entfernen Sie die Leerzeichen am Anfang und am Ende
 problem-text_too_long = Der Text hat { $actual } Zeichen; erlaubt sind höchstens { $limit }
     .form = Es sind { $actual } Zeichen. Bitte kürzen Sie auf { $limit }.
 problem-text_too_many_bytes = Der Text hat { $actual } Bytes; erlaubt sind höchstens { $limit }
+problem-title_unstated = Geben Sie den Namen der Software mit --title oder in publiccode.yml an
 problem-toml_backslash = Ein umgekehrter Schrägstrich (\) hat hier eine eigene Bedeutung; schreiben Sie Pfade mit /
 problem-toml_quotes = Hier stehen Anführungszeichen aus der Textverarbeitung („…“); nötig sind gerade: "…"
 problem-toml_syntax = Die Schreibweise ist ungültig (TOML): { $detail }

@@ -363,6 +363,7 @@ error-usage-contact = "{ $value }" is not a valid mail address; enter one such a
 error-usage-contact_umlaut = a published address cannot contain umlauts. Use your domain without them, or this spelling of the same address: { $ascii }
 error-usage-dash = "-" means standard output; this needs the name of a file
 error-usage-doctor_target = "{ $value }" is neither a file nor an address such as https://kreisnetz.landkreis-x.de or 203.0.113.10:4480
+error-usage-document_date = { $value } is not a complete date
 error-usage-document_flags = a draft has its own title, type, task, licence and version, and --title and --replace apply only to a single file or folder
 error-usage-draft_copy = { $file } is a copy of the entry { $slug }, but has another name
 error-usage-editor = the editor failed or is not installed

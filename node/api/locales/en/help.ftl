@@ -291,7 +291,8 @@ help-command-publish =
     PATH is a git checkout (its commit), a folder, an archive or any file; the next
     release is the same command. TOML drafts and publiccode.yml describe entries.
 
-      --title, --summary, --type, --task, --licence, --version   the answers
+      --title, --summary, --type, --task, --licence, --version, --date,
+      --requirements       the answers
       --searchable=no      do not publish the words of a document for the search
       --replace SLUG       the entry that this is a new version of
       --allow-secret PATH  publish this file or folder despite suspected secrets

@@ -375,6 +375,7 @@ hint-usage-compare_number =
 hint-usage-compare_replace = replace { $odd } with an entry of the kind { TERM($kind, of: "kind") }
 hint-usage-compare_same = name different entries, after a search for example: { $kreisnetz } compare 1 2
 hint-usage-connect_source = ask any member for an invitation; they get one with the command "invite"
+hint-usage-document_date = write it like 31.01.2026. If the document names only a month or a year, give its first day
 hint-usage-document_flags = to share several files as one entry, name their folder
 hint-usage-draft_copy = to change that entry, name the file { $slug }.toml; for a new entry, delete the line "# kreisnetz: …"
 hint-usage-editor = name an installed editor in VISUAL or EDITOR, such as EDITOR=nano

@@ -68,6 +68,7 @@ change-pictures = the pictures have changed
 
 change-removed = { $label } removed: { $value }
 choice-number = Your choice [1]:
+choice-required = Your choice (required):
 command-line = { $command }
 # Localised name of a suggested command.
 command-name = { $command }
@@ -131,6 +132,7 @@ course-reused = reused
 course-running = in { $stage } since { $day }
 course-since = { $stage } since { $day }
 
+document-date = Date of the document, such as 31.01.2026, or press Enter for none:
 document-description = Description, or - for none [as above]:
 document-licence = What may others do with it? Choose, or type the SPDX name of a licence.
 document-licence-again = The files that name the licence have changed, are missing, or could not be compared. The licence so far: { $before }
@@ -143,7 +145,11 @@ document-pages =
 document-replace = Is this a new version of one of your entries? You can also type its slug.
 document-replace-entry = yes, it replaces { $title } ({ $slug })
 document-replace-none = no, it is a new entry
+document-repositories = Which is the public address of your repository? Choose, or type another one. - stands for none.
 document-repository = Public address of the repository, or - for none [{ $default }]:
+document-requirements = What does a county need to run it? Name the server, the database and other software, and the skills of the staff.
+document-requirements-open = In German, or press Enter to leave it open:
+document-requirements-stated = In German, or - for none [{ $default }]:
 document-searchable = The text becomes searchable for everybody: its words are published as search words ({ $value } in all). A long text has room only for its most frequent nouns.
 document-searchable-how = To list the search words, use --dry-run. To publish without them, use --searchable=no, or write searchable = false in the draft.
 document-summary = Summary in German, or - for none [{ $default }]:
@@ -155,7 +161,7 @@ document-title = Title [{ $default }]:
 document-titles = Choose a title, or type your own.
 document-type = What is it?
 document-version = Version [{ $default }]:
-document-versions = This commit has several tags. Which version is it?
+document-versions = Which version is this commit? Choose one, or type your own.
 document-words = The words of { $slug }:
 
 download-done = Saved { $title } to { $to }: { $count ->

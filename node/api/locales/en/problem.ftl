@@ -138,6 +138,7 @@ problem-kind_not_for_class =
         [county] a county
        *[other] a partner
     } may not write entries of this kind
+problem-licence_differs = the entry will name the licence { $licence }, but the licence file reads like { $actual }
 problem-licence_overruled = publiccode.yml names another licence, { $actual }. Correct it, because later releases read the licence from there
 problem-licence_unconfirmed = the files that name the licence have changed, are missing, or could not be compared. Name the licence of this release with --licence (so far: { $before })
     .form = The files that name the licence have changed, are missing, or could not be compared.
@@ -206,6 +207,7 @@ problem-text_not_trimmed = remove the white space at the beginning and end
 problem-text_too_long = { $actual } characters; at most { $limit }
     .form = There are { $actual } characters. Please shorten the text to { $limit }.
 problem-text_too_many_bytes = { $actual } bytes; at most { $limit }
+problem-title_unstated = name the software with --title, or in publiccode.yml
 problem-toml_backslash = a backslash is an escape character here; write paths with /
 problem-toml_quotes = these are typographic quotes (“…”); use straight ones: "…"
 problem-toml_syntax = this is not TOML: { $detail }

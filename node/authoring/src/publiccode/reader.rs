@@ -73,7 +73,10 @@ impl<'a> Reader<'a> {
         if text.is_empty() {
             return None;
         }
+        // Every list shows these two, where half a sentence would stand out.
+        let may_be_cut = !field.starts_with("title") && !field.starts_with("summary");
         if let Shape::Line { max } | Shape::LangLine { max } | Shape::LangText { max } = shape
+            && may_be_cut
             && !text::fits(&text, max)
         {
             self.warn(node, msg!("problem-publiccode_shortened", limit = %max));

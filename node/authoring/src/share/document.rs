@@ -8,9 +8,6 @@ use toml::Table;
 
 use super::{PACKAGES, evidence, has_extension};
 
-/// The licence that is preselected where the author sees it.
-pub const DEFAULT_LICENCE: &str = "CC-BY-4.0";
-
 /// The types that are offered, each with the parts of words that suggest it. The first match wins.
 pub const TYPES: [(AssetType, &str); 13] = [
     (AssetType::Strategy, "strategie"),

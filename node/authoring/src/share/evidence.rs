@@ -6,8 +6,7 @@ use toml::Table;
 
 use super::fields::is_fit;
 
-/// The limits of `title` and `summary`.
-const TITLE_CHARS_MAX: usize = 100;
+/// The limit of `summary`.
 const SUMMARY_CHARS_MAX: usize = 150;
 /// A shorter paragraph is a row of links or a slogan.
 const SUMMARY_WORDS_MIN: usize = 4;
@@ -56,7 +55,7 @@ pub(super) fn suggest(fields: &mut Table, key: &str, value: Option<String>) {
 
 /// Returns `text` as a title, if it can be one.
 pub(super) fn title(text: &str) -> Option<String> {
-    line(text, TITLE_CHARS_MAX).filter(|title| is_fit("title", title))
+    line("title", text)
 }
 
 pub(super) fn is_german(sentence: &str) -> bool {
@@ -161,7 +160,7 @@ pub(super) fn title_and_summary(source: &str) -> (Option<String>, Option<String>
                 let first = block.split_inclusive(". ").next().unwrap_or(&block);
                 return (
                     title,
-                    line(if is_short { &block } else { first }, SUMMARY_CHARS_MAX),
+                    line("summary", if is_short { &block } else { first }),
                 );
             }
             _ => {}
@@ -176,9 +175,9 @@ fn is_prose(paragraph: &str) -> bool {
     words.len() >= SUMMARY_WORDS_MIN && !words[0].ends_with(':')
 }
 
-fn line(text: &str, max: usize) -> Option<String> {
-    let line = text::clean_line(text);
-    (!line.is_empty()).then(|| text::shorten(&line, max))
+/// Returns `text` if it fits the field `key` without being cut.
+fn line(key: &str, text: &str) -> Option<String> {
+    Some(text::clean_line(text)).filter(|line| is_fit(key, line))
 }
 
 pub(super) fn without_extension(name: &str) -> &str {

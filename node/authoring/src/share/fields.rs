@@ -61,7 +61,7 @@ pub fn apply_stated(fields: &mut Table, stated: &Table) {
         match (key.as_str(), value) {
             ("licence", _) => {}
             _ if keeps_published(fields, key) => {}
-            ("title" | "summary" | "description", Value::Table(texts)) => {
+            ("description", Value::Table(texts)) => {
                 for (language, text) in texts {
                     set_text(fields, key, language, text.as_str().unwrap_or_default());
                 }
@@ -90,6 +90,10 @@ pub fn fields_of(draft: &DraftText) -> Table {
 pub fn text_of<'a>(fields: &'a Table, key: &str) -> Option<&'a str> {
     let value = fields.get(key)?;
     value.get("de").or(value.get(0)).unwrap_or(value).as_str()
+}
+
+pub fn english_summary(fields: &Table) -> Option<&str> {
+    fields.get("summary")?.get("en")?.as_str()
 }
 
 pub fn is_software(fields: &Table) -> bool {

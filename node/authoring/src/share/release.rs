@@ -28,6 +28,14 @@ pub(super) fn version_of_tag<'a>(tag: &'a str, folder: &str) -> Option<&'a str> 
         .or_else(|| bare_version(tag))
 }
 
+/// Returns the `1.2` of `anything-1.2`. That may be the version of only a part, so it is a guess.
+pub(super) fn version_at_end(tag: &str) -> Option<&str> {
+    let mut ends = tag
+        .match_indices(['/', '@', '-', '_'])
+        .map(|(at, _)| &tag[at + 1..]);
+    ends.find_map(|end| bare_version(end).filter(|version| version.contains('.')))
+}
+
 fn bare_version(word: &str) -> Option<&str> {
     let version = word.trim_start_matches(['v', 'V']).trim_start_matches('.');
     let is_number = |part: &str| part.parse::<u64>().is_ok();

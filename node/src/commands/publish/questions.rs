@@ -6,11 +6,13 @@ use kreisnetz_api::{
     AssetDraftsRequest, DraftRequest, DraftText, FetchProgress, FetchRequest, File, Problem,
     ProblemLevel, choice, terminal,
 };
-use kreisnetz_authoring::share::document::{DEFAULT_LICENCE, TYPES, type_named_in};
+use kreisnetz_authoring::share::document::{TYPES, type_named_in};
 use kreisnetz_authoring::share::fields::{
-    apply_stated, fields_of, is_software, objections, set_main_task, set_text, text_of,
+    apply_stated, english_summary, fields_of, is_software, objections, set_main_task, set_text,
+    text_of,
 };
 use kreisnetz_authoring::share::{Evidence, Share};
+use kreisnetz_entries::lenient;
 use kreisnetz_entries::schema::{Level, licence};
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::text::{normalise, slugify};
@@ -25,11 +27,12 @@ use crate::progress::waiting;
 use crate::prompts::Choice;
 use crate::session::Session;
 
-/// The licences that are offered for documents. The first is the default.
-const LICENCES: [&str; 4] = [DEFAULT_LICENCE, SHARE_ALIKE, PUBLIC_DOMAIN, NO_LICENCE];
+/// The licences that are offered for documents.
+const LICENCES: [&str; 4] = [ATTRIBUTION, SHARE_ALIKE, PUBLIC_DOMAIN, NO_LICENCE];
+const ATTRIBUTION: &str = "CC-BY-4.0";
 const SHARE_ALIKE: &str = "CC-BY-SA-4.0";
 const PUBLIC_DOMAIN: &str = "CC0-1.0";
-/// The same for software. The first is the default.
+/// The same for software.
 const SOFTWARE_LICENCES: [&str; 5] = [EUPL, "MIT", "Apache-2.0", "AGPL-3.0-or-later", NO_LICENCE];
 const EUPL: &str = "EUPL-1.2";
 /// Stands for a new entry among the slugs of those that could be replaced.
@@ -39,8 +42,6 @@ const REPLACEABLE_MAX: usize = 8;
 /// The answer that removes a text.
 const NO_TEXT: &str = "-";
 const NO_LICENCE: &str = "none";
-/// The task that fits everything.
-const OTHER_TASK: &str = "sonstiges";
 /// Maximum number of tasks that are offered for some words.
 const TASKS_MAX: usize = 5;
 /// Shorter words occur in the words of too many tasks.
@@ -61,6 +62,10 @@ pub(super) struct Answers {
     licence: Option<String>,
     #[arg(long, value_name = "V")]
     version: Option<String>,
+    #[arg(long, alias = "voraussetzungen", value_name = "TEXT")]
+    requirements: Option<String>,
+    #[arg(long, alias = "datum", value_name = "DATE")]
+    date: Option<String>,
     #[arg(long, alias = "ersetze", value_name = "SLUG")]
     replace: Option<String>,
     #[arg(long, alias = "durchsuchbar", value_name = "BOOL", num_args = 0..=1, require_equals = true,
@@ -134,10 +139,12 @@ pub(super) async fn describe(
         interview.ask_summary(session)?;
         interview.ask_description(session)?;
         interview.ask_type_and_task(session)?;
+        interview.ask_requirements(session)?;
         interview.ask_repository(session)?;
     }
     interview.settle_licence(session, client, problems).await?;
     interview.settle_version(session, problems)?;
+    interview.settle_date(session, client).await?;
     interview.finish(problems)
 }
 
@@ -173,9 +180,6 @@ impl Interview<'_> {
     fn take_statements(&mut self, given_type: Option<&str>) -> Result<(), Failure> {
         let answers = self.answers;
         let fields = &mut self.fields;
-        if answers.title.is_some() {
-            self.found.stated.remove("title");
-        }
         // The translation of an earlier text would be outdated.
         if answers.summary.is_some() && answers.summary.as_deref() != text_of(fields, "summary") {
             fields.remove("summary");
@@ -194,6 +198,13 @@ impl Interview<'_> {
             Some(summary) => set_text(fields, "summary", "de", summary),
             None => {}
         }
+        match answers.requirements.as_deref() {
+            Some("" | NO_TEXT) => drop(fields.remove("requirements")),
+            Some(text) if text_of(fields, "requirements") != Some(text) => {
+                fields.insert("requirements".into(), text.into());
+            }
+            _ => {}
+        }
         if let Some(asset_type) = given_type {
             fields.insert("type".into(), asset_type.into());
         }
@@ -210,6 +221,10 @@ impl Interview<'_> {
         text_of(&self.found.guessed, key)
     }
 
+    fn proposal(&self, key: &str) -> Option<&str> {
+        text_of(&self.found.proposed, key)
+    }
+
     fn has(&self, key: &str) -> bool {
         text_of(&self.fields, key).is_some()
     }
@@ -223,6 +238,13 @@ impl Interview<'_> {
         if self.has("title") {
             return Ok(());
         }
+        // A README's first heading is too often "Installation", or that of a template.
+        let is_unnamed = is_software(&self.found.guessed) && self.proposal("title").is_none();
+        if is_unnamed && !session.is_interactive() {
+            self.report_missing(msg!("problem-title_unstated"));
+            return Ok(());
+        }
+
         let name = self.guess("title").unwrap_or_default();
         let title = match self.found.heading.as_deref() {
             Some(heading) if heading != name => {
@@ -243,7 +265,7 @@ impl Interview<'_> {
         if self.has("summary") || self.answers.summary.is_some() {
             return Ok(());
         }
-        if !session.is_interactive() {
+        if !session.is_interactive() && self.proposal("summary").is_none() {
             if is_software(&self.found.guessed) {
                 self.report_missing(msg!("problem-summary_unstated"));
             }
@@ -274,6 +296,11 @@ impl Interview<'_> {
         };
         if summary != NO_TEXT {
             set_text(&mut self.fields, "summary", "de", &summary);
+        }
+        if self.proposal("summary") == Some(&summary)
+            && let Some(english) = english_summary(&self.found.proposed)
+        {
+            set_text(&mut self.fields, "summary", "en", english);
         }
         Ok(())
     }
@@ -313,20 +340,64 @@ impl Interview<'_> {
         Ok(())
     }
 
-    /// A remote may be internal, so a script never publishes its address.
-    fn ask_repository(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
-        let is_source = self.share.is_checkout() && is_software(&self.fields);
-        if is_source && session.is_interactive() && !self.has("repository") {
-            let guess = self.guess("repository").unwrap_or(NO_TEXT);
-            let address = ask_line(
-                session,
-                msg!("document-repository", default = guess),
-                "repository",
-                guess,
-            )?;
-            if address != NO_TEXT {
-                self.fields.insert("repository".into(), address.into());
+    /// Asks what a county needs to run the software. `dependsOn` in a `publiccode.yml` prefills it.
+    fn ask_requirements(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
+        let is_open = is_software(&self.fields) && self.answers.requirements.is_none();
+        if !is_open || !session.is_interactive() {
+            return Ok(());
+        }
+
+        session.explain(msg!("document-requirements"));
+        let text = match text_of(&self.fields, "requirements") {
+            Some(default) => {
+                let question = msg!("document-requirements-stated", default);
+                ask_line(session, question, "requirements", default)?
             }
+            None => ask_line(
+                session,
+                msg!("document-requirements-open"),
+                "requirements",
+                NO_TEXT,
+            )?,
+        };
+        if text == NO_TEXT {
+            self.fields.remove("requirements");
+        } else {
+            self.fields.insert("requirements".into(), text.into());
+        }
+        Ok(())
+    }
+
+    fn ask_repository(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
+        let remote = self.guess("repository");
+        let proposed = self.proposal("repository");
+        if !is_software(&self.fields) || (proposed.is_none() && !self.share.is_checkout()) {
+            return Ok(());
+        }
+
+        let address = match (remote, proposed) {
+            // The remote may be internal, and the file may be that of the original of a fork.
+            (Some(remote), Some(proposed)) if !remote.eq_ignore_ascii_case(proposed) => {
+                if !session.is_interactive() {
+                    return Ok(());
+                }
+                let offered = [remote, proposed, NO_TEXT];
+                choose_text(
+                    session,
+                    msg!("document-repositories"),
+                    "repository",
+                    &offered,
+                )?
+            }
+            (Some(_), None) if !session.is_interactive() => return Ok(()),
+            _ => {
+                let default = proposed.or(remote).unwrap_or(NO_TEXT);
+                let question = msg!("document-repository", default);
+                ask_line(session, question, "repository", default)?
+            }
+        };
+        if address != NO_TEXT {
+            self.fields.insert("repository".into(), address.into());
         }
         Ok(())
     }
@@ -358,6 +429,20 @@ impl Interview<'_> {
                 message,
             ));
         }
+        // Once it is published, the author has had this warning.
+        if let Some(found) = self.guess("licence")
+            && text_of(&self.fields, "licence") != Some(&licence)
+            && licence != NO_LICENCE
+            && !licence::overlaps(found, &licence)
+        {
+            let message = msg!("problem-licence_differs", actual = found, licence);
+            problems.push(Problem::new(
+                ProblemLevel::Warning,
+                self.share.name(),
+                message,
+            ));
+        }
+
         if licence == NO_LICENCE {
             self.fields.remove("licence");
         } else {
@@ -403,13 +488,11 @@ impl Interview<'_> {
 
     fn ask_licence(&self, session: &mut Session<'_>) -> Result<String, Failure> {
         let before = text_of(&self.fields, "licence");
-        let mut offered = Vec::new();
-        match self.guess("licence") {
-            Some(guess) => offered.push(guess),
-            // A text that is not recognised may forbid everything, so Enter must grant nothing.
-            None if self.share.has_licence_text() => offered.push(NO_LICENCE),
-            None => {}
-        }
+        let mut offered: Vec<&str> = self.guess("licence").into_iter().collect();
+        // Enter grants only what the files or the author have said. A licence text that is not
+        // recognised may forbid everything.
+        let keeps_earlier = self.earlier.is_some() && !self.share.has_licence_text();
+        let has_default = !offered.is_empty() || keeps_earlier;
         if self.earlier.is_some() {
             session.explain(msg!(
                 "document-licence-again",
@@ -422,7 +505,7 @@ impl Interview<'_> {
         } else {
             offered.extend(LICENCES);
         }
-        choose_licence(session, &offered)
+        choose_licence(session, &offered, has_default)
     }
 
     fn settle_version(
@@ -432,7 +515,7 @@ impl Interview<'_> {
     ) -> Result<(), Failure> {
         let candidates = match &self.answers.version {
             Some(version) => vec![version.clone()],
-            None => self.share.versions(self.earlier),
+            None => self.share.versions(self.earlier, session.is_interactive()),
         };
         let version = match (&candidates[..], text_of(&self.fields, "version")) {
             ([], None) => return Ok(()),
@@ -458,6 +541,38 @@ impl Interview<'_> {
         Ok(())
     }
 
+    /// Asks for the date of a document. Software has that of its commit or its publication.
+    async fn settle_date(
+        &mut self,
+        session: &mut Session<'_>,
+        client: &Client,
+    ) -> Result<(), Failure> {
+        let is_document = !is_software(&self.fields) && !self.share.is_checkout();
+        let answer = match &self.answers.date {
+            Some(date) => date.clone(),
+            None if !is_document || self.is_published(client).await => return Ok(()),
+            None if session.is_interactive() => session
+                .prompt_checked(msg!("document-date"), |answer| parse_date(answer).map(drop))?,
+            None => String::new(),
+        };
+
+        // The date of the earlier text is not that of this one.
+        self.fields.remove("released");
+        if let Some(date) = parse_date(&answer)? {
+            self.fields.insert("released".into(), date.into());
+        }
+        Ok(())
+    }
+
+    /// Whether the files are those of the last release.
+    async fn is_published(&self, client: &Client) -> bool {
+        let Some(earlier) = self.earlier else {
+            return false;
+        };
+        let published = published_files(client, earlier).await;
+        published.is_some_and(|files| self.share.is_among(&files))
+    }
+
     fn finish(mut self, problems: &[Problem]) -> Result<DraftText, Failure> {
         if !self.missing.is_empty() {
             // A value that was skipped in a `publiccode.yml` may be why an answer is missing.
@@ -467,10 +582,6 @@ impl Interview<'_> {
                     .hint(msg!("hint-missing_input-answers"))
                     .with_problems(self.missing),
             );
-        }
-        // An English summary can only accompany a German one.
-        if !self.has("summary") {
-            self.fields.remove("summary");
         }
         self.share.draft(self.fields, self.earlier)
     }
@@ -637,7 +748,7 @@ fn ask_task(
 ) -> Result<String, Failure> {
     // Nobody would check the guess, and a wrong task shows the entry to the wrong people.
     if !session.is_interactive() {
-        return Ok(OTHER_TASK.to_owned());
+        return Ok(task::OTHER.to_owned());
     }
 
     let language = session.screen.language.tag();
@@ -646,7 +757,7 @@ fn ask_task(
     let mut choices: Vec<Choice> = guess.into_iter().map(choice).collect();
     choices.extend(tasks_for(title).iter().map(|task| choice(task.id())));
     choices.extend(suggest_task(summary).map(|task| choice(task.id())));
-    choices.push(choice(OTHER_TASK));
+    choices.push(choice(task::OTHER));
 
     session.choose(msg!("document-task"), choices, |words| {
         // Even a single match is shown in a list, so that the user sees what was understood.
@@ -661,7 +772,7 @@ fn ask_task(
             )
             .hint(msg!("hint-not_found-task_words")));
         }
-        choices.push(choice(OTHER_TASK));
+        choices.push(choice(task::OTHER));
         Ok(choices)
     })
 }
@@ -690,11 +801,15 @@ fn tasks_for(text: &str) -> Vec<&'static Task> {
     tasks
 }
 
-fn choose_licence(session: &mut Session<'_>, offered: &[&str]) -> Result<String, Failure> {
+fn choose_licence(
+    session: &mut Session<'_>,
+    offered: &[&str],
+    has_default: bool,
+) -> Result<String, Failure> {
     let language = session.screen.language;
     let choice = |value: &str| {
         let label = match value {
-            DEFAULT_LICENCE => msg!("edit-licence-documents", value),
+            ATTRIBUTION => msg!("edit-licence-documents", value),
             SHARE_ALIKE => msg!("edit-licence-share-alike", value),
             PUBLIC_DOMAIN => msg!("edit-licence-free", value),
             NO_LICENCE => msg!("edit-licence-none"),
@@ -706,9 +821,12 @@ fn choose_licence(session: &mut Session<'_>, offered: &[&str]) -> Result<String,
     };
 
     let choices = offered.iter().copied().map(choice);
-    session.choose(msg!("document-licence"), choices.collect(), |name| {
-        Ok(vec![choice(&parse_licence(name)?)])
-    })
+    session.choose_or_insist(
+        msg!("document-licence"),
+        choices.collect(),
+        has_default,
+        |name| Ok(vec![choice(&parse_licence(name)?)]),
+    )
 }
 
 fn parse_licence(name: &str) -> Result<String, Failure> {
@@ -719,4 +837,19 @@ fn parse_licence(name: &str) -> Result<String, Failure> {
         Failure::new(ErrorCode::Usage, msg!("error-usage-licence", value = %name))
             .hint(msg!("hint-usage-licence"))
     })
+}
+
+/// Returns the date as a draft states it, or `None` for no answer.
+fn parse_date(answer: &str) -> Result<Option<String>, Failure> {
+    if ["", NO_TEXT].contains(&answer) {
+        return Ok(None);
+    }
+    let date = lenient::date(answer).ok_or_else(|| {
+        Failure::new(
+            ErrorCode::Usage,
+            msg!("error-usage-document_date", value = %answer),
+        )
+        .hint(msg!("hint-usage-document_date"))
+    })?;
+    Ok(Some(date.to_string()))
 }
