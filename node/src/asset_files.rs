@@ -14,7 +14,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, Value, msg};
 use kreisnetz_api::{
     ContentRequest, FetchData, FetchProgress, FetchRequest, File, FileOrigin, FileRequest,
-    ManifestRequest, Warning,
+    ManifestRequest, ShowData, ShowRequest, Warning,
 };
 use kreisnetz_blobs::{Export, ExportError};
 use kreisnetz_entries::manifest::Manifest;
@@ -27,6 +27,8 @@ use tokio::sync::watch;
 
 use crate::client::Client;
 use crate::progress::{Progress, Unit, waiting};
+use crate::render::layout::command;
+use crate::render::screen::Screen;
 use crate::session::Session;
 
 /// Interval between progress updates.
@@ -133,6 +135,55 @@ pub(crate) fn readme(files: &[File]) -> Option<&File> {
         .filter(|file| file.link.is_none() && file.size_bytes > 0);
     let path = kreisnetz_entries::readme::pick(texts.map(|file| file.path.as_untrusted()))?;
     files.iter().find(|file| file.path.as_untrusted() == path)
+}
+
+/// Returns the entry with the release that was `saved`. The files are there, so an entry that cannot be
+/// shown is no error.
+pub(crate) async fn show_saved(
+    session: &Session<'_>,
+    client: &Client,
+    saved: &FetchData,
+) -> Option<ShowData> {
+    let request = ShowRequest {
+        reference: match &saved.release.release_id {
+            Some(id) => format!("{}@{id}", saved.reference),
+            None => saved.reference.to_string(),
+        },
+        diff: false,
+        lang: session.lang(),
+    };
+    Some(client.call(&request).await.ok()?.data)
+}
+
+/// Names the file to read first in the folder `to`, and the packages.
+pub(crate) fn first_steps(
+    files: &[File],
+    shown: Option<&ShowData>,
+    to: &str,
+    screen: &Screen,
+) -> String {
+    let saved = |path: &str| Path::new(to).join(path);
+    let mut text = String::new();
+    if let Some(path) = first_to_read(files, shown).map(saved) {
+        text += &command(screen, msg!("download-start", path));
+    }
+    for path in shown.iter().flat_map(|shown| shown.packages()).map(saved) {
+        text += &command(screen, msg!("download-package", path));
+    }
+    textwrap::indent(&text, "  ")
+}
+
+/// Returns the path of the README, or else that of the only file or the first documentation.
+fn first_to_read<'a>(files: &'a [File], shown: Option<&'a ShowData>) -> Option<&'a str> {
+    if let Some(file) = readme(files) {
+        return Some(file.path.as_untrusted());
+    }
+    if let [only] = files {
+        return Some(only.path.as_untrusted());
+    }
+    let listed = shown?.first_file.as_ref()?.as_untrusted();
+    let mut saved = files.iter().map(|file| file.path.as_untrusted());
+    saved.find(|path| Path::new(path).starts_with(listed))
 }
 
 /// Saves an asset's files as the folder `to`.

@@ -190,6 +190,12 @@ impl Entry {
         self.asset_type().is_some_and(AssetType::is_document)
     }
 
+    /// Returns the tasks that say something about the entry.
+    pub fn named_tasks(&self) -> impl Iterator<Item = &str> {
+        let tasks = self.tasks.iter().map(String::as_str);
+        tasks.filter(|id| *id != kreisnetz_entries::task::OTHER)
+    }
+
     pub fn asset_type(&self) -> Option<AssetType> {
         AssetType::from_value(self.subtype.as_deref()?)
     }

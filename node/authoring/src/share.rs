@@ -23,15 +23,15 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::FileMode;
 use kreisnetz_entries::markdown::is_markdown;
 use kreisnetz_entries::path::{PICTURE_COPIES, SafePath, WHOLE_FOLDER};
-use kreisnetz_entries::vocabulary::AssetType;
+use kreisnetz_entries::vocabulary::{AssetType, PACKAGE_ROLE};
 use kreisnetz_entries::{readme, text};
 use kreisnetz_home::{Home, io_failure, read_file};
 use kreisnetz_identity::Digest;
 use toml::{Table, Value, toml};
 
 use self::fields::{
-    english_summary, fields_of, is_fit, is_main, is_software, path_of, report_unfit, take_list,
-    text_of,
+    english_summary, fields_of, is_fit, is_main, is_software, path_of, report_unfit, role_of,
+    take_list, text_of,
 };
 use crate::files::git::{self, Checkout};
 use crate::files::is_cleanable;
@@ -72,6 +72,8 @@ pub struct Share {
     checkout: Option<Checkout>,
     /// The files of a folder. `None` for a file.
     tree: Option<Tree>,
+    /// The files that were built from this folder of software.
+    packages: Vec<Share>,
 }
 
 /// What the name and the files say about a [`Share`].
@@ -157,7 +159,46 @@ impl Share {
             name,
             checkout,
             tree,
+            packages: Vec::new(),
         })
+    }
+
+    /// If one of `shares` is a folder of software, makes the files that are no documents its packages.
+    ///
+    /// # Errors
+    ///
+    /// `import_invalid` if a package has the name of another file of the release.
+    pub fn attach_packages(shares: Vec<Self>) -> Result<Vec<Self>, Failure> {
+        let is_source = |share: &Self| share.tree.is_some() && share.looks_like_software();
+        if shares.iter().filter(|share| is_source(share)).count() != 1 {
+            return Ok(shares);
+        }
+
+        let (packages, mut others): (Vec<_>, Vec<_>) = shares
+            .into_iter()
+            .partition(|share| share.tree.is_none() && !is_document(&share.name));
+        if let Some(source) = others.iter_mut().find(|share| is_source(share)) {
+            for package in packages {
+                source.attach(package)?;
+            }
+        }
+        Ok(others)
+    }
+
+    fn attach(&mut self, package: Self) -> Result<(), Failure> {
+        let name = package.name.to_lowercase();
+        let is_own_file = package.parent() == self.path && self.has_file(&package.name);
+        let mut taken = self.files().chain(self.packages.iter().map(Self::name));
+        if !is_own_file && taken.any(|path| Path::new(&path.to_lowercase()).starts_with(&name)) {
+            return Err(Failure::new(
+                ErrorCode::ImportInvalid,
+                msg!("error-import_invalid-package_name", name = package.name),
+            )
+            .hint(msg!("hint-import_invalid-package_name")));
+        }
+        drop(taken);
+        self.packages.push(package);
+        Ok(())
     }
 
     /// Whether the file `name` in `folder` is the `publiccode.yml` of a checkout.
@@ -200,9 +241,7 @@ impl Share {
         if self.tree.is_none() {
             return has_extension(&self.name, PACKAGES);
         }
-        !self
-            .visible_files()
-            .all(|path| has_extension(path, DOCUMENTS) || has_extension(path, SPREADSHEETS))
+        !self.visible_files().all(is_document)
     }
 
     /// Names this if it is a spreadsheet under any name, or those in a plain folder. A list of software
@@ -652,9 +691,11 @@ impl Share {
         &self,
         mut fields: Table,
         earlier: Option<&DraftText>,
+        problems: &mut Vec<Problem>,
     ) -> Result<DraftText, Failure> {
         fields.insert("kind".into(), Kind::Asset.name().into());
         self.set_main_file(&mut fields)?;
+        self.set_packages(&mut fields, earlier, problems);
         if self.tree.is_some() && is_software(&fields) {
             self.set_pictures(&mut fields);
         }
@@ -668,6 +709,40 @@ impl Share {
             is_generated: true,
             ..DraftText::default()
         })
+    }
+
+    /// Lists the packages in place of the earlier ones, which must not pass for those of a new version.
+    fn set_packages(
+        &self,
+        fields: &mut Table,
+        earlier: Option<&DraftText>,
+        problems: &mut Vec<Problem>,
+    ) {
+        let commit = self.checkout.as_ref().map(|checkout| &checkout.commit);
+        let is_same_commit =
+            commit.is_some() && commit == earlier.and_then(|draft| draft.commit.as_ref());
+        if is_same_commit && self.packages.is_empty() {
+            return;
+        }
+
+        let is_outdated = |file: &Value| {
+            let is_replaced = self.packages.iter().any(|new| new.name == path_of(file));
+            role_of(file) == Some(PACKAGE_ROLE) && (is_replaced || !self.has_file(path_of(file)))
+        };
+        let (outdated, mut files): (Vec<_>, Vec<_>) = take_list(fields, "files")
+            .into_iter()
+            .partition(is_outdated);
+        if self.packages.is_empty() && !outdated.is_empty() {
+            let names: Vec<&str> = outdated.iter().map(path_of).collect();
+            let message = msg!("problem-package_dropped", names = names.join(", "));
+            problems.push(Problem::new(ProblemLevel::Warning, &self.label, message));
+        }
+
+        for package in &self.packages {
+            let path = package.name.as_str();
+            files.push(toml! { path = path role = PACKAGE_ROLE }.into());
+        }
+        fields.insert("files".into(), files.into());
     }
 
     /// Lists the README's first pictures, unless the author has chosen some.
@@ -743,7 +818,13 @@ impl Share {
     /// Copies the files for `draft` to the folder `target`. Returns problems that name those left out.
     pub fn stage(&self, draft: &mut DraftText, target: &Path) -> Result<Vec<Problem>, Failure> {
         let (folder, path) = self.listing(&fields_of(draft));
-        let problems = stage_only(&self.home, draft, folder, path, target)?;
+        let packages: Vec<_> = self
+            .packages
+            .iter()
+            .filter(|package| !self.has_file(&package.name))
+            .map(|package| (package.parent(), package.name()))
+            .collect();
+        let problems = stage_only(&self.home, draft, (folder, path), &packages, target)?;
         Ok(problems
             .into_iter()
             .map(|problem| problem.at(None, None))
@@ -760,6 +841,10 @@ fn is_licence(path: &str) -> bool {
             .iter()
             .any(|word| path.contains(word)),
     }
+}
+
+fn is_document(path: &str) -> bool {
+    has_extension(path, DOCUMENTS) || has_extension(path, SPREADSHEETS)
 }
 
 fn is_publiccode(name: &str) -> bool {

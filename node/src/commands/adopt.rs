@@ -6,13 +6,15 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Value, msg, shell_quote, size};
 use kreisnetz_api::{
     AdoptData, AdoptRequest, ApiResponse, ApiResult, FetchData, HeldRelease, Resolution,
-    ResolveRequest, Update, terminal,
+    ResolveRequest, ShowData, Update, terminal,
 };
 use kreisnetz_entries::vocabulary::{OPERATING_MODEL, STAGE};
+use kreisnetz_wording::adopters;
 use kreisnetz_wording::recalls::short_name;
+use kreisnetz_wording::text::line;
 
 use crate::args::{Choice, parse_number};
-use crate::asset_files::{export, fetch, planned_fetch, warnings};
+use crate::asset_files::{export, fetch, first_steps, planned_fetch, show_saved, warnings};
 use crate::client::Client;
 use crate::connect::Node;
 use crate::prompts::is_yes;
@@ -81,7 +83,14 @@ pub(super) async fn run(session: &mut Session<'_>, mut args: AdoptArgs) -> Resul
         } else {
             None
         };
-        Ok((request, Adoption { to, update }))
+        Ok((
+            request,
+            Adoption {
+                to,
+                update,
+                saved: None,
+            },
+        ))
     })
     .await?;
     Ok(0)
@@ -91,6 +100,8 @@ struct Adoption {
     /// The folder in which the files are saved.
     to: Option<PathBuf>,
     update: Option<Update>,
+    /// The entry whose files were saved.
+    saved: Option<ShowData>,
 }
 
 impl Dialogue<AdoptRequest> for Adoption {
@@ -144,6 +155,9 @@ impl Dialogue<AdoptRequest> for Adoption {
                 Some(to) if files.manifest.is_some() => Some(to.display().to_string()),
                 _ => None,
             };
+            if response.data.to.is_some() {
+                self.saved = show_saved(session, client, &files).await;
+            }
             for warning in warnings(&files) {
                 if !response.warnings.contains(&warning) {
                     response.warnings.push(warning);
@@ -160,8 +174,13 @@ impl Dialogue<AdoptRequest> for Adoption {
     }
 
     fn render(&self, data: &AdoptData, outcome: &Outcome, screen: &Screen) -> String {
-        render(data, !outcome.was_previewed, outcome.is_temporary, screen)
-            + &outcome.render_handover(screen)
+        render(
+            data,
+            self.saved.as_ref(),
+            !outcome.was_previewed,
+            outcome.is_temporary,
+            screen,
+        ) + &outcome.render_handover(screen)
     }
 }
 
@@ -281,6 +300,7 @@ fn require_exportable(plan: &AdoptData) -> Result<(), Failure> {
 /// `has_values`. The files of a node that `is_temporary` are not available to others.
 pub(super) fn render(
     data: &AdoptData,
+    saved: Option<&ShowData>,
     has_values: bool,
     is_temporary: bool,
     screen: &Screen,
@@ -306,17 +326,10 @@ pub(super) fn render(
     }
     if let Some(to) = &data.to {
         out += &marked_line(screen, Mark::Success, msg!("adopt-saved", to));
+        out += &first_steps(&data.files, saved, to, screen);
     }
 
-    if data.release.is_known() && published.changes.is_empty() {
-        out += &marked_line(
-            screen,
-            Mark::Success,
-            msg!("adopt-recorded", version = data.release.name()),
-        );
-    } else {
-        out += &preview::render(&data.publication, has_values, screen);
-    }
+    out += &render_result(data, has_values, screen);
 
     // With `--yes`, no preview has said so.
     if has_values && data.licence.is_none() {
@@ -349,6 +362,29 @@ pub(super) fn render(
         return out + &next_hint(screen, msg!("next-download", ref = adopted));
     }
     out + &next_hint(screen, msg!("adopt-next"))
+}
+
+/// Says what is now recorded, and for whom. With `has_values`, lists what has become public.
+fn render_result(data: &AdoptData, has_values: bool, screen: &Screen) -> String {
+    let changes = &data.publication.changes;
+    let stage = adopters::stage(screen.language, data.stage, data.is_document, None);
+    let name = data
+        .product
+        .as_ref()
+        .map_or_else(|| data.reference.to_string(), line);
+    let message = if !changes.is_empty() {
+        msg!("adopt-published", name, stage)
+    } else if data.release.is_known() {
+        msg!("adopt-recorded", version = data.release.name())
+    } else {
+        msg!("adopt-unchanged", name, stage)
+    };
+
+    let mut text = marked_line(screen, Mark::Success, message);
+    if has_values {
+        text += &preview::values_only(&data.publication, screen);
+    }
+    text
 }
 
 /// Renders the adoption that would be signed.

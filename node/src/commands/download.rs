@@ -1,18 +1,19 @@
 //! `download`: saves the verified files of an entry without adopting it.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_api::{
-    AnswerSource, ApiResponse, FetchData, FetchRequest, OwnUse, ReleaseInfo, ReleaseState,
-    ShowData, ShowRequest,
+    AnswerSource, ApiResponse, FetchData, FetchRequest, OwnUse, ReleaseInfo, ReleaseState, ShowData,
 };
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::text::slugify;
 use kreisnetz_wording::text::{join_nonempty, line};
 
-use crate::asset_files::{export, fetch, is_verified, planned_fetch, readme, warnings};
+use crate::asset_files::{
+    export, fetch, first_steps, is_verified, planned_fetch, show_saved, warnings,
+};
 use crate::handover::connect_for_files;
 use crate::render::layout::{command, marked_line, message_line};
 use crate::render::page::Page;
@@ -64,13 +65,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: DownloadArgs) -> Result
     let page = if data.dry_run {
         render_plan(data, session.screen).into()
     } else {
-        let request = ShowRequest {
-            reference: data.reference.to_string(),
-            diff: false,
-            lang: session.lang(),
-        };
-        // The files are saved, so an entry that cannot be shown is no error.
-        let shown = node.call(&request).await.ok().map(|shown| shown.data);
+        let shown = show_saved(session, &node, data).await;
         render(data, shown.as_ref(), session)
     };
     session.print_page("download", &response, page)?;
@@ -153,10 +148,7 @@ fn render(data: &FetchData, shown: Option<&ShowData>, session: &Session<'_>) -> 
     );
     let mut text = marked_line(screen, Mark::Success, done);
 
-    if let Some(file) = first_to_read(data, shown) {
-        let path = Path::new(to).join(file);
-        text += &format!("  {}", command(screen, msg!("download-start", path)));
-    }
+    text += &first_steps(&data.files, shown, to, screen);
 
     // A reader cannot report a use.
     let adoptable = shown.filter(|shown| !session.output.is_reader && is_adoptable(data, shown));
@@ -181,18 +173,4 @@ fn render(data: &FetchData, shown: Option<&ShowData>, session: &Session<'_>) -> 
         Some(OwnUse::Current) | None => String::new(),
     };
     Page::from(text).with_footer(String::new(), next)
-}
-
-/// Returns the path of the README, or else that of the only file or the first documentation.
-fn first_to_read<'a>(data: &'a FetchData, shown: Option<&'a ShowData>) -> Option<&'a str> {
-    if let Some(file) = readme(&data.files) {
-        return Some(file.path.as_untrusted());
-    }
-    if let [only] = data.files.as_slice() {
-        return Some(only.path.as_untrusted());
-    }
-    // The entry may describe a later release than the saved one.
-    let listed = shown?.first_file.as_ref()?.as_untrusted();
-    let mut saved = data.files.iter().map(|file| file.path.as_untrusted());
-    saved.find(|path| Path::new(path).starts_with(listed))
 }

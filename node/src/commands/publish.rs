@@ -108,7 +108,7 @@ fn add_paths(
             shares.extend(input.add(session, path)?);
         }
     }
-    Ok(shares)
+    Share::attach_packages(shares)
 }
 
 /// Renders the note below the result. Empty if there is nothing to explain.

@@ -44,25 +44,39 @@ pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> S
     text += &render_changes(changes, has_values, screen);
 
     if has_values {
-        text += &searchable(&data.changes, screen);
-        if let Some(sentence) = plan::addresses(screen.language, data.changes.iter()) {
-            text += &hanging(screen, "", 0, &sentence, None);
-        }
-        if let Some(contact) = &data.profile_contact {
-            text += &message_line(
-                screen,
-                msg!(
-                    "publish-profile-contact",
-                    contact = labels::format_contact(contact)
-                ),
-            );
-        }
-        if let Some(sentence) = plan::contact_details(screen.language, &data.contact_details) {
-            text += &hanging(screen, "", 0, &sentence, None);
-        }
-        text += &problems(&data.problems, screen);
+        text += &remarks(data, screen);
     }
     text + &lapsing(&data.lapsing, screen)
+}
+
+/// Renders the values of the changes, for a command that says in its own words what it has signed.
+pub(crate) fn values_only(data: &PublishData, screen: &Screen) -> String {
+    let lines = data
+        .changes
+        .iter()
+        .flat_map(|change| values(change, screen));
+    lines.collect::<String>() + &remarks(data, screen)
+}
+
+/// Renders what else becomes public with the changes, and their problems.
+fn remarks(data: &PublishData, screen: &Screen) -> String {
+    let mut text = searchable(&data.changes, screen);
+    if let Some(sentence) = plan::addresses(screen.language, data.changes.iter()) {
+        text += &hanging(screen, "", 0, &sentence, None);
+    }
+    if let Some(contact) = &data.profile_contact {
+        text += &message_line(
+            screen,
+            msg!(
+                "publish-profile-contact",
+                contact = labels::format_contact(contact)
+            ),
+        );
+    }
+    if let Some(sentence) = plan::contact_details(screen.language, &data.contact_details) {
+        text += &hanging(screen, "", 0, &sentence, None);
+    }
+    text + &problems(&data.problems, screen)
 }
 
 /// Renders the line that says whether there are changes, and whether they are planned or signed.

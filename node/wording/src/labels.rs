@@ -127,7 +127,7 @@ pub fn task(language: Language, id: &str) -> String {
 
 /// Joins the labels of an entry's tasks.
 pub fn tasks(language: Language, entry: &Entry) -> String {
-    join_nonempty(entry.tasks.iter().map(|id| task(language, id)), "; ")
+    join_nonempty(entry.named_tasks().map(|id| task(language, id)), "; ")
 }
 
 /// Returns the label of a link, falling back to its relation type.

@@ -94,10 +94,11 @@ impl View<'_> {
         facts.push(fact(msg!("view-terms"), self.take(FieldName::Conditions)));
 
         let deadline = self.take(FieldName::Deadline) + &self.take(FieldName::ValidUntil);
-        let tasks = terminal::line(&entry.tasks.join(", "));
+        let tasks: Vec<&str> = entry.named_tasks().collect();
+        let packages: Vec<&str> = data.packages().collect();
         let contact = data.contact.as_ref().map(labels::format_contact);
         let rest = [
-            fact(msg!("view-needs"), self.take(FieldName::Requirements)),
+            fact(msg!("view-needs"), self.requirements()),
             fact(msg!("label-licence"), self.licence()),
             fact(msg!("view-upkeep"), self.upkeep()),
             fact(msg!("label-privacy"), self.privacy()),
@@ -105,8 +106,9 @@ impl View<'_> {
             fact(msg!("view-uses"), self.take(FieldName::Uses)),
             fact(msg!("view-related"), self.related()),
             fact(msg!("view-deadline"), deadline),
-            fact(msg!("heading-task"), tasks),
+            fact(msg!("heading-task"), terminal::line(&tasks.join(", "))),
             fact(msg!("show-files"), self.files()),
+            fact(msg!("view-package"), terminal::line(&packages.join(", "))),
             fact(msg!("view-source"), self.source()),
             fact(msg!("heading-contact"), contact.unwrap_or_default()),
         ];
@@ -188,6 +190,13 @@ impl View<'_> {
             let first = links.first();
             first.map(|link| line(&link.url)).unwrap_or_default()
         }
+    }
+
+    fn requirements(&mut self) -> String {
+        if self.data.lacks_requirements() {
+            return self.language.say(msg!("view-needs-unstated"));
+        }
+        self.take(FieldName::Requirements)
     }
 
     fn licence(&mut self) -> String {
@@ -292,7 +301,13 @@ impl View<'_> {
         };
         let pages = entry.pages;
         let pages = pages.map(|count| language.say(msg!("document-pages", count)));
-        join_nonempty([files, pages], ", ")
+        let readme = self
+            .data
+            .readme_path()
+            .filter(|_| entry.files.is_some_and(|files| files.count > 1));
+        let readme =
+            readme.map(|path| language.say(msg!("view-files-readme", path = terminal::line(path))));
+        join_nonempty([files, pages, readme], ", ")
     }
 
     fn source(&self) -> String {

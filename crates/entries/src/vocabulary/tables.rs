@@ -137,6 +137,7 @@ pub const FILE_ROLE: Vocabulary = Vocabulary {
     terms: &[
         term("main", "Hauptdatei", "main file"),
         term("source", "Quelltext", "source"),
+        term(PACKAGE_ROLE, "fertiges Paket", "ready package"),
         term("documentation", "Dokumentation", "documentation"),
         term("screenshot", "Bildschirmfoto", "screenshot"),
         term("logo", "Logo", "logo"),
@@ -157,6 +158,9 @@ pub const FILE_ROLE: Vocabulary = Vocabulary {
         ),
     ],
 };
+
+/// The role of a file that was built from the source beside it.
+pub const PACKAGE_ROLE: &str = "package";
 
 /// The roles of the files that are a release itself, and no mere attachment.
 pub const MAIN_ROLES: &[&str] = &["main", "source"];

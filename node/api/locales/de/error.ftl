@@ -134,6 +134,7 @@ error-import_invalid-no_sheet = { $file } ist kein Wiederherstellungsblatt
 error-import_invalid-not_a_file = { $file } ist keine gewöhnliche Datei
 error-import_invalid-not_text = { $file }, Zeile { $line }: kein Text in UTF-8
 error-import_invalid-other_backup = Diese Sicherung gehört einem anderen Herausgeber: { $county }
+error-import_invalid-package_name = Die Version enthält bereits eine Datei oder einen Ordner namens { $name }
 error-import_invalid-packages = Der Eintrag hat mehrere Hauptdateien, die mit dieser Version entfallen würden: { $names }
 error-import_invalid-proposal = Der Vorschlag { $file } ist beschädigt
 error-import_invalid-sheet_data = Die Daten am Ende von { $file } sind beschädigt: { $why }

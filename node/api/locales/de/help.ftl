@@ -297,6 +297,7 @@ help-command-publish =
 
     PFAD: Git-Arbeitsverzeichnis (sein Commit), Ordner, Archiv oder Datei, auch für
     jede neue Version. TOML-Entwürfe und publiccode.yml beschreiben Einträge.
+    Ein Paket neben dem Quelltext gehört zu dessen Version: . app.jar
 
       --title, --summary, --type, --task, --licence, --version, --date,
       --requirements       die Antworten

@@ -125,6 +125,7 @@ hint-import_invalid-no_sheet = die von { $kreisnetz } init geschriebene Datei an
 hint-import_invalid-not_a_file = aus Pipes, Geräten und Ordnern wird nicht gelesen; speichern Sie den Inhalt als Datei
 hint-import_invalid-not_text = speichern Sie die Datei als UTF-8
 hint-import_invalid-other_backup = wählen Sie eine eigene: { $kreisnetz } backup list
+hint-import_invalid-package_name = Benennen Sie das Paket um; es wird auf der obersten Ebene des Ordners veröffentlicht
 hint-import_invalid-packages = tragen Sie die neuen Dateien und ihre Version im Eintrag ein, oder entfernen Sie zuerst, was Sie nicht mehr anbieten: { $kreisnetz } edit KURZNAME
 hint-import_invalid-proposal = Stellen Sie die Datei aus einer Sicherung wieder her oder löschen Sie sie
 hint-import_invalid-sheet_data = --sheet weglassen, den Schlüssel eintippen und --network DATEI angeben

@@ -170,6 +170,7 @@ problem-number_range = { $actual } liegt nicht zwischen { $least } und { $limit 
 problem-one_of = Genau eines davon ist nötig: { $allowed }
 problem-own_entry = Eigene Einträge lassen sich nicht nachnutzen; für einen Eintrag aus dem Startbestand: { $kreisnetz } nachnutzen EINTRAG
     .form = Eigene Einträge lassen sich nicht nachnutzen.
+problem-package_dropped = Die letzte Version enthielt das Paket { $names }, diese enthält keines. Nennen Sie ein Paket nach dem Ordner: veröffentlichen . PAKET
 problem-peer_twice = „{ $actual }“ steht hier zweimal
 problem-product_unlisted = Zu „{ $actual }“ von diesem Hersteller gibt es keinen Eintrag. Wählen Sie einen vorhandenen Eintrag oder beschreiben Sie das gekaufte Produkt als Dienst: { $kreisnetz } neu Dienst
     .form = Zu „{ $actual }“ von diesem Hersteller gibt es keinen Eintrag. Wählen Sie einen vorhandenen Eintrag oder beschreiben Sie das gekaufte Produkt als Dienst.

@@ -134,6 +134,7 @@ error-import_invalid-no_sheet = { $file } is not a recovery sheet
 error-import_invalid-not_a_file = { $file } is not an ordinary file
 error-import_invalid-not_text = { $file }, line { $line }: not valid UTF-8
 error-import_invalid-other_backup = this backup belongs to another publisher: { $county }
+error-import_invalid-package_name = the release already has a file or folder called { $name }
 error-import_invalid-packages = the entry has several main files, which this release would drop: { $names }
 error-import_invalid-proposal = the proposal { $file } is damaged
 error-import_invalid-sheet_data = the data at the end of { $file } is damaged: { $why }

@@ -290,6 +290,7 @@ help-command-publish =
 
     PATH is a git checkout (its commit), a folder, an archive or any file; the next
     release is the same command. TOML drafts and publiccode.yml describe entries.
+    A package beside a checkout joins its release: publish . app.jar
 
       --title, --summary, --type, --task, --licence, --version, --date,
       --requirements       the answers

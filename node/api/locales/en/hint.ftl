@@ -125,6 +125,7 @@ hint-import_invalid-no_sheet = name the file that { $kreisnetz } init wrote, or 
 hint-import_invalid-not_a_file = pipes, devices and folders are not read; save the content as a file
 hint-import_invalid-not_text = save the file as UTF-8
 hint-import_invalid-other_backup = choose one of your own: { $kreisnetz } backup list
+hint-import_invalid-package_name = rename the package, which is published at the top of the folder
 hint-import_invalid-packages = list the new files and their version in the entry, or first remove those that you no longer offer: { $kreisnetz } edit SLUG
 hint-import_invalid-proposal = restore the file from a backup, or delete it
 hint-import_invalid-sheet_data = leave out --sheet, type the key in, and give --network FILE

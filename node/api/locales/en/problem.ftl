@@ -165,6 +165,7 @@ problem-number_range = { $actual } is not between { $least } and { $limit }
 problem-one_of = exactly one of { $allowed } is needed
 problem-own_entry = you cannot adopt your own entry; for a mirror in your catalog, run: { $kreisnetz } adopt REF
     .form = You cannot adopt your own entry.
+problem-package_dropped = the last release had the package { $names }, and this one has none. To add one, name it after the folder: publish . PACKAGE
 problem-peer_twice = "{ $actual }" appears twice
 problem-product_unlisted = no entry describes "{ $actual }" of this vendor. Adopt an existing entry, or describe what you have bought as a service: { $kreisnetz } new service
     .form = No entry describes "{ $actual }" of this vendor. Adopt an existing entry, or describe what you have bought as a service.

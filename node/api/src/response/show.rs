@@ -3,6 +3,7 @@
 use kreisnetz_entries::kind::EntryKind;
 use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::schema::FieldName;
+use kreisnetz_entries::vocabulary::{AssetType, PACKAGE_ROLE};
 use kreisnetz_entries::vocabulary::{ReportType, Stage};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -90,6 +91,7 @@ pub struct ShowData {
 #[derive(Clone, Copy, Debug)]
 pub struct StatedFile<'a> {
     pub path: &'a str,
+    pub role: &'a str,
     /// The label in each language, or `null`.
     pub label: &'a Value,
 }
@@ -129,9 +131,23 @@ impl ShowData {
         files.into_iter().flatten().filter_map(|file| {
             Some(StatedFile {
                 path: file["path"].as_str()?,
+                role: file["role"].as_str()?,
                 label: &file["label"],
             })
         })
+    }
+
+    /// Returns the paths of the files that are ready to install.
+    pub fn packages(&self) -> impl Iterator<Item = &str> {
+        let packages = self.stated_files().filter(|file| file.role == PACKAGE_ROLE);
+        packages.map(|file| file.path)
+    }
+
+    /// Whether this is software with files that does not say what it takes to run.
+    pub fn lacks_requirements(&self) -> bool {
+        self.entry.asset_type() == Some(AssetType::Software)
+            && self.entry.files.is_some()
+            && self.field(FieldName::Requirements).is_none()
     }
 
     /// Returns the entry that an adoption or a recall is about.

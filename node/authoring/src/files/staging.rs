@@ -68,27 +68,30 @@ pub fn stage(
     staging.finish()
 }
 
-/// Like [`stage`] for the one listed `path` in `folder`. The other files stay as they are published.
+/// Like [`stage`] for the one listed `path` in `folder`, and for its `packages`, each with its own folder.
+/// The other files stay as they are published.
 pub(crate) fn stage_only(
     home: &Home,
     text: &mut DraftText,
-    folder: &Path,
-    path: &str,
+    (folder, path): (&Path, &str),
+    packages: &[(&Path, &str)],
     target: &Path,
 ) -> Result<Vec<Problem>, Failure> {
     let Some(mut staging) = Staging::new(home, text, target) else {
         return Ok(Vec::new());
     };
-    if let Some(file) = staging
-        .draft
-        .files()
-        .iter()
-        .find(|file| file.path.as_str() == path)
-    {
+    let files = staging.draft.files();
+    let listed = |path: &str| files.iter().find(|file| file.path.as_str() == path);
+    if let Some(file) = listed(path) {
         staging.add(file, folder)?;
         // A single file is what the author has typed, so it cannot come as a surprise.
         if target.join(path).is_dir() {
             staging.name_ignored(file, folder, &folder.join(path))?;
+        }
+    }
+    for (folder, name) in packages {
+        if let Some(file) = listed(name) {
+            staging.add_documents(file, folder)?;
         }
     }
     staging.finish()

@@ -104,10 +104,12 @@ pub(super) fn path_of(file: &Value) -> &str {
     file.get("path").and_then(Value::as_str).unwrap_or_default()
 }
 
+pub(super) fn role_of(file: &Value) -> Option<&str> {
+    file.get("role")?.as_str()
+}
+
 pub(super) fn is_main(file: &Value) -> bool {
-    file.get("role")
-        .and_then(Value::as_str)
-        .is_some_and(|role| MAIN_ROLES.contains(&role))
+    role_of(file).is_some_and(|role| MAIN_ROLES.contains(&role))
 }
 
 /// Replaces the first task in `fields` with `task`, unless that is already listed.

@@ -573,7 +573,7 @@ impl Interview<'_> {
         published.is_some_and(|files| self.share.is_among(&files))
     }
 
-    fn finish(mut self, problems: &[Problem]) -> Result<DraftText, Failure> {
+    fn finish(mut self, problems: &mut Vec<Problem>) -> Result<DraftText, Failure> {
         if !self.missing.is_empty() {
             // A value that was skipped in a `publiccode.yml` may be why an answer is missing.
             self.missing.extend_from_slice(problems);
@@ -583,7 +583,7 @@ impl Interview<'_> {
                     .with_problems(self.missing),
             );
         }
-        self.share.draft(self.fields, self.earlier)
+        self.share.draft(self.fields, self.earlier, problems)
     }
 }
 
