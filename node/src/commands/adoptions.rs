@@ -1,10 +1,8 @@
 //! `adoptions`: lists this county's adoptions and available updates.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Language, day, msg};
-use kreisnetz_api::{
-    AdoptionItem, AdoptionsData, AdoptionsRequest, ApiResponse, Day, ProviderState,
-};
+use kreisnetz_api::i18n::{Language, Value, msg};
+use kreisnetz_api::{AdoptionItem, AdoptionsData, AdoptionsRequest, ProviderState};
 use kreisnetz_entries::vocabulary::{STAGE, Stage};
 use kreisnetz_wording::adopters;
 use kreisnetz_wording::notices;
@@ -12,10 +10,9 @@ use kreisnetz_wording::text::{join_nonempty, line};
 
 use crate::args::Choice;
 use crate::connect::open;
-use crate::render::layout::{message_line, next_hint};
+use crate::render::layout::message_line;
+use crate::render::page::{Page, Row};
 use crate::render::screen::{Layout, Screen};
-use crate::render::table::{Cell, Column, Table};
-use crate::row_numbers::Numbered;
 use crate::session::Session;
 
 #[derive(clap::Parser, Debug)]
@@ -34,47 +31,31 @@ pub(super) async fn run(session: &mut Session<'_>, args: AdoptionsArgs) -> Resul
     };
     let response = open(session).await?.call(&request).await?;
 
-    let items = &response.data.items;
-    session.remember_rows(
-        Numbered::References,
+    session.print_page(
         "adoptions",
-        items.iter().map(|item| item.reference.to_string()),
-    );
-    session.print(&response, render)?;
+        &response,
+        render(&response.data, session.screen),
+    )?;
     Ok(0)
 }
 
-/// Renders one row per adoption, followed by a hint if updates are available.
-pub fn render(response: &ApiResponse<AdoptionsData>, screen: &Screen) -> String {
-    let items = &response.data.items;
-    let columns = vec![
-        Column::row_number(),
-        Column::reference(screen, msg!("column-entry")),
-        Column::text(screen, msg!("column-stage")),
-        Column::text(screen, msg!("column-since")),
-        Column::text(screen, msg!("column-version")),
-        Column::text(screen, msg!("column-state")).pipe_only(),
-    ];
-    let mut table = Table::new(screen, columns);
-    for (index, item) in items.iter().enumerate() {
-        table.row(row(index + 1, item, screen));
+/// Renders one row for each adoption.
+pub fn render(data: &AdoptionsData, screen: &Screen) -> Page {
+    let items = &data.items;
+    let rows = items.iter().map(|item| row(item, screen));
+    let mut page = Page::new(screen, String::new(), rows.collect());
+    if screen.layout() == Layout::Pipe {
+        return page.or_records(screen, items.iter().map(record));
     }
 
-    let mut out = table.render();
-    if screen.layout() == Layout::Pipe {
-        return out;
+    if !data.through_services.is_empty() {
+        let names = Value::list(&data.through_services);
+        page.text += &message_line(screen, msg!("adoptions-services", names));
     }
     if items.is_empty() {
-        return message_line(screen, msg!("adoptions-none"))
-            + &services_note(&response.data, screen)
-            + &next_hint(screen, msg!("adoptions-next-none"));
-    }
-
-    if screen.layout() == Layout::Accessible {
-        out.push('\n');
-    }
-    for item in items {
-        out.push_str(&super::inbox::render_notices(&item.notices, screen));
+        page.text
+            .insert_str(0, &message_line(screen, msg!("adoptions-none")));
+        return page.with_footer(String::new(), screen.say(msg!("adoptions-next-none")));
     }
 
     let ended = items
@@ -82,44 +63,58 @@ pub fn render(response: &ApiResponse<AdoptionsData>, screen: &Screen) -> String 
         .filter(|item| item.stage == Stage::Ended)
         .count();
     let newer: Vec<&AdoptionItem> = items.iter().filter(|item| item.newer).collect();
-    out.push_str(&message_line(
-        screen,
-        msg!(
-            "adoptions-count",
-            count = items.len() - ended,
-            ended,
-            newer = newer.len()
-        ),
+    let count = screen.say(msg!(
+        "adoptions-count",
+        count = items.len() - ended,
+        ended,
+        newer = newer.len()
     ));
-    out.push_str(&services_note(&response.data, screen));
     match newer.first() {
-        Some(item) => out + &next_hint(screen, msg!("adoptions-next", ref = item.reference)),
-        None => out,
+        Some(item) => page.with_footer(
+            count,
+            screen.say(msg!("next-details", ref = item.reference)),
+        ),
+        None => page.with_details_footer(screen, count),
     }
 }
 
-fn services_note(data: &AdoptionsData, screen: &Screen) -> String {
-    if data.through_services.is_empty() {
-        return String::new();
+fn row(item: &AdoptionItem, screen: &Screen) -> Row {
+    let language = screen.language;
+    let mut texts = Vec::new();
+    let mut steps = String::new();
+    for notice in &item.notices {
+        if let Some(text) = notices::text(language, notice) {
+            texts.push(text);
+            steps += &super::inbox::steps(notice, &item.notices, screen);
+        }
     }
-    let names = kreisnetz_api::i18n::Value::list(&data.through_services);
-    message_line(screen, msg!("adoptions-services", names))
+
+    Row {
+        reference: item.reference.to_string(),
+        needs_action: item.notices.iter().any(|notice| notice.what().is_warning()),
+        title: line(&item.title),
+        sort: adopters::stage(language, item.stage, item.is_document, item.since),
+        texts,
+        details: vec![item.reference.to_string(), versions(item, language)],
+        steps,
+    }
 }
 
-fn row(number: usize, item: &AdoptionItem, screen: &Screen) -> Vec<Cell> {
-    let stage = adopters::stage(screen.language, item.stage, item.is_document, None);
+/// Returns the columns of an adoption in a pipe.
+fn record(item: &AdoptionItem) -> Vec<String> {
     vec![
-        Cell::literal(number.to_string()),
-        Cell::literal(&item.reference),
-        Cell::new(stage, item.stage.value()),
-        date(screen.language, item.since),
-        version_cell(item, screen.language),
-        Cell::literal(item.provider_state.map_or("", ProviderState::name)),
+        item.reference.to_string(),
+        item.stage.value().to_owned(),
+        item.since.map(|day| day.to_string()).unwrap_or_default(),
+        item.version.as_ref().map(line).unwrap_or_default(),
+        item.provider_state
+            .map_or("", ProviderState::name)
+            .to_owned(),
     ]
 }
 
 /// Shows the version in use, the newer one on offer, and what is special about either.
-fn version_cell(item: &AdoptionItem, language: Language) -> Cell {
+fn versions(item: &AdoptionItem, language: Language) -> String {
     let version = item.version.as_ref().map(line).unwrap_or_default();
     let latest = match &item.latest_version {
         Some(latest) if item.newer => Some(line(latest)),
@@ -129,18 +124,16 @@ fn version_cell(item: &AdoptionItem, language: Language) -> Cell {
     let marks = version_marks(item, is_revised, language);
 
     let Some(latest) = latest.filter(|latest| *latest != version) else {
-        return Cell::new(with_marks(&version, &marks), &version);
+        return with_marks(&version, &marks);
     };
     let change = |before: &str| language.say(msg!("version-change", before, after = latest));
 
     // A recall concerns the version in use; the other marks concern the offer.
-    let is_recalled = item.is_recalled();
-    let text = if is_recalled {
+    if item.is_recalled() {
         change(&with_marks(&version, &marks))
     } else {
         with_marks(&change(&version), &marks)
-    };
-    Cell::new(text, &version)
+    }
 }
 
 /// Describes the state of the adopted entry. One that `is_revised` has changed but kept its version.
@@ -155,11 +148,4 @@ fn with_marks(text: &str, marks: &str) -> String {
         return text.to_owned();
     }
     format!("{text} ({marks})").trim_start().to_owned()
-}
-
-fn date(language: Language, date: Option<Day>) -> Cell {
-    Cell::new(
-        date.map(|date| day(language, date)).unwrap_or_default(),
-        date.map(|date| date.to_string()).unwrap_or_default(),
-    )
 }

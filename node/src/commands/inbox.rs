@@ -6,12 +6,12 @@ use kreisnetz_api::{
     InboxData, InboxEvent, InboxItem, InboxKind, InboxRequest, ReadRequest, UntrustedText,
 };
 use kreisnetz_wording::text::{join_nonempty, line};
-use kreisnetz_wording::{labels, notices, recalls};
+use kreisnetz_wording::{charter, labels, notices, recalls};
 
 use crate::connect::{node_or_embedded, open};
-use crate::render::layout::{command, hanging};
+use crate::render::layout::command;
 use crate::render::page::{Page, Row};
-use crate::render::screen::{Layout, Mark, Screen};
+use crate::render::screen::{Layout, Screen};
 use crate::row_numbers::Numbered;
 use crate::session::Session;
 
@@ -76,6 +76,8 @@ pub fn render(data: &InboxData, screen: &Screen) -> Page {
     let is_question = matches!(first.what(), InboxKind::Request | InboxKind::Questions);
     if is_question || first.next.runs("show") {
         page.with_details_footer(screen, count)
+    } else if first.what().is_about_charter() {
+        page.with_footer(count, screen.say(msg!("inbox-charter-next")))
     } else if first.unresolved.is_some() {
         // Reading ends no warning, and the row has the steps.
         page.with_footer(count, String::new())
@@ -85,20 +87,8 @@ pub fn render(data: &InboxData, screen: &Screen) -> Page {
     }
 }
 
-/// Renders the notices about an adopted entry, for `adoptions`.
-pub(super) fn render_notices(items: &[InboxItem], screen: &Screen) -> String {
-    let mut out = String::new();
-    for item in items {
-        if let Some(text) = notices::text(screen.language, item) {
-            out += &hanging(screen, &screen.mark(Mark::Warning), 2, &text, None);
-            out += &textwrap::indent(&steps(item, items, screen), "  ");
-        }
-    }
-    out
-}
-
 /// Returns what to do about `item`, which is one of `items`, unless that is just to look at it.
-fn steps(item: &InboxItem, items: &[InboxItem], screen: &Screen) -> String {
+pub(super) fn steps(item: &InboxItem, items: &[InboxItem], screen: &Screen) -> String {
     if let Some(steps) = kreisnetz_wording::recalls::steps(item) {
         // The same steps end all warnings about an entry.
         let mut warnings = items.iter().filter(|other| other.unresolved.is_some());
@@ -111,7 +101,10 @@ fn steps(item: &InboxItem, items: &[InboxItem], screen: &Screen) -> String {
 
     let step = match &item.event {
         InboxEvent::Superseded { .. } => msg!("inbox-follow", command = item.next),
-        InboxEvent::Request { .. } | InboxEvent::Adoption { .. } | InboxEvent::Withdrawn { .. } => {
+        InboxEvent::Request { .. }
+        | InboxEvent::Adoption { .. }
+        | InboxEvent::Withdrawn { .. }
+        | InboxEvent::Charter { .. } => {
             return String::new();
         }
         InboxEvent::Questions { questions, .. } if questions.len() == 1 => return String::new(),
@@ -123,6 +116,19 @@ fn steps(item: &InboxItem, items: &[InboxItem], screen: &Screen) -> String {
 
 fn row(item: &InboxItem, screen: &Screen) -> Row {
     let language = screen.language;
+    if let InboxEvent::Charter {
+        charter: Some(notice),
+        ..
+    } = &item.event
+    {
+        return Row {
+            reference: item.reference.to_string(),
+            title: language.say(msg!("inbox-charter", version = notice.version)),
+            sort: charter::main_change(language, notice),
+            ..Row::default()
+        };
+    }
+
     let name = item.title.as_ref().map(line);
     let mut title = name.unwrap_or_else(|| item.reference.to_string());
     let text = match recalls::in_row(language, item) {
@@ -148,7 +154,7 @@ fn row(item: &InboxItem, screen: &Screen) -> Row {
 
     Row {
         reference: item.reference.to_string(),
-        needs_action: item.what().needs_decision(),
+        needs_action: item.what().is_warning(),
         title,
         sort: language.say(item.what().label()),
         texts,

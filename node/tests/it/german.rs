@@ -29,7 +29,7 @@ fn german_output_contains_no_internal_codes() {
     let news = InboxRequest { lang }.run(&context).unwrap();
     assert_no_codes("inbox", &inbox::render(&news.data, &screen).text);
     let ours = AdoptionsRequest::default().run(&context).unwrap();
-    assert_no_codes("adoptions", &adoptions::render(&ours, &screen));
+    assert_no_codes("adoptions", &adoptions::render(&ours.data, &screen).text);
     let request = kreisnetz_api::SearchRequest {
         limit: Some(200),
         lang,

@@ -63,6 +63,18 @@ pub(super) fn notice(language: Language, notice: &CharterNotice) -> String {
     format!("{opening}\n{changes}.\n{advice}")
 }
 
+/// Names the most important change of a version, and counts the others.
+pub fn main_change(language: Language, notice: &CharterNotice) -> String {
+    let change = summarise(language, &notice.changes)
+        .into_iter()
+        .next()
+        .unwrap_or_default();
+    match notice.changes.len().saturating_sub(1) {
+        0 => change,
+        count => language.say(msg!("inbox-charter-others", change, count)),
+    }
+}
+
 /// Returns a line for each of the most important changes. Addresses are left to `charter`.
 fn summarise(language: Language, changes: &[CharterChange]) -> Vec<String> {
     // No number of blocks may push a change of the trustees out of the message.

@@ -1,4 +1,7 @@
 inbox-about-own = Betrifft „{ $title }“.
+inbox-charter = Satzung { $version }
+inbox-charter-next = Einzelheiten: { $kreisnetz } charter
+inbox-charter-others = { $change } und { $count } weitere
 inbox-count = { $unread } ungelesen.
 inbox-follow = Umstellen: { $command }
 inbox-held-back =

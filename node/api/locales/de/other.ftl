@@ -27,8 +27,10 @@ adoptions-count =
     }{ $ended ->
         [0] {""}
        *[other] {" "}und { $ended } beendete
-    }, { $newer } mit einer anderen Version beim Herausgeber
-adoptions-next = Weiter: { $kreisnetz } zeige { $ref }
+    }{ $newer ->
+        [0] {""}
+       *[other] , { $newer } mit einer anderen Version beim Herausgeber
+    }.
 adoptions-next-none = Weiter: { $kreisnetz } suche WORT
 adoptions-none = Ihr Kreis hat noch keine Nachnutzung gemeldet.
 

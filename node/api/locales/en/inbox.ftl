@@ -1,4 +1,7 @@
 inbox-about-own = Concerns “{ $title }”.
+inbox-charter = Charter { $version }
+inbox-charter-next = Details: { $kreisnetz } charter
+inbox-charter-others = { $change }, and { $count } more
 inbox-count = { $unread } unread.
 inbox-follow = To follow: { $command }
 inbox-held-back =

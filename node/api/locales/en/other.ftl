@@ -27,8 +27,10 @@ adoptions-count =
     }{ $ended ->
         [0] {""}
        *[other] {" "}and { $ended } ended
-    }, { $newer } with another version at the publisher
-adoptions-next = Next: { $kreisnetz } show { $ref }
+    }{ $newer ->
+        [0] {""}
+       *[other] , { $newer } with another version at the publisher
+    }.
 adoptions-next-none = Next: { $kreisnetz } search WORD
 adoptions-none = This county has adopted nothing yet.
 

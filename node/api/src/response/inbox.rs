@@ -178,12 +178,6 @@ events! {
         /// Email addresses of the entry's other adopters.
         other_users: Vec<UntrustedText>,
     },
-    /// The charter has a new version.
-    "charter" => Charter {
-        charter_version: u64,
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        charter: Option<CharterNotice>,
-    },
     /// The publisher of an adopted entry has signed again after more than 180 days of silence.
     "publisher_returned" => PublisherReturned {
         /// The last day on which the publisher signed before its silence.
@@ -261,6 +255,12 @@ events! {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         release_notes: Option<UntrustedText>,
     },
+    /// The charter has a new version.
+    "charter" => Charter {
+        charter_version: u64,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        charter: Option<CharterNotice>,
+    },
     /// The content of an adopted entry changed without a new version number.
     "revised" => Revised,
     /// A non-member asks this county to vouch for it. The applicant's name is unverified.
@@ -328,7 +328,12 @@ impl InboxEvent {
 impl InboxKind {
     /// Whether the message requires action by the county.
     pub fn needs_decision(self) -> bool {
-        self <= Self::NewVersion
+        self <= Self::Charter
+    }
+
+    /// Whether the message says that something is wrong, or soon will be.
+    pub fn is_warning(self) -> bool {
+        self < Self::NewVersion
     }
 
     /// Returns what a mail asks its reader to do, if anything.

@@ -18,13 +18,24 @@ use crate::render::screen::{Mark, Screen};
 /// Renders an entry. `all` appends the other fields, each user's details and the signature.
 pub fn render(data: &ShowData, all: bool, window: Window, screen: &Screen) -> Page {
     let language = screen.language;
-    let mut text = heading(data, screen) + &introduction(data, screen);
+    let summary = data.entry.summary.as_ref().map(line).unwrap_or_default();
+    let mut text = heading(data, screen) + &prose(screen, &summary);
 
     let mut listed = view::facts(language, data, all);
     if all {
         listed.extend(entry::signature(language, data));
     }
     text += &render_facts(screen, &listed);
+
+    let mut next = screen.say(next_step(data));
+    let description = description(data, &summary, screen);
+    if !description.is_empty() {
+        // A pager shows the footer only after the last page.
+        if !screen.fits(&format!("{text}\n{description}{next}")) {
+            text += &(std::mem::take(&mut next) + "\n");
+        }
+        text += &format!("\n{description}");
+    }
 
     let rows = rows(language, data, all);
     let total = rows.len();
@@ -50,7 +61,7 @@ pub fn render(data: &ShowData, all: bool, window: Window, screen: &Screen) -> Pa
             page.text += &sources(screen);
         }
     }
-    page.with_footer(count, screen.say(next_step(data)))
+    page.with_footer(count, next)
 }
 
 /// Renders the entry's title, its byline and its warnings.
@@ -75,18 +86,17 @@ pub(super) fn heading(data: &ShowData, screen: &Screen) -> String {
     text
 }
 
-/// Renders the summary, and the description or else the README.
-fn introduction(data: &ShowData, screen: &Screen) -> String {
-    let summary = data.entry.summary.as_ref().map(line).unwrap_or_default();
-    let description = match &data.description {
-        // Some descriptions begin with the summary.
-        Some(text) if line(text).starts_with(&summary) => {
-            return prose(screen, text.as_untrusted());
-        }
-        Some(text) => prose(screen, text.as_untrusted()),
-        None => readme::excerpt(data, screen),
+/// Renders the description, or else the README.
+fn description(data: &ShowData, summary: &str, screen: &Screen) -> String {
+    let Some(description) = &data.description else {
+        return readme::excerpt(data, screen);
     };
-    join_nonempty([prose(screen, &summary), description], "\n")
+    // Some descriptions begin with the summary.
+    let text = description.as_untrusted();
+    let rest = text
+        .strip_prefix(summary)
+        .filter(|rest| summary.ends_with('.') || rest.is_empty());
+    prose(screen, rest.unwrap_or(text).trim_start())
 }
 
 pub(super) fn render_facts(screen: &Screen, items: &[wording::Fact]) -> String {
@@ -171,7 +181,7 @@ pub(super) fn next_step(data: &ShowData) -> Message {
         msg!("next-download", ref = name)
     } else if entry.is_outside() && entry.is_offered() && !entry.is_document() && !is_adopted {
         msg!("download-next", ref = name)
-    } else if let Some(task) = entry.tasks.iter().find_map(|id| task::by_id(id)) {
+    } else if let Some(task) = entry.named_tasks().find_map(task::by_id) {
         msg!("next-similar", ref = task.id())
     } else {
         let county = format!("{}/", entry.publisher.slug);

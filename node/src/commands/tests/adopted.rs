@@ -1,7 +1,7 @@
 //! Tests for the output of `adoptions`.
 
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{AdoptionItem, AdoptionsData, ProviderState};
+use kreisnetz_api::{AdoptionItem, AdoptionsData, ApiResponse, ProviderState};
 use kreisnetz_entries::vocabulary::{Stage, State};
 
 use super::{county, screen, wrap_response};
@@ -36,6 +36,10 @@ fn adoption(reference: &str, state: ProviderState) -> AdoptionItem {
     }
 }
 
+fn listed(response: &ApiResponse<AdoptionsData>, screen: &Screen) -> String {
+    adoptions::render(&response.data, screen).text
+}
+
 #[test]
 fn marks_the_version_in_use_as_recalled() {
     let mut item = adoption("uelzen/kuubu", ProviderState::Recalled);
@@ -45,7 +49,7 @@ fn marks_the_version_in_use_as_recalled() {
         items: vec![item],
         through_services: Vec::new(),
     });
-    let text = adoptions::render(&data, &screen(Language::German));
+    let text = listed(&data, &screen(Language::German));
     assert!(text.contains("2.1.0 (zurückgerufen) → 2.2.0"), "{text}");
 }
 
@@ -60,7 +64,7 @@ fn list_shows_status_of_withdrawn_entries() {
         items,
         through_services: Vec::new(),
     });
-    let text = adoptions::render(&data, &screen(Language::German));
+    let text = listed(&data, &screen(Language::German));
     let row = |reference: &str| {
         text.lines()
             .find(|line| line.contains(reference))
@@ -77,7 +81,7 @@ fn list_shows_status_of_withdrawn_entries() {
     );
     assert!(row("uelzen/wiki").ends_with("2.1.0"), "{text}");
     assert_eq!(
-        adoptions::render(
+        listed(
             &data,
             &Screen {
                 is_terminal: false,
@@ -97,7 +101,7 @@ fn blocked_entries_and_inactive_publishers_are_marked() {
         ..adoption("uelzen/bus", ProviderState::Published(State::Operation))
     };
     let items = vec![adoption("uelzen/kuubu", ProviderState::Blocked), silent];
-    let text = adoptions::render(
+    let text = listed(
         &wrap_response(AdoptionsData {
             items,
             through_services: Vec::new(),
@@ -118,7 +122,7 @@ fn document_is_listed_as_reused() {
         items: vec![item],
         through_services: Vec::new(),
     });
-    let text = adoptions::render(&data, &screen(Language::German));
+    let text = listed(&data, &screen(Language::German));
     assert!(text.contains("nachgenutzt"), "{text}");
     assert!(!text.contains("Betrieb"), "{text}");
 }

@@ -204,12 +204,14 @@ fn warns_if_files_have_no_replicas() {
 fn renders_adopt_command_output_in_both_languages() {
     assert_snapshot!(adopt::render(
         &adoption().data,
+        None,
         false,
         false,
         &screen(Language::English)
     ));
     assert_snapshot!(adopt::render(
         &adoption().data,
+        None,
         false,
         false,
         &screen(Language::German)
@@ -230,10 +232,10 @@ fn renders_dry_run_of_the_adopt_command() {
         is_terminal: false,
         ..screen(Language::German)
     };
-    assert_snapshot!(adopt::render(&plan.data, true, false, &screen));
+    assert_snapshot!(adopt::render(&plan.data, None, true, false, &screen));
     plan.data.fetched_bytes = 0;
     assert!(
-        adopt::render(&plan.data, true, false, &screen)
+        adopt::render(&plan.data, None, true, false, &screen)
             .contains("\n1 Datei, 148 MB: bereits vorhanden.\n")
     );
 }
@@ -252,7 +254,7 @@ fn adopted_document_is_reused_rather_than_in_operation() {
 
     for (is_document, stage) in [(false, ": in operation\n"), (true, ": reused\n")] {
         data.publication.changes[0].adopts_document = is_document;
-        let text = adopt::render(&data, true, false, &screen(Language::English));
+        let text = adopt::render(&data, None, true, false, &screen(Language::English));
         assert!(text.contains(stage), "{text}");
     }
 }
