@@ -9,7 +9,9 @@ mod usage;
 use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Label, Message, msg};
-use kreisnetz_api::{ApiResponse, Entry, InboxEvent, ReportInfo, ShowData, Warning, WarningKind};
+use kreisnetz_api::{
+    ApiResponse, Entry, InboxEvent, ReportInfo, ShowData, Warning, WarningKind, terminal,
+};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task::{self, TASKS_MAX};
 use kreisnetz_entries::text::shorten;
@@ -109,12 +111,16 @@ struct Step {
 #[derive(Label)]
 #[label(title = "web-step-{}-title", text = "web-step-{}-text")]
 enum StepKind {
+    Read,
     Try,
+    Install,
+    Terms,
     Visit,
     Join,
     Update,
     TakePart,
     Report,
+    ReportReuse,
 }
 
 struct Related<'a> {
@@ -193,11 +199,7 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
     }
     let language = ui.language;
     let entry = &data.entry;
-    let tasks = entry
-        .tasks
-        .iter()
-        .filter_map(|id| task::by_id(id))
-        .take(TASKS_MAX);
+    let tasks = entry.named_tasks().filter_map(task::by_id).take(TASKS_MAX);
     let crumbs =
         tasks.map(|task| Link::new(task.term.label(language.tag()), ui.entry_href(task.id())));
     let files_summary = wording::entry::files(language, data).map(|fact| fact.text);
@@ -491,12 +493,24 @@ fn steps(
     if data.entry.is_offered() {
         steps.extend(contact_step(ui, data));
         if let Some(link) = download {
-            steps.push(step(StepKind::Try, download_button(ui, data, link)));
+            let kind = match data.entry.asset_type() {
+                Some(AssetType::Software) => StepKind::Install,
+                _ if data.entry.is_document() => StepKind::Read,
+                _ => StepKind::Try,
+            };
+            let mut download = step(kind, download_button(ui, data, link));
+            for path in data.packages().take(LISTED_MAX) {
+                let sentence = ui.say(msg!("web-step-package", value = terminal::line(path)));
+                download.text += &format!(" {sentence}");
+            }
+            steps.push(download);
         } else if let Some(link) = website {
-            steps.push(step(
-                StepKind::Visit,
-                Link::new(&link.note, link.href.clone()),
-            ));
+            let kind = if data.entry.is_joinable() {
+                StepKind::Terms
+            } else {
+                StepKind::Visit
+            };
+            steps.push(step(kind, Link::new(&link.note, link.href.clone())));
         }
         if ui.is_public() {
             steps.push(step(
@@ -511,6 +525,8 @@ fn steps(
         } else if data.entry.is_joinable() && !data.entry.is_outside() {
             // This promises to notify the operator, who has to be a member for that.
             StepKind::TakePart
+        } else if data.entry.is_document() {
+            StepKind::ReportReuse
         } else {
             StepKind::Report
         };

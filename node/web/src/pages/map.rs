@@ -13,6 +13,7 @@ use kreisnetz_entries::vocabulary::{MODEL_REGION, Stage};
 use kreisnetz_wording::text::line;
 use kreisnetz_wording::{adopters, labels};
 
+use crate::card::SHARED;
 use crate::exchange::Response;
 use crate::geometry::{Geometry, MAPS, Shape};
 use crate::links::Link;
@@ -240,6 +241,7 @@ impl View {
     fn add_members(&mut self, ui: &Ui<'_>, topic: Option<&String>) -> Result<(), Failure> {
         let request = SearchRequest {
             topic: topic.into_iter().cloned().collect(),
+            facet: only_shared(),
             counted_facets: Some(&["publisher"]),
             ..ui.search_request(0)
         };
@@ -268,6 +270,7 @@ impl View {
 
     fn add_topic(&mut self, ui: &Ui<'_>, selected: Option<&str>) -> Result<(), Failure> {
         let request = SearchRequest {
+            facet: only_shared(),
             counted_facets: Some(&["topic"]),
             ..ui.search_request(0)
         };
@@ -367,7 +370,7 @@ impl View {
         let fact = if self.entry.is_some() {
             msg!("web-stage")
         } else {
-            msg!("web-entries")
+            msg!("web-map-reusable")
         };
         [msg!("web-county"), msg!("web-facet-land"), fact].map(|heading| ui.say(heading))
     }
@@ -407,6 +410,11 @@ fn distance_km(one: &Publisher, other: &Publisher) -> Option<u64> {
             .distance_km(county_of(other)?)?
             .next_multiple_of(10),
     )
+}
+
+/// Returns the filter for what a county's page counts as its solutions.
+fn only_shared() -> Vec<String> {
+    vec![format!("availability={}", SHARED.join(","))]
 }
 
 /// Returns the values of `facet` among the hits of `request`, with their counts.

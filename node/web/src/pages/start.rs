@@ -43,7 +43,7 @@ enum Shelf {
 const SHELVES: [(Shelf, &str, &str); 10] = [
     (Shelf::Joinable, "availability", "joinable"),
     (Shelf::Platform, "q", "gemeinsame Plattform"),
-    (Shelf::Participation, "type", "participation"),
+    (Shelf::Participation, "q", "Bürgerbeteiligung"),
     (Shelf::TrainingMaterial, "type", "training-material"),
     (Shelf::Trial, "type", "trial"),
     (Shelf::Evaluation, "type", "evaluation"),

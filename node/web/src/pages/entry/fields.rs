@@ -21,6 +21,7 @@ pub(super) struct Fields {
     /// The entry's features, as `(language tag, text)` pairs.
     pub(super) features: Vec<(String, String)>,
     pub(super) requirements: Option<(String, Vec<Token>)>,
+    pub(super) commit: Option<Fact>,
     /// The fields that are shown below the description.
     pub(super) main: Vec<Detail>,
     /// The fields that are shown beside the description.
@@ -54,6 +55,11 @@ impl Fields {
         if !entry.is_outside() {
             body.remove(FieldName::Released.as_str());
         }
+
+        let name = FieldName::Commit.as_str();
+        let commit = body
+            .remove(name)
+            .and_then(|raw| fields::field_fact(language, &entry.kind, name, &raw));
 
         let body_facts = fields::all(language, &entry.kind, &body);
         let (aside_facts, mut main_facts) = if entry.is_adoptable() {
@@ -93,6 +99,7 @@ impl Fields {
                 .collect(),
             requirements: fields::best_translation(language, &requirements)
                 .map(|(lang, text)| (lang.to_owned(), rich_text::field(text))),
+            commit,
             main,
             aside,
         }
