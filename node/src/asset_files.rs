@@ -328,6 +328,11 @@ fn export_failure(folder: &Path, error: ExportError) -> Failure {
             ErrorCode::HashMismatch,
             msg!("error-hash_mismatch-path", %path),
         ),
+        ExportError::Name { path, error } => Failure::new(
+            ErrorCode::PermissionDenied,
+            msg!("error-permission_denied-file_name", folder, path, why = %error),
+        )
+        .hint(msg!("hint-permission_denied-file_name")),
         ExportError::Link { path, error } => Failure::new(
             ErrorCode::PermissionDenied,
             msg!("error-permission_denied-no_links", folder, path, why = %error),

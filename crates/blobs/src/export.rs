@@ -27,6 +27,9 @@ pub enum ExportError {
     /// The content read from the source does not match the digest.
     #[error("{path}: checksum mismatch")]
     Mismatch { path: String },
+    /// Some file systems, such as exFAT, forbid characters such as `?`.
+    #[error("{path}: cannot create the file: {error}")]
+    Name { path: String, error: io::Error },
     /// Some file systems, such as exFAT, have no symbolic links.
     #[error("{path}: cannot create the link: {error}")]
     Link { path: String, error: io::Error },
@@ -108,7 +111,14 @@ impl<'m> Export<'m> {
             }
         };
 
-        let target = create_beneath(&self.hidden, file.path(), mode)?;
+        let created = create_beneath(&self.hidden, file.path(), mode);
+        let target = created.map_err(|error| match error.kind() {
+            ErrorKind::StorageFull | ErrorKind::QuotaExceeded => ExportError::Io(error),
+            _ => ExportError::Name {
+                path: file.path().to_string(),
+                error,
+            },
+        })?;
         if copy_and_hash(source, target, file.size())? != *file.sha256() {
             return Err(ExportError::Mismatch {
                 path: file.path().to_string(),
@@ -196,9 +206,10 @@ fn is_saved(folder: &Path, files: &[&ManifestFile]) -> io::Result<bool> {
         let is_executable = metadata.permissions().mode() & 0o100 != 0;
         let is_equal = match file.mode() {
             FileMode::Link(target) => path.read_link()? == Path::new(&**target),
+            // On exFAT and on a Windows share, every file is executable.
             mode => {
                 metadata.is_file()
-                    && is_executable == (*mode == FileMode::Executable)
+                    && (is_executable || *mode != FileMode::Executable)
                     && copy_and_hash(File::open(path)?, io::sink(), file.size())? == *file.sha256()
             }
         };

@@ -72,7 +72,7 @@ pub enum Obstacle {
     Format,
     /// Reading took too much time or memory.
     Limit,
-    /// A page, a font or a diagram could not be read. The words are those of the rest.
+    /// A page, a font, a diagram or an inserted file could not be read. The words are those of the rest.
     Parts,
 }
 

@@ -153,6 +153,13 @@ impl Reader {
             "tab" => self.text.body.push(' '),
             "br" | "cr" | "p" => self.text.body.push('\n'),
             "noBreakHyphen" => self.text.body.push('-'),
+            // Word converts the inserted HTML or RTF only when it opens the file.
+            "altChunk" => self.text.reading.obstacle = Some(Obstacle::Parts),
+            // The outline of a drawn shape has a `moveTo` too.
+            "moveTo"
+                if node
+                    .parent()
+                    .is_some_and(|parent| parent.tag_name().name() == "path") => {}
             "ins" | "moveTo" | "rPrChange" | "pPrChange" => {
                 self.text.reading.hidden.insert(Hidden::Changes);
             }

@@ -254,6 +254,7 @@ error-partial = Nur ein Teil wurde erledigt
 error-permission_denied = Keine Berechtigung
 error-permission_denied-approver = Dafür ist die Berechtigung zur Freigabe nötig.
 error-permission_denied-author = Diesen Vorschlag kann nur ändern, wer ihn erstellt hat.
+error-permission_denied-file_name = Die Datei { $path } lässt sich in { $folder } nicht anlegen; nichts wurde gespeichert: { $why }
 error-permission_denied-four_eyes = Sie haben diesen Vorschlag erstellt. Nach dem Vier-Augen-Prinzip muss ihn eine andere Person freigeben.
 error-permission_denied-mode = Andere können { $path } lesen (Modus { $mode })
 error-permission_denied-no_links = In { $folder } wurde nichts gespeichert, weil sich die symbolische Verknüpfung { $path } dort nicht anlegen lässt: { $why }

@@ -262,6 +262,7 @@ hint-outcome_unknown-check =
 hint-partial = noch einmal ausführen; Erledigtes bleibt erhalten
 
 hint-permission_denied = mit sudo ausführen: sudo kreisnetz{ $home_flag } …
+hint-permission_denied-file_name = USB-Sticks und Windows-Freigaben verbieten manche Zeichen in Namen. Wählen Sie mit --to einen Ordner in einem Linux-Dateisystem
 hint-permission_denied-mode = chmod 600 { $path }
 hint-permission_denied-no_links = FAT, exFAT und manche Netzlaufwerke kennen keine symbolischen Verknüpfungen; wählen Sie einen Ordner auf einem anderen Laufwerk: --to ORDNER
 hint-permission_denied-not_saved = wählen Sie einen Ort mit Schreibrecht und genug Platz: --to ORDNER

@@ -91,7 +91,6 @@ web-download-title-slow = Der Abruf der Dateien zu { $value } dauert länger
 web-download-title-space = Für die Dateien zu { $value } fehlt Speicherplatz
 web-download-title-unreachable = Die Dateien zu { $value } sind nicht erreichbar
 
-web-entries = Einträge
 
 web-error-meant = Vielleicht suchen Sie
 web-error-text-address = Die Adresse enthält eine unbekannte Angabe. Bitte suchen Sie noch einmal.

@@ -254,6 +254,7 @@ error-partial = only partly completed
 error-permission_denied = not permitted
 error-permission_denied-approver = Only approvers may do this.
 error-permission_denied-author = Only the person who wrote this proposal may change it.
+error-permission_denied-file_name = the file { $path } cannot be created in { $folder }, so nothing was saved: { $why }
 error-permission_denied-four_eyes = You wrote this proposal, so another person must approve it.
 error-permission_denied-mode = others can read { $path } (mode { $mode })
 error-permission_denied-no_links = nothing was saved in { $folder }, because the symbolic link { $path } cannot be created there: { $why }

@@ -262,6 +262,7 @@ hint-outcome_unknown-check =
 hint-partial = run it again; completed work is kept
 
 hint-permission_denied = run it with sudo: sudo kreisnetz{ $home_flag } …
+hint-permission_denied-file_name = USB sticks and Windows shares forbid some characters in names. Choose a folder on a Linux file system with --to
 hint-permission_denied-mode = chmod 600 { $path }
 hint-permission_denied-no_links = FAT, exFAT and some network drives have no symbolic links; choose a folder on another drive: --to DIR
 hint-permission_denied-not_saved = choose a place where you may write and that has room: --to DIR

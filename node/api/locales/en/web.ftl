@@ -91,7 +91,6 @@ web-download-title-slow = The files of { $value } take longer
 web-download-title-space = There is not enough space for the files of { $value }
 web-download-title-unreachable = The files of { $value } are out of reach
 
-web-entries = Entries
 
 web-error-meant = You may be looking for
 web-error-text-address = The address contains an unknown value. Please search again.

@@ -3,7 +3,8 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::SuggestedCommand;
 use kreisnetz_api::{InboxEvent, InboxItem, ReleaseInfo, ReleaseState, UntrustedText, moment_of};
-use kreisnetz_entries::entry::{Entry, LangMap};
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::language::LangMap;
 use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::text::unescape_markup;
 use kreisnetz_entries::tree::{Tree, TreeMap};
