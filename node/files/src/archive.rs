@@ -1,9 +1,10 @@
 //! Streams all files of an asset as a zip archive, or one after the other.
 
-use std::cell::Cell;
-use std::collections::BTreeSet;
-use std::io::{self, Write};
-use std::sync::Arc;
+use std::collections::{BTreeSet, VecDeque};
+use std::fs::File;
+use std::io::{self, Read, Write};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::vec::IntoIter;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
@@ -14,7 +15,7 @@ use kreisnetz_identity::Digest;
 use kreisnetz_query::PermittedAsset;
 use kreisnetz_replica::bundle::chunks::into_failure;
 use kreisnetz_replica::files::hazard_failure;
-use zip::write::SimpleFileOptions;
+use zip::write::{SimpleFileOptions, StreamWriter};
 use zip::{CompressionMethod, DateTime, ZipWriter};
 
 use super::Assets;
@@ -57,46 +58,23 @@ impl Assets {
 }
 
 impl Archive {
-    /// Verifies the files and writes them to `output` as a zip archive. Blocking.
-    pub fn write(&self, output: impl Write) -> Result<(), Failure> {
-        let files = self.tree()?;
-        let has_failed = Cell::new(false);
-        let mut zip = ZipWriter::new_stream(Fused {
+    /// Returns the number of files, with which the memory for a zip archive grows.
+    pub fn file_count(&self) -> usize {
+        self.manifest.files().len()
+    }
+
+    /// Returns the zip archive. Each file is verified when it is reached, so reading blocks.
+    pub fn zip(self) -> Result<impl Read + Send, Failure> {
+        let files: Vec<ManifestFile> = self.tree()?.into_iter().cloned().collect();
+        let output = Output::default();
+        Ok(Zip {
+            writer: Some(ZipWriter::new_stream(output.clone())),
             output,
-            has_failed: &has_failed,
-        });
-        let failed = |error| into_failure(error, "sending an archive");
-        // Compression would let anonymous clients keep a core busy.
-        let options = SimpleFileOptions::default()
-            .compression_method(CompressionMethod::Stored)
-            .last_modified_time(self.today().unwrap_or_default());
-
-        let paths = files.iter();
-        let mut names = folders(paths.map(|file| file.path().as_str()));
-        let written = files.iter().try_for_each(|file| {
-            let mut content = self.assets.read_verified(&self.set, file)?;
-            let name = portable_name(file.path().as_str(), &mut names);
-            let name = format!("{}/{name}", self.name);
-            let options = match file.mode() {
-                FileMode::Regular => options,
-                FileMode::Executable => options.unix_permissions(0o755),
-                FileMode::Link(target) => {
-                    return zip
-                        .add_symlink(name, target, options)
-                        .map_err(|error| failed(error.into()));
-                }
-            };
-            let options = options.large_file(file.size() >= u64::from(u32::MAX));
-            zip.start_file(name, options)
-                .map_err(|error| failed(error.into()))?;
-            io::copy(&mut content, &mut zip).map(drop).map_err(failed)
-        });
-
-        // `ZipWriter` completes the archive even when it is dropped.
-        has_failed.set(written.is_err());
-        written?;
-        let mut output = zip.finish().map_err(|error| failed(error.into()))?;
-        output.flush().map_err(failed)
+            names: folders(files.iter().map(|file| file.path().as_str())),
+            files: files.into_iter(),
+            current: None,
+            archive: self,
+        })
     }
 
     /// Writes the bytes of all files with nothing between them. Blocking.
@@ -126,29 +104,94 @@ impl Archive {
     }
 }
 
-/// A writer that discards all data once its error flag is set.
-struct Fused<'a, W> {
-    output: W,
-    has_failed: &'a Cell<bool>,
+/// A zip archive that is written as it is read, so that a slow reader holds no thread.
+struct Zip {
+    archive: Archive,
+    /// `None` once the archive is complete.
+    writer: Option<ZipWriter<StreamWriter<Output>>>,
+    output: Output,
+    /// The keys of the names that are taken.
+    names: BTreeSet<Digest>,
+    files: IntoIter<ManifestFile>,
+    current: Option<File>,
 }
 
-impl<W: Write> Write for Fused<'_, W> {
-    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        if self.has_failed.get() {
-            return Ok(bytes.len());
+impl Zip {
+    /// Writes the next `bytes` of the current file, or the next header, or the end of the archive.
+    fn advance(&mut self, bytes: u64) -> io::Result<()> {
+        let Some(mut writer) = self.writer.take() else {
+            return Ok(());
+        };
+        if let Some(file) = &mut self.current {
+            if io::copy(&mut file.take(bytes), &mut writer)? == 0 {
+                self.current = None;
+            }
+        } else if let Some(file) = self.files.next() {
+            self.start(&file, &mut writer)?;
+        } else {
+            writer.finish()?;
+            return Ok(());
         }
-        self.output
-            .write(bytes)
-            .inspect_err(|_| self.has_failed.set(true))
+        self.writer = Some(writer);
+        Ok(())
+    }
+
+    fn start(
+        &mut self,
+        file: &ManifestFile,
+        writer: &mut ZipWriter<StreamWriter<Output>>,
+    ) -> io::Result<()> {
+        let archive = &self.archive;
+        let content = archive.assets.read_verified(&archive.set, file);
+        let content = content.map_err(io::Error::other)?;
+        let name = portable_name(file.path().as_str(), &mut self.names);
+        let name = format!("{}/{name}", archive.name);
+
+        // Compression would let anonymous clients keep a core busy.
+        let options = SimpleFileOptions::default()
+            .compression_method(CompressionMethod::Stored)
+            .last_modified_time(archive.today().unwrap_or_default());
+        let options = match file.mode() {
+            FileMode::Regular => options,
+            FileMode::Executable => options.unix_permissions(0o755),
+            FileMode::Link(target) => return Ok(writer.add_symlink(name, target, options)?),
+        };
+        writer.start_file(name, options.large_file(file.size() >= u64::from(u32::MAX)))?;
+        self.current = Some(content);
+        Ok(())
+    }
+}
+
+impl Read for Zip {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        while self.writer.is_some() && self.output.bytes().is_empty() {
+            if let Err(error) = self.advance(buffer.len().max(1) as u64) {
+                // A dropped `ZipWriter` completes the archive, which must not look whole.
+                self.output.bytes().clear();
+                return Err(error);
+            }
+        }
+        self.output.bytes().read(buffer)
+    }
+}
+
+/// The bytes that have been written and not read. `ZipWriter` gives no access to its output.
+#[derive(Clone, Default)]
+struct Output(Arc<Mutex<VecDeque<u8>>>);
+
+impl Output {
+    fn bytes(&self) -> MutexGuard<'_, VecDeque<u8>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Write for Output {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.bytes().write(bytes)
     }
 
     fn flush(&mut self) -> io::Result<()> {
-        if self.has_failed.get() {
-            return Ok(());
-        }
-        self.output
-            .flush()
-            .inspect_err(|_| self.has_failed.set(true))
+        Ok(())
     }
 }
 

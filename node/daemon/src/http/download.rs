@@ -1,17 +1,19 @@
 //! Streams a file as an HTTP response, optionally from an offset.
 
 use std::fs::File;
-use std::io::{self, Read, Seek, SeekFrom, Write};
+use std::io::{self, Read, Seek, SeekFrom};
 
+use axum::body::Body;
 use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use axum::response::IntoResponse;
+use futures::stream::try_unfold;
+use kreisnetz_api::failure::Failure;
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_replica::bundle::chunks::{self, ChunkWriter};
 
-use crate::http::reply::{Reply, octet_stream};
+use crate::http::reply::{Reply, octet_stream, with_type};
 
-const BUFFER_BYTES: usize = 64 * 1024;
+const CHUNK_BYTES: usize = 64 * 1024;
 
 /// Responds with a file as an attachment. Supports `Range: bytes=N-`.
 ///
@@ -24,10 +26,10 @@ pub(crate) fn reply(
 ) -> Reply {
     let range_start = range_start(request_headers, size);
     let offset = range_start.unwrap_or(0);
-    let mut reply = stream(permit, move |client| {
-        file.seek(SeekFrom::Start(offset)).map_err(read_failure)?;
-        copy(file.take(size - offset), client)
-    });
+    let mut reply = match file.seek(SeekFrom::Start(offset)) {
+        Ok(_) => read(file.take(size - offset), permit),
+        Err(_) => return StatusCode::INTERNAL_SERVER_ERROR.into_response(),
+    };
 
     let headers = reply.headers_mut();
     headers.insert(header::ACCEPT_RANGES, HeaderValue::from_static("bytes"));
@@ -41,7 +43,25 @@ pub(crate) fn reply(
     reply
 }
 
-/// Streams the output of `write` as an attachment. `write` runs on a blocking thread.
+/// Streams `source` as an attachment. It is read one chunk at a time, as the client takes them, so a slow
+/// client occupies no thread. An error truncates the body.
+pub(crate) fn read(source: impl Read + Send + 'static, permit: impl Send + 'static) -> Reply {
+    let chunks = try_unfold((source, permit), |(mut source, permit)| async move {
+        let next = spawn_blocking(move || {
+            let mut chunk = Vec::with_capacity(CHUNK_BYTES);
+            source
+                .by_ref()
+                .take(CHUNK_BYTES as u64)
+                .read_to_end(&mut chunk)?;
+            io::Result::Ok((!chunk.is_empty()).then_some((chunk, (source, permit))))
+        });
+        next.await.map_err(io::Error::other)?
+    });
+    let body = Body::from_stream(chunks);
+    attachment(with_type(StatusCode::OK, "application/octet-stream", body))
+}
+
+/// Streams the output of `write` as an attachment. `write` occupies a thread until the client has it all.
 pub(crate) fn stream(
     permit: impl Send + 'static,
     write: impl FnOnce(&mut ChunkWriter) -> Result<(), Failure> + Send + 'static,
@@ -55,7 +75,10 @@ pub(crate) fn stream(
         }
     });
 
-    let mut reply = octet_stream(receiver);
+    attachment(octet_stream(receiver))
+}
+
+fn attachment(mut reply: Reply) -> Reply {
     for (name, value) in [
         (header::CONTENT_DISPOSITION, "attachment"),
         (
@@ -68,28 +91,6 @@ pub(crate) fn stream(
             .insert(name, HeaderValue::from_static(value));
     }
     reply
-}
-
-/// Copies `file` to `client`, distinguishing read errors from write errors.
-fn copy(mut file: impl Read, client: &mut impl Write) -> Result<(), Failure> {
-    let write_failure = |error| chunks::into_failure(error, "sending a file");
-    let mut buffer = vec![0; BUFFER_BYTES];
-    loop {
-        match file.read(&mut buffer) {
-            Ok(0) => return client.flush().map_err(write_failure),
-            Ok(length) => client.write_all(&buffer[..length]).map_err(write_failure)?,
-            Err(error) if error.kind() == io::ErrorKind::Interrupted => {}
-            Err(error) => return Err(read_failure(error)),
-        }
-    }
-}
-
-fn read_failure(error: io::Error) -> Failure {
-    Failure::new(
-        ErrorCode::StoreDamaged,
-        msg!("error-store_damaged-why", why = %error),
-    )
-    .hint(msg!("hint-store_damaged-why"))
 }
 
 /// Parses `bytes=N-`. Other ranges are ignored, as RFC 9110 §14.2 allows.
@@ -121,15 +122,5 @@ mod tests {
         assert_eq!(range_start(&headers, 9), Some(3));
         headers.insert(header::IF_RANGE, HeaderValue::from_static("\"other\""));
         assert_eq!(range_start(&headers, 9), None);
-    }
-
-    #[test]
-    fn only_read_errors_are_reported_as_corruption() {
-        let directory = File::open("/").unwrap();
-        let unreadable = copy(directory, &mut io::sink()).unwrap_err();
-        assert_eq!(unreadable.code(), ErrorCode::StoreDamaged);
-        let mut full_client = &mut [0_u8; 2][..];
-        let unwritable = copy(&b"content"[..], &mut full_client).unwrap_err();
-        assert_ne!(unwritable.code(), ErrorCode::StoreDamaged);
     }
 }

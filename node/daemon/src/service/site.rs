@@ -105,7 +105,7 @@ impl Node {
                 let mut file = spool()?;
                 let asset = view.asset(&reference)?;
                 let archive = runtime.block_on(self.assets.archive(&asset))?;
-                archive.write(&mut file)?;
+                io::copy(&mut archive.zip()?, &mut file).map_err(write_failure)?;
                 file
             }
             Content::Bundle => {

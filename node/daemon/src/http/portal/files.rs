@@ -128,7 +128,7 @@ pub(super) async fn archive(
             }
             opened => opened?,
         };
-        Ok::<_, Failure>(zip(archive, permit))
+        zip(archive, permit)
     };
 
     match reply.await {
@@ -138,12 +138,9 @@ pub(super) async fn archive(
 }
 
 /// Streams an archive. `permit` is held until the last byte is queued.
-pub(super) fn zip(archive: Archive, permit: impl Send + 'static) -> Reply {
+pub(super) fn zip(archive: Archive, permit: impl Send + 'static) -> Result<Reply, Failure> {
     let name = format!("{}.zip", archive.name);
-    named(
-        download::stream(permit, move |client| archive.write(client)),
-        &name,
-    )
+    Ok(named(download::read(archive.zip()?, permit), &name))
 }
 
 /// `GET /pictures/{publisher}/{slug}/{name}`.

@@ -31,8 +31,9 @@ const WORKERS: usize = 1;
 const QUEUE_TIMEOUT: Duration = Duration::from_secs(10);
 /// Maximum total size of the responses that clients have not read yet.
 const UNSENT_BYTES_MAX: usize = 16 << 20;
-/// Maximum number of concurrent downloads. Each occupies a thread.
-const DOWNLOADS_MAX: usize = 4;
+/// Maximum number of files in all zip archives that are being sent. Each takes memory until its archive
+/// ends. The download of a single file needs only its connection.
+const ARCHIVED_FILES_MAX: usize = 40_000;
 
 /// Response headers that allow cross-origin reads from any site. This is safe because the public
 /// page uses no credentials.
@@ -48,7 +49,7 @@ struct Shared {
     assets: pages::Pages,
     workers: Arc<Semaphore>,
     unsent_bytes: Arc<Semaphore>,
-    downloads: Arc<Semaphore>,
+    archived_files: Arc<Semaphore>,
 }
 
 /// A response body that counts against [`UNSENT_BYTES_MAX`] until it is freed.
@@ -73,7 +74,7 @@ pub(crate) async fn serve(listener: impl PeerListener, node: Node, stop: Cancell
         assets: pages::Pages::new(),
         workers: Arc::new(Semaphore::new(WORKERS)),
         unsent_bytes: Arc::new(Semaphore::new(UNSENT_BYTES_MAX)),
-        downloads: Arc::new(Semaphore::new(DOWNLOADS_MAX)),
+        archived_files: Arc::new(Semaphore::new(ARCHIVED_FILES_MAX)),
     });
 
     let routes = Router::new()
@@ -157,16 +158,13 @@ async fn file(
     uri: Uri,
     headers: HeaderMap,
 ) -> Reply {
-    let Ok(permit) = Arc::clone(&shared.downloads).try_acquire_owned() else {
-        return busy();
-    };
     let reference = format!("{county}/{slug}");
     match shared
         .node
         .public_file(&shared.views, reference, &path)
         .await
     {
-        Ok((file, size)) => files::named(download::reply(file, size, &headers, permit), &path),
+        Ok((file, size)) => files::named(download::reply(file, size, &headers, ()), &path),
         Err(failure) if failure.http_status() >= 500 => failed(&failure),
         // No page has this path, so the response is the same whatever the reason.
         Err(_) => page(State(shared), uri, headers).await,
@@ -180,12 +178,17 @@ async fn archive(
     uri: Uri,
     headers: HeaderMap,
 ) -> Reply {
-    let Ok(permit) = Arc::clone(&shared.downloads).try_acquire_owned() else {
-        return busy();
-    };
     let reference = format!("{county}/{slug}");
     match shared.node.public_archive(&shared.views, reference).await {
-        Ok(archive) => files::zip(archive, permit),
+        Ok(archive) => {
+            let count = u32::try_from(archive.file_count()).unwrap_or(u32::MAX);
+            match Arc::clone(&shared.archived_files).try_acquire_many_owned(count) {
+                Ok(permit) => {
+                    files::zip(archive, permit).unwrap_or_else(|failure| failed(&failure))
+                }
+                Err(_) => busy(),
+            }
+        }
         Err(failure) if failure.http_status() >= 500 => failed(&failure),
         Err(_) => page(State(shared), uri, headers).await,
     }
