@@ -27,6 +27,26 @@ fn frequent_words_come_first_in_one_form() {
 }
 
 #[test]
+fn nouns_come_before_more_frequent_words() {
+    assert_eq!(words("prüfen, prüfen, prüfen: Deich"), "Deich prüfen");
+}
+
+#[test]
+fn drawn_shape_is_no_tracked_change() {
+    let reading = office(&[("ppt/slides/slide1.xml", "<sld><path><moveTo/></path></sld>")]);
+    assert!(reading.hidden.is_empty());
+}
+
+#[test]
+fn inserted_file_is_reported_as_unread() {
+    let reading = office(&[(
+        "word/document.xml",
+        "<body><t>Konzept</t><altChunk id='r1'/></body>",
+    )]);
+    assert_eq!(reading.obstacle, Some(Obstacle::Parts));
+}
+
+#[test]
 fn divided_words_are_joined() {
     assert_eq!(
         words("Ver-\nwaltung, Ge\u{ad}bühr, Rad- und Fußverkehre"),

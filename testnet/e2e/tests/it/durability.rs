@@ -163,8 +163,8 @@ fn damaged_copy_is_never_saved_and_then_fetched_again() {
     assert_eq!(refused.json()["error"]["slug"], "files_incomplete");
     assert!(!folder.exists());
 
-    let saved = download(reader, ASSET).path().join("daten.bin").exists();
-    assert!(saved && is_intact(reader, BYTES));
+    let saved = fs::read(download(reader, ASSET).path().join("daten.bin"));
+    assert!(saved.unwrap() == random_bytes(BYTES, BYTES));
 }
 
 #[test]

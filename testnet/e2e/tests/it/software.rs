@@ -1,5 +1,6 @@
 //! Software arrives as it is in git, or as it lies in a folder.
 
+mod author;
 mod facts;
 mod releases;
 mod untrusted;
@@ -19,8 +20,7 @@ use crate::town::{CommandOutput, NOBODY, Node, Town, wrap_command};
 
 pub(crate) const REF: &str = "uelzen/deichwart";
 /// `template.env` is a suspected secret.
-pub(crate) const FIRST_RELEASE: &str =
-    "publish . --summary Deichschau --licence MIT --allow-secret template.env --yes";
+pub(crate) const FIRST_RELEASE: &str = "publish . --title Deichwart --summary Deichschau --licence MIT --allow-secret template.env --yes";
 const DRAFT: &str = "kind = 'asset'\ntitle = 'Deichwart'\ntype = 'software'\nversion = '1.0'\n";
 
 /// Runs a shell script in `folder`, and returns its output.
