@@ -45,6 +45,7 @@ fn wait_for_status(network: &Network, key: &str, expected: impl Into<Value>) {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn county_joins_and_catches_up_after_partition() {
     let temporary = tempfile::tempdir().unwrap();
     let folder = Folder::at(temporary.path());

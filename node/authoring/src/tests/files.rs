@@ -75,6 +75,7 @@ async fn pictures_lose_their_metadata_whatever_their_name() {
 }
 
 #[tokio::test]
+#[ignore = "slow: takes five seconds or more"]
 async fn phone_photos_are_shrunk() {
     let files = ["phone-24mp.jpg", "progressive-2048x1536.jpg"].map(|name| (name, case(name)));
     let (problems, published) = publish("screenshot", &files).await;

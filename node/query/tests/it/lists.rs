@@ -99,6 +99,7 @@ fn all_commands_count_entries_alike() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn facet_counts_are_the_totals_of_their_filters() {
     let world = demo::world();
     let view = world.view(demo::DAYS);

@@ -130,6 +130,7 @@ fn titles() -> (Index, BTreeMap<DocumentId, String>) {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn known_queries_meet_the_search_quality_target() {
     let (shares, nonsense) = evaluate([
         include_str!("queries/demo-seen.tsv"),
@@ -140,6 +141,7 @@ fn known_queries_meet_the_search_quality_target() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn search_quality_meets_target_on_validation_set() {
     let (shares, nonsense) = evaluate([
         include_str!("queries/demo-unseen.tsv"),

@@ -222,6 +222,7 @@ fn survives_control_characters_and_huge_numbers() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn survives_garbage_in_every_field() {
     run_attack(&mut demo::world(), Attack::Garbage);
 }

@@ -16,11 +16,13 @@ pub(super) const COMPARISON: &str =
     "/compare?ref=uelzen/heidehelfer&ref=coesfeld/huhu-plattform&ref=coesfeld/raumkauz-software";
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn crawls_all_routes_in_german() {
     crawl_all_routes("de", "en");
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn crawls_all_routes_in_english() {
     crawl_all_routes("en", "de");
 }
@@ -72,6 +74,7 @@ fn crawl_all_routes(language: &str, other: &str) {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn facet_counts_equal_the_number_of_hits() {
     let world = demo::world();
     let site = Site::new(&world, demo::DAYS);

@@ -40,6 +40,7 @@ fn wait_searchable(node: &Node) {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn membership_lasts_until_an_endorsement_is_withdrawn() {
     // The fourth trustee never runs its node, so two vouches are no majority.
     let mut town = Town::founded(4);

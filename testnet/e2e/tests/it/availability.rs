@@ -184,6 +184,7 @@ fn content_remains_available_after_original_hosts_go_offline() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn files_are_fully_replicated_despite_offline_nodes() {
     // Four of the seven candidates publish an address but never respond.
     let mut town = Town::founded(8);

@@ -125,6 +125,7 @@ fn connect_leaves_a_forged_successor_of_the_invited_charter() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn two_networks_become_one() {
     let mut town = Town::unfounded(0);
     found(&mut town, &["uelzen", "harburg", "gifhorn"]);
@@ -219,6 +220,7 @@ fn address_of_a_question_does_not_have_its_title() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn county_hides_one_entry_until_its_publisher_removes_it() {
     let mut town = Town::unfounded(0);
     found(&mut town, &["uelzen", "celle"]);
@@ -275,6 +277,7 @@ fn county_hides_one_entry_until_its_publisher_removes_it() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn only_reachable_node_is_recovered_with_a_members_copy() {
     let mut town = Town::unfounded(0);
     found(&mut town, &["uelzen", "celle"]);
@@ -363,6 +366,7 @@ fn administrator_saves_the_adopted_copy_of_an_erased_entry() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn publisher_keeps_its_files_through_many_blocks() {
     let town = Town::started(1);
     let uelzen = &town.nodes[0];

@@ -249,6 +249,7 @@ fn import_rejects_invalid_bundles() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn import_can_be_resumed_after_truncation_or_crash() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];

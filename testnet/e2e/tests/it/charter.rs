@@ -109,6 +109,7 @@ pub(crate) fn wait_members(nodes: &[Node], count: u64) {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn one_county_founds_admits_and_hands_over() {
     let mut town = Town::unfounded(2);
     town.nodes

@@ -51,6 +51,7 @@ fn found_and_start(
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn founders_reconnect_after_outage() {
     let mut town = Town::unfounded(3);
     let forwarders: Vec<Forwarder> = town

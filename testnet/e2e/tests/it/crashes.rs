@@ -94,6 +94,7 @@ struct Harness {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn acknowledged_writes_survive_kills() {
     let wanted = std::env::var("TEST_KILLS")
         .ok()

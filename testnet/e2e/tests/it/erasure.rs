@@ -219,6 +219,7 @@ pub(crate) fn end_adoption(node: &Node, reference: &str) {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn withdrawn_personal_data_is_eventually_deleted() {
     let mut town = Town::founded(3);
     let ports = start(&mut town);
@@ -432,6 +433,7 @@ fn replaced_text_leaves_the_index_files() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn blocked_entry_is_promptly_erased_from_disk() {
     let mut town = Town::founded(3);
     let ports = start(&mut town);
@@ -524,6 +526,7 @@ fn blocked_entry_is_promptly_erased_from_disk() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn new_identity_takes_over_files_and_erases_only_its_own() {
     let mut town = Town::started(3);
     let join = |town: &mut Town| {

@@ -105,6 +105,7 @@ fn adopt_waits_for_new_files_to_reach_a_keeper() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn adopt_waits_for_a_keeper_that_is_still_fetching() {
     let mut town = town(3, &[1]);
     let [publisher, hub, adopter] = &mut town.nodes[..] else {

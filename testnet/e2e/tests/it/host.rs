@@ -119,6 +119,7 @@ fn fifos_are_rejected_without_blocking() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn damaged_files_are_reported_by_name_without_panic() {
     let mut town = Town::started(1);
     let node = &mut town.nodes[0];

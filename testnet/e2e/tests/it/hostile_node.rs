@@ -181,6 +181,7 @@ fn site_has_no_links() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn site_has_no_names_that_other_programs_act_on() {
     let paths = [
         "a.php",

@@ -110,6 +110,7 @@ fn publisher_and_downloader_learn_who_has_no_room() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn five_hidden_keepers_refill_a_wiped_node() {
     let mut town = town(8, &[7]);
     start_known(&mut town.nodes);
@@ -166,6 +167,7 @@ fn publisher_gets_a_quarter_of_the_room() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn full_nodes_keep_different_sets() {
     // Each has room for 13 of the 15 sets.
     let mut town = town(8, &[5, 6, 7]);

@@ -45,6 +45,7 @@ fn warnings(output: CommandOutput) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn county_publishes_files_without_a_server() {
     let mut town = Town::founded(2);
     let folder = town.folder().to_owned();

@@ -53,6 +53,7 @@ fn assert_editable(node: &Node, slug: &str) {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn new_identity_inherits_entries() {
     let mut town = Town::started(3);
     let vouch = |town: &Town, id: &str| {

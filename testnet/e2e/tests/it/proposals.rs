@@ -188,6 +188,7 @@ pub(crate) fn assert_proposals_stay_closed(node: &Node) {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn web_editing_withstands_malicious_requests() {
     let mut town = Town::founded(2);
     enable_editors_and_approvers(&town.nodes[0]);

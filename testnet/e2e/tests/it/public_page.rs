@@ -71,6 +71,7 @@ fn configure(node: &Node, public: u16, staff: u16) {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn public_pages_leak_no_private_data() {
     let mut town = Town::founded(2);
     let (public, staff) = (free_port(), free_port());

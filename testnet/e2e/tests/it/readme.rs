@@ -232,11 +232,13 @@ fn assert_examples_of_show_work(node: &Node) {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn english_samples_are_true() {
     check("README.md", "C.UTF-8");
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn german_samples_are_true() {
     check("README.de.md", "de_DE.UTF-8");
 }

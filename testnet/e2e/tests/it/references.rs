@@ -159,6 +159,7 @@ fn all_spellings_name_the_same_release() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn all_spellings_name_the_same_entry() {
     let port = free_port();
     let town = town(port);

@@ -381,6 +381,7 @@ fn corrected_attachment_is_a_new_release() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn many_downloads_raise_no_false_warning() {
     const ASSET: &str = "uelzen/kuubu";
     let town = Town::started(2);

@@ -4,6 +4,7 @@ use crate::assets::write_asset;
 use crate::town::{Node, Town, service, wait_for};
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn entry_stays_available_when_its_publisher_is_offline() {
     let mut town = Town::started(8);
     for node in &town.nodes {

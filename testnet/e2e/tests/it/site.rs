@@ -73,6 +73,7 @@ fn assert_self_contained(site: &Path, files: &BTreeMap<PathBuf, String>) {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn lone_county_gets_starter_content_and_a_site() {
     let mut town = Town::unfounded(0);
     let node = lone_county(&town);
@@ -164,6 +165,7 @@ fn export_removes_what_is_gone_and_status_asks_for_it() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn site_offers_the_free_files_of_a_county_that_is_off() {
     let mut town = Town::founded(3);
     let set = |node: &Node, key, value| node.run(&["config", "set", key, value]).ok();

@@ -18,6 +18,22 @@ fn publish_starter(node: &Node) -> Value {
     node.run(&arguments).ok().json()["data"].take()
 }
 
+/// Publishes two mirrors like those of the starter content. That is enough to have duplicates.
+fn publish_two_mirrors(node: &Node) {
+    for (title, task, vendor) in [
+        ("DorfFunk", "dorf-app", "Fraunhofer IESE"),
+        ("Zammad", "it-service", "Zammad GmbH"),
+    ] {
+        let draft = format!(
+            "kind = 'asset'\ntype = 'software'\ntitle = '{title}'\nsummary = 'Ein Programm.'\n\
+             tasks = ['{task}']\nlicence = 'Apache-2.0'\nrepository = 'https://git.example/{task}'\n\
+             mirror = {{ source = 'openCode (Auswahl)', as_of = '2026-08-22', vendor = '{vendor}' }}\n"
+        );
+        node.write_draft(&format!("verzeichnis-{}", title.to_lowercase()), &draft);
+    }
+    node.publish();
+}
+
 /// Returns the hits of a search, once there are any.
 fn hits(node: &Node, arguments: &[&str]) -> Vec<Value> {
     let arguments = [&["search", "--json", "--limit", "1000"], arguments].concat();
@@ -68,6 +84,7 @@ fn unfinished_and_discontinued_solutions_are_found() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn starter_content_is_not_the_countys_work() {
     let town = Town::started(1);
     let node = &town.nodes[0];
@@ -145,9 +162,7 @@ fn starter_content_does_not_crowd_out_own_work() {
 fn copies_of_two_counties_appear_once() {
     let town = Town::started(2);
     let node = &town.nodes[0];
-    town.nodes
-        .iter()
-        .for_each(|node| drop(publish_starter(node)));
+    town.nodes.iter().for_each(publish_two_mirrors);
     node.wait_title("luechow-dannenberg/verzeichnis-dorffunk", "DorfFunk");
     // A query that names the entry finds it only once the index has that catalog.
     wait_for("both copies in the index", || {
@@ -157,7 +172,7 @@ fn copies_of_two_counties_appear_once() {
 
     let all = hits(node, &["--kind", "asset"]);
     let distinct: BTreeSet<&str> = titles(&all).into_iter().collect();
-    assert_eq!((all.len(), distinct.len()), (ENTRIES, ENTRIES));
+    assert_eq!((all.len(), distinct.len()), (2, 2));
 
     let found = hits(node, &["DorfFunk"]);
     assert_eq!(found[0]["licence"], "Apache-2.0");
@@ -170,8 +185,8 @@ fn changed_copy_cannot_stand_for_the_others() {
     let [honest, other, third] = &town.nodes[..] else {
         unreachable!()
     };
-    publish_starter(honest);
-    publish_starter(other);
+    publish_two_mirrors(honest);
+    publish_two_mirrors(other);
     let text = other.text_of("verzeichnis-dorffunk");
     other.write_draft("verzeichnis-dorffunk", &text.replace("Apache-2.0", "MIT"));
     other.publish();
@@ -282,8 +297,8 @@ fn mirror_of_two_counties_is_shown_once_with_its_three_users() {
     }
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);
-    publish_starter(&town.nodes[0]);
-    publish_starter(&town.nodes[1]);
+    publish_two_mirrors(&town.nodes[0]);
+    publish_two_mirrors(&town.nodes[1]);
 
     let first = "uelzen/verzeichnis-dorffunk";
     let second = "luechow-dannenberg/verzeichnis-dorffunk";

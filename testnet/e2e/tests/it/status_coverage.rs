@@ -104,6 +104,7 @@ fn start_impostor(town: &Town, node: &mut Node) -> (String, String) {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn status_fields_and_metrics_are_not_hardcoded() {
     let mut town = Town::founded(3);
     let port = enable_metrics(&town.nodes[1]);

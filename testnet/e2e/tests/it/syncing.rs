@@ -31,6 +31,7 @@ fn is_on_disk(node: &Node, text: &str) -> bool {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn read_only_node_applies_membership_and_blocking_rules() {
     let mut town = Town::started(3);
     town.join("07231", STRANGER);

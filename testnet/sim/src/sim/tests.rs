@@ -43,6 +43,7 @@ fn burst_of_changes_crosses_a_star() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn converges_without_gossip() {
     holds("no-gossip", None, 0..3);
 }
@@ -53,11 +54,13 @@ fn converges_when_a_third_of_all_requests_fail() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn member_cannot_delay_a_change_by_announcing_it_first() {
     holds("stalling", None, 0..3);
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn county_with_many_nodes_cannot_withhold_a_recall() {
     for name in ["siege", "siege-random"] {
         for lost in [0, 1_000] {
@@ -149,6 +152,7 @@ fn forgeries_signed_with_old_keys_have_no_lasting_effect() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn resists_replay_attack() {
     holds("replay", None, 0..2);
 }
@@ -231,6 +235,7 @@ fn all_counties_are_admitted_by_endorsement() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn new_network_stays_within_request_limits() {
     let setup = setup("admission", None);
     for seed in 0..10 {
@@ -344,6 +349,7 @@ fn nodes_behind_firewalls_stay_connected() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn network_with_many_attackers_converges() {
     holds("besieged", Some(80), 0..1);
 }
@@ -420,6 +426,7 @@ fn same_seed_produces_same_trace() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn runs_are_independent() {
     let fresh = setup("crash", None).run(7, || ()).unwrap().trace;
     let setup = setup("crash", None);

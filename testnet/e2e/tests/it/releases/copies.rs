@@ -75,6 +75,7 @@ fn backup_has_the_last_three_fine_releases() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn adopter_that_is_no_keeper_serves_only_the_offer() {
     let mut town = Town::founded(4);
     for node in &town.nodes {

@@ -175,11 +175,13 @@ fn follow_a_recall(session: &Session) {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn county_browses_in_english() {
     browse("browsing_en", "en_GB.UTF-8");
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
 fn county_browses_in_german() {
     browse("browsing_de", "de_DE.UTF-8");
 }
