@@ -127,6 +127,13 @@ pub(super) async fn node_or_embedded(session: &Session<'_>) -> Result<Node, Fail
     }
 }
 
+/// Whether [`node_or_embedded`] would have to wait for another command.
+pub(super) fn is_used_by_command(session: &Session<'_>) -> bool {
+    let home = Home::new(session.home());
+    let is_ours = home.is_own() && home.is_initialised() && !is_running(home.root());
+    is_ours && matches!(HomeLock::try_acquire_for_command(&home), Ok(None))
+}
+
 /// Starts an in-process node. Fails with `home_in_use` if another command has the `lock`.
 fn try_start(
     loaded: &LoadedConfig,

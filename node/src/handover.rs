@@ -13,7 +13,7 @@ use kreisnetz_api::{
 use kreisnetz_home::{EmbeddedMark, Home, reader};
 use serde::Serialize;
 
-use crate::connect::{Node, node_or_embedded};
+use crate::connect::{Node, is_used_by_command, node_or_embedded};
 use crate::output::OutputFormat;
 use crate::progress::{Progress, Unit};
 use crate::render::layout::{hanging, marked_line};
@@ -49,6 +49,10 @@ pub(crate) async fn connect(session: &mut Session<'_>) -> Result<Node, Failure> 
 
 /// Connects to the running node, or starts a temporary node and syncs it. A dry run does not sync.
 pub(crate) async fn connect_synced(session: &mut Session<'_>) -> Result<Node, Failure> {
+    // The other command may be waiting for an answer in another window.
+    if session.is_interactive() && is_used_by_command(session) {
+        session.explain(msg!("progress-other-command"));
+    }
     let node = node_or_embedded(session).await?;
     if is_temporary(session, &node) && !session.global.dry_run {
         let started = Instant::now();

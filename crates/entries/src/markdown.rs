@@ -19,6 +19,8 @@ pub struct Document<'a> {
     /// Of HTML, only text, headings, links and pictures remain, as the events of their Markdown. Every
     /// element is closed, except that HTML can leave a link open or close it twice.
     pub events: Vec<Event<'a>>,
+    /// The title that the settings for a site generator state.
+    pub title: Option<&'a str>,
     pub has_comments: bool,
     /// Whether HTML hides or strikes some text. That text has no events.
     pub has_hidden_text: bool,
@@ -45,7 +47,7 @@ pub fn table_options(source: &str) -> Options {
 
 /// Reads GitHub Flavored Markdown 0.29, with GitHub's alerts.
 pub fn read(source: &str) -> Document<'_> {
-    let source = without_front_matter(source);
+    let (front_matter, source) = source.split_at(front_matter_len(source));
     let options = table_options(source)
         | Options::ENABLE_STRIKETHROUGH
         | Options::ENABLE_TASKLISTS
@@ -56,28 +58,32 @@ pub fn read(source: &str) -> Document<'_> {
     for event in TextMergeStream::new(Parser::new_ext(source, options)) {
         reader.event(event);
     }
+    let title = front_matter
+        .lines()
+        .find_map(|line| line.strip_prefix("title:"));
+    reader.document.title = title.map(|title| title.trim().trim_matches(['"', '\'']));
     reader.document
 }
 
-/// Skips the settings for a site generator. Further down, a text between two rules is a section.
-fn without_front_matter(source: &str) -> &str {
+/// Measures the settings for a site generator. Further down, a text between two rules is a section.
+fn front_matter_len(source: &str) -> usize {
     let mut lines = source.split_inclusive('\n');
     let Some(opening) = lines.next().filter(|line| line.trim_end() == "---") else {
-        return source;
+        return 0;
     };
     let first_word = source[opening.len()..].split_whitespace().next();
     if !first_word.is_some_and(|word| word.ends_with(':')) {
-        return source;
+        return 0;
     }
 
     let mut length = opening.len();
     for line in lines {
         length += line.len();
         if line.trim_end() == "---" {
-            return &source[length..];
+            return length;
         }
     }
-    source
+    0
 }
 
 #[derive(Default)]

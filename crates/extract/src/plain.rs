@@ -18,7 +18,10 @@ pub(crate) fn markdown(bytes: &[u8]) -> Result<Text, Obstacle> {
     let source = lines(bytes)?.body;
     let document = markdown::read(&source);
 
-    let mut text = Text::default();
+    let mut text = Text {
+        title: document.title.map(str::to_owned),
+        ..Text::default()
+    };
     if document.has_comments {
         text.reading.hidden.insert(Hidden::Comments);
     }

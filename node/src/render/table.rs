@@ -68,15 +68,6 @@ impl Column {
         Self::new(screen, heading, ColumnKind::Number)
     }
 
-    /// Creates a row number column, which is shown only on a terminal.
-    pub(crate) fn row_number() -> Self {
-        Self {
-            heading: "#".to_owned(),
-            kind: ColumnKind::Text,
-            layouts: &[Layout::Terminal],
-        }
-    }
-
     /// Hides the column on a terminal, to save space.
     pub(crate) const fn hide_on_terminal(mut self) -> Self {
         self.layouts = &[Layout::Pipe, Layout::Accessible];

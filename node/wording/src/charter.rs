@@ -32,6 +32,14 @@ pub fn change(language: Language, change: &CharterChange) -> String {
     } else {
         name_with_digits
     };
+    describe_change(language, change, describe)
+}
+
+fn describe_change(
+    language: Language,
+    change: &CharterChange,
+    describe: fn(&CharterParty) -> String,
+) -> String {
     let party = change.party.as_ref().map(describe).unwrap_or_default();
     let value = change.value.as_deref().unwrap_or_default();
     language.say(match change.kind {
@@ -65,10 +73,23 @@ pub(super) fn notice(language: Language, notice: &CharterNotice) -> String {
 
 /// Names the most important change of a version, and counts the others.
 pub fn main_change(language: Language, notice: &CharterNotice) -> String {
-    let change = summarise(language, &notice.changes)
-        .into_iter()
-        .next()
-        .unwrap_or_default();
+    let rank = |change: &&CharterChange| {
+        (
+            change.kind.is_about_address(),
+            !change.kind.is_about_trustee(),
+        )
+    };
+    let change = match notice.changes.iter().min_by_key(rank) {
+        Some(CharterChange {
+            kind,
+            party: Some(party),
+            ..
+        }) if kind.is_about_address() => {
+            language.say(msg!("notice-charter-address", party = name(party)))
+        }
+        Some(change) => describe_change(language, change, name),
+        None => String::new(),
+    };
     match notice.changes.len().saturating_sub(1) {
         0 => change,
         count => language.say(msg!("inbox-charter-others", change, count)),

@@ -1,11 +1,11 @@
 //! What a planned change makes public. The previews of the terminal and of the forms lay this out.
 
 use kreisnetz_api::i18n::{Language, msg};
-use kreisnetz_api::{Change, Difference, Operation};
+use kreisnetz_api::{Change, Difference, Operation, terminal};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::path::WHOLE_FOLDER;
 use kreisnetz_entries::schema::FieldName;
-use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_entries::vocabulary::{PACKAGE_ROLE, Stage};
 
 use crate::difference;
 
@@ -40,7 +40,32 @@ pub fn values(language: Language, change: &Change) -> Vec<PublicValue> {
             reason = crate::labels::withdrawal(language, reason)
         )),
     });
-    values.chain(reason).collect()
+    values
+        .chain(packages(language, change))
+        .chain(reason)
+        .collect()
+}
+
+/// Names the packages of a new entry, which could be missed in a long list of files.
+fn packages(language: Language, change: &Change) -> impl Iterator<Item = PublicValue> {
+    let fields = change.fields.iter();
+    let added =
+        fields.filter(|field| change.op == Operation::Add && field.field.starts_with("files["));
+    added.filter_map(move |role| {
+        let path = role.field.strip_suffix(".role")?.to_owned() + ".path";
+        let name = change
+            .fields
+            .iter()
+            .find(|field| field.field == path)?
+            .after
+            .as_ref()?;
+        let text = format!(
+            "{}: {}",
+            language.say(msg!("view-package")),
+            terminal::line(name.as_str()?)
+        );
+        (role.after.as_ref()? == PACKAGE_ROLE).then_some(PublicValue { path, text })
+    })
 }
 
 pub fn is_new_mirror(change: &Change) -> bool {

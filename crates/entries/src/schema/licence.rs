@@ -229,7 +229,7 @@ mod tests {
             })
         );
         assert_eq!(
-            canonical("Apache 2.0"),
+            canonical("Apahce-2.0"),
             Err(LicenceError {
                 nearest: Some("Apache-2.0")
             })

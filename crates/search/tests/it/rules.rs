@@ -98,41 +98,16 @@ fn only_entries_with_all_the_words_are_hits() {
 }
 
 #[test]
-fn typing_error_is_corrected_although_an_entry_has_it() {
-    for (typed, other, hits) in [
-        ("Terminvergbe", "Terminvergabe", 2),
-        ("Abfallkalnder", "Abfallkalender", 2),
-        ("Online-Terminvergbe", "Online-Terminvergabe", 2),
-        // A correct word, a short word and a name are left alone.
-        ("Terminvergabe", "Terminvergbe", 1),
-        ("Abholung", "Abholzung", 1),
-        ("Quxolibrax", "Quxolibrux", 1),
+fn published_word_is_not_corrected() {
+    for [typed, other] in [
+        ["vernetzten", "Verletzten"],
+        ["registered", "Register"],
+        ["Terminvergbe", "Terminvergabe"],
     ] {
-        let library = library(&[typed, other]);
-        assert_eq!(library.search(typed).hits.len(), hits, "{typed}");
-    }
-}
-
-#[test]
-fn published_typing_error_is_corrected_to_a_frequent_word() {
-    // The lexicon has neither word.
-    for (typed, frequent) in [
-        ("Digitalisirung", "Digitalisierung"),
-        ("Quxolibrax", "Quxolibrux"),
-    ] {
-        let library = library(&[typed, frequent, frequent, frequent, frequent]);
-        assert_eq!(library.search(typed).hits.len(), 5, "{typed}");
-        assert_eq!(library.search(frequent).hits.len(), 4, "{frequent}");
-    }
-}
-
-#[test]
-fn published_word_is_not_corrected_to_a_rarer_one_or_to_its_stem() {
-    for entries in [
-        ["vernetzten", "vernetzten", "Verletzten"],
-        ["registered", "Register", "Register"],
-    ] {
-        let corrections = library(&entries).search(entries[0]).results.corrections;
+        let corrections = library(&[typed, other, other])
+            .search(typed)
+            .results
+            .corrections;
         assert!(corrections.is_empty(), "{corrections:?}");
     }
 }

@@ -10,6 +10,7 @@ progress-holder = Warten auf einen Kreis, der die Dateien hat
 progress-import = Übernehmen
 progress-index = Suche wird vorbereitet
 progress-line = { $phase }: { $figures }
+progress-other-command = Ein anderer Befehl verwendet gerade diesen Datenordner; es wird gewartet.
 progress-publish = Veröffentlichen und an andere Kreise weitergeben
 progress-sync = Kataloge werden abgerufen
 progress-write = Schreiben

@@ -209,6 +209,7 @@ problem-text_too_long = { $actual } characters; at most { $limit }
     .form = There are { $actual } characters. Please shorten the text to { $limit }.
 problem-text_too_many_bytes = { $actual } bytes; at most { $limit }
 problem-title_unstated = name the software with --title, or in publiccode.yml
+    .form = Name the software.
 problem-toml_backslash = a backslash is an escape character here; write paths with /
 problem-toml_quotes = these are typographic quotes (“…”); use straight ones: "…"
 problem-toml_syntax = this is not TOML: { $detail }

@@ -10,6 +10,7 @@ progress-holder = Waiting for a county that has the files
 progress-import = Importing
 progress-index = Preparing the search
 progress-line = { $phase }: { $figures }
+progress-other-command = Waiting for another command that is using this data folder.
 progress-publish = Publishing and passing on to other counties
 progress-sync = Fetching catalogs
 progress-write = Writing

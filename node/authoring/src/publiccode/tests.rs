@@ -37,7 +37,7 @@ fn reads_a_complete_file() {
     let expected = r#"
         kind = "asset"
         type = "software"
-        title.de = "Digitale Deichschau"
+        title.de = "Deichschau"
         summary = { de = "Erfasst Schäden an Deichen.", en = "Records damage to dykes." }
         description.de = "Mit Foto und Standort.\n\nAuch ohne Netz."
         features = [{ de = "Karte" }]
@@ -170,7 +170,7 @@ fn ignores_empty_values() {
 }
 
 #[test]
-fn shortens_texts_and_lists() {
+fn shortens_lists_but_never_a_title() {
     let name = "x".repeat(101);
     let read = read(&format!(
         "name: {name}\napplicationSuite: [a, b, c, d, e, f, g, h, i, j, k, l, m]"
@@ -178,11 +178,12 @@ fn shortens_texts_and_lists() {
     assert_eq!(
         problems(&read),
         [
-            "1 name publiccode_shortened",
+            "1 name text_too_long",
+            "1 name field_left_out",
             "2 applicationSuite publiccode_surplus"
         ]
     );
-    assert!(read.fields["title"]["de"].as_str().unwrap().ends_with('…'));
+    assert!(!read.fields.contains_key("title"));
     assert_eq!(read.fields["keywords"].as_array().unwrap().len(), 12);
 }
 

@@ -61,6 +61,8 @@ pub fn apply_stated(fields: &mut Table, stated: &Table) {
         match (key.as_str(), value) {
             ("licence", _) => {}
             _ if keeps_published(fields, key) => {}
+            // An English text can only accompany a German one. The README is shown in its place.
+            ("description", _) if value.get("de").is_none() && text_of(fields, key).is_none() => {}
             ("description", Value::Table(texts)) => {
                 for (language, text) in texts {
                     set_text(fields, key, language, text.as_str().unwrap_or_default());

@@ -381,7 +381,7 @@ impl Interview<'_> {
                 if !session.is_interactive() {
                     return Ok(());
                 }
-                let offered = [remote, proposed, NO_TEXT];
+                let offered = [remote, proposed];
                 choose_text(
                     session,
                     msg!("document-repositories"),

@@ -67,7 +67,7 @@ fn list_shows_status_of_withdrawn_entries() {
     let text = listed(&data, &screen(Language::German));
     let row = |reference: &str| {
         text.lines()
-            .find(|line| line.contains(reference))
+            .rfind(|line| line.contains(reference))
             .unwrap()
             .to_owned()
     };

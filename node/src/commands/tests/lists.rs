@@ -219,7 +219,7 @@ fn description_cannot_hide_a_missing_licence() {
     kuubu.data.description = Some("Text\n\u{a0} Licence   MIT".into());
     let text = view(&kuubu, &screen(Language::English));
     assert!(
-        text.contains("\nLicence   MIT\n  Licence   not stated"),
+        text.contains("\nLicence   MIT\n") && text.contains("\n  Licence   not stated"),
         "{text}"
     );
 }

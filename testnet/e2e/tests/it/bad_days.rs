@@ -75,7 +75,7 @@ fn publisher_and_its_backup_keep_a_blocked_entry() {
     wait_error(celle, "celle/lotse", "blocked");
     let inbox = celle.converse(&["inbox"], "").ok().stdout;
     assert!(
-        inbox.contains("charter") && inbox.contains("lotse"),
+        inbox.contains("Charter 2") && inbox.contains("lotse"),
         "{inbox}"
     );
 

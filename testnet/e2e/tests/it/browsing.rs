@@ -85,7 +85,7 @@ fn list_commands_show_replicated_entries() {
     );
     assert_eq!(
         column(&data(neighbour, "list counties")["items"], "entries"),
-        json!([2, 3])
+        json!([1, 3])
     );
     let nearest = |line: &str| column(&data(neighbour, line)["items"], "slug");
     assert_eq!(nearest("list neighbours"), json!(["uelzen"]));

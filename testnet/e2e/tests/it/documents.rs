@@ -11,8 +11,8 @@ use serde_json::{Value, json};
 use crate::software::assert_says;
 use crate::town::{Node, Town};
 
-/// Accepts the five suggestions, and signs.
-const ACCEPT: &str = "\n\n\n\n\ny\n";
+/// Accepts four suggestions, chooses the first licence, gives no date, and signs.
+const ACCEPT: &str = "\n\n\n\n1\n\ny\n";
 
 fn write(town: &Town, name: &str, content: impl AsRef<[u8]>) -> String {
     let path = town.folder().join(name);
@@ -82,7 +82,7 @@ fn answers_are_numbers_or_words() {
     let node = &town.nodes[0];
     let path = write(&town, "scan.md", "Text");
 
-    let answers = "Unser Plan\n\n99\n2\nQuxolibrax\nEhrenamt\n1\n4\ny\n";
+    let answers = "Unser Plan\n\n99\n2\nQuxolibrax\nEhrenamt\n1\n4\n\ny\n";
     let asked = node.converse(&["publish", &path], answers).ok().stderr;
     assert!(asked.contains("no task fits"), "{asked}");
 
@@ -97,14 +97,14 @@ fn second_version_replaces_the_first_and_keeps_the_answers() {
     let town = Town::started(1);
     let node = &town.nodes[0];
     let path = write(&town, "konzept.md", "Erste Fassung");
-    let answers = "Rufbus im Kreis\n\n2\n\n3\ny\n";
+    let answers = "Rufbus im Kreis\n\n2\n\n3\n\ny\n";
     node.converse(&["publish", &path], answers).ok();
 
     let unchanged = node.run(&["publish", &path, "--yes", "--json"]).ok().json();
     assert_eq!(unchanged["data"]["changes"], json!([]));
 
     let path = write(&town, "neu/konzept.md", "Zweite Fassung");
-    let asked = node.converse(&["publish", &path], "\ny\n").ok().stderr;
+    let asked = node.converse(&["publish", &path], "\n\ny\n").ok().stderr;
     assert!(asked.contains("1  yes, it replaces"), "{asked}");
     assert!(asked.contains("files have changed"), "{asked}");
     let reference = "uelzen/rufbus-im-kreis";
@@ -125,7 +125,7 @@ fn file_of_the_same_name_can_be_another_entry() {
     let first = write(&town, "rufbus/konzept.md", "Rufbus");
     let second = write(&town, "pflege/konzept.md", "Pflege");
     node.converse(&["publish", &first], ACCEPT).ok();
-    node.converse(&["publish", &second], "2\nPflege\n\n\n\n\ny\n")
+    node.converse(&["publish", &second], "2\nPflege\n\n\n\n1\n\ny\n")
         .ok();
 
     assert_eq!(content(node, "uelzen/konzept", "konzept.md"), "Rufbus");

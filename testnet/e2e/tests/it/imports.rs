@@ -69,6 +69,8 @@ fn folder_is_published_whatever_its_publiccode_holds() {
         let words = [
             "publish",
             path,
+            "--title",
+            "Deichschau",
             "--task",
             "rufbus",
             "--summary",

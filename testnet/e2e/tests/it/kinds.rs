@@ -206,17 +206,21 @@ fn check_both_languages(node: &Node, reference: &str, [german, english]: [&str; 
 
 /// Checks the complete list of hits and the bundle export.
 fn check_exports(node: &Node) {
-    let rows = node
-        .run(&[
+    let list = |flags: &[&str]| {
+        let arguments = [
             "search",
             "--publisher",
             "uelzen",
             "--limit",
             "100",
             "--json",
-        ])
-        .ok()
-        .stdout;
+        ];
+        node.run(&[&arguments, flags].concat()).ok().stdout
+    };
+    // Uses are listed only on request.
+    let listed = list(&[]);
+    assert!(!listed.contains(r#""kind":"adoption""#), "{listed}");
+    let rows = listed + &list(&["--kind", "adoption"]);
     for example in &EXAMPLES {
         assert!(
             rows.contains(&format!("uelzen/{}", example.slug)),

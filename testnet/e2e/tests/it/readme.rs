@@ -22,8 +22,8 @@ const FOREIGN: [&str; 5] = [
 ];
 /// The file and folder names in the samples. They become paths in the test's folder.
 const PATHS: [&str; 2] = ["konzept.pdf", "website"];
-/// Accepts every suggestion about a document, and signs.
-const ACCEPT: &str = "\n\n\n\n\nyes\n";
+/// Accepts every suggestion about a document, leaves its licence and its date open, and signs.
+const ACCEPT: &str = "\n\n\n\n4\n\nyes\n";
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")

@@ -166,7 +166,7 @@ fn preview_names_all_that_differs_from_git() {
         "template.env",
     ];
     let published = town.nodes[0]
-        .converse(&arguments, "\n\n\n\n\n\ny\ny\n")
+        .converse(&arguments, "\n\n\n\n\n\nMIT\ny\ny\n")
         .ok();
     assert_says(
         &published,
@@ -269,14 +269,14 @@ fn secrets_need_a_confirmation_of_their_own() {
     let refused = run(
         node,
         &app,
-        "publish . --summary Deichschau --licence MIT --yes",
+        "publish . --title App --summary Deichschau --licence MIT --yes",
     );
     assert_refused(&refused, &secrets);
     assert_says(&refused, &["--allow-secret", ".htaccess"]);
 
     let arguments = ["publish", app.to_str().unwrap(), "--summary", "App"];
-    assert_refused(&node.converse(&arguments, "\n\n\n\nn\ny\n"), &secrets);
-    node.converse(&arguments, "\n\n\n\ny\ny\n").ok();
+    assert_refused(&node.converse(&arguments, "\n\n\n\nMIT\nn\ny\n"), &secrets);
+    node.converse(&arguments, "\n\n\n\nMIT\ny\ny\n").ok();
 
     sh(&app, "echo neu >index.php");
     run(node, &app, "publish . --yes").ok();
@@ -311,7 +311,7 @@ fn untracked_folder_names_what_git_ignores() {
         run(
             &town.nodes[0],
             &source,
-            &format!("publish {folder} --summary Deichschau --licence MIT --dry-run"),
+            &format!("publish {folder} --title App --summary Deichschau --licence MIT --dry-run"),
         )
         .ok()
     };
@@ -342,7 +342,7 @@ fn any_file_is_shared() {
         ("antrag", "antrag.bpmn", ""),
         ("konzept", "konzept.txt", ""),
         ("cargo", "Cargo.toml", ""),
-        ("rufbus", "rufbus.tar.gz", ""),
+        ("rufbus", "rufbus.tar.gz", " --title Rufbus"),
     ] {
         publish(&format!("{name}{flags}")).ok();
         let saved = download(node, &format!("uelzen/{slug}"));
@@ -467,7 +467,7 @@ fn arrow_keys_edit_an_answer() {
     sh(town.folder(), "echo Text >scan.md");
     let path = town.folder().join("scan.md");
     let line = format!(
-        "publish {} --summary Text --type guide --task rufbus --licence none",
+        "publish {} --summary Text --type guide --task rufbus --licence none --date 1.1.2020",
         path.display()
     );
     let publish = command(&town.nodes[0], town.folder(), &line);

@@ -91,7 +91,7 @@ fn text_suggests_type_and_description_but_no_summary() {
 
     node.converse(
         &["publish", &write(&town, "anlage.md", STATUTE)],
-        "\n\n\n\n\n\n\ny\n",
+        "\n\n\n\n\n\n1\n\ny\n",
     )
     .ok();
     let shown = show(node, "anlage");
@@ -233,7 +233,7 @@ fn software_is_found_by_its_readme() {
     run(
         &town.nodes[0],
         town.folder(),
-        "publish app --type software --summary Deichschau --licence MIT --yes",
+        "publish app --title App --type software --summary Deichschau --licence MIT --yes",
     )
     .ok();
     assert_eq!(words(&town.nodes[0], "uelzen/app"), "Zwergotter Zweck App");
@@ -243,7 +243,7 @@ fn software_is_found_by_its_readme() {
 fn words_take_at_most_a_third_of_a_catalog() {
     let town = Town::founded(1);
     let node = &town.nodes[0];
-    let text: Vec<String> = (0..200)
+    let text: Vec<String> = (0..400)
         .map(|number| format!("{}{number}", "Wort".repeat(10)))
         .collect();
     write(&town, "viele/text.txt", text.join(" "));

@@ -1,6 +1,7 @@
 //! What the author answers stays, and what a county needs to run the software is said.
 
 use super::{FIRST_RELEASE, REF, assert_refused, assert_says, checkout, download, run, sh, show};
+use crate::compromised_keys::wait_version;
 use crate::town::Town;
 
 #[test]
@@ -35,12 +36,13 @@ fn script_has_to_name_new_software() {
 
 #[test]
 fn package_belongs_to_its_release_only() {
-    let town = Town::started(1);
+    let town = Town::started(2);
     let node = &town.nodes[0];
     let source = checkout(&town);
     sh(town.folder(), "echo gebaut >deichwart.jar");
     let line = FIRST_RELEASE.replace("publish .", "publish . ../deichwart.jar");
-    run(node, &source, &line).ok();
+    assert_says(&run(node, &source, &line).ok(), &["Package: deichwart.jar"]);
+    wait_version(&town.nodes[1], REF, "1.1.0");
 
     let facts = ["Package deichwart.jar", "README.md", "Needs not stated"];
     assert_says(&node.run(&["show", REF]), &facts);
@@ -48,7 +50,7 @@ fn package_belongs_to_its_release_only() {
         "download uelzen/deichwart --to a",
         "adopt uelzen/deichwart --yes --to a",
     ] {
-        let saved = run(node, town.folder(), command).ok();
+        let saved = run(&town.nodes[1], town.folder(), command).ok();
         assert_says(&saved, &["a/README.md", "a/deichwart.jar"]);
     }
     let again = run(node, &source, "publish . --licence MIT --yes").ok();

@@ -2,7 +2,7 @@
 
 use super::*;
 
-const FIRST: &str = "publish . --summary Deichschau --licence Apache-2.0 --yes";
+const FIRST: &str = "publish . --title Deichwart --summary Deichschau --licence Apache-2.0 --yes";
 const NEXT: &str = "publish . --yes";
 
 struct Project {
@@ -64,10 +64,16 @@ fn one_error_names_all_that_a_script_must_state() {
     project.sh("git tag v2.0-rc1; git tag v2.0");
     assert_refused(
         &project.run(NEXT),
-        &["--summary", "--licence", "2.0, 2.0-rc1", "--version"],
+        &[
+            "--title",
+            "--summary",
+            "--licence",
+            "2.0, 2.0-rc1",
+            "--version",
+        ],
     );
 
-    project.converse("", "\n\n\n\n\n\n2\ny\n").ok();
+    project.converse("", "\n\n\n\n\n\n\n2\ny\n").ok();
     assert_eq!(project.field("version"), "2.0-rc1");
     assert_eq!(project.field("licence"), "Apache-2.0");
 }
@@ -96,7 +102,9 @@ fn licence_carries_over_only_with_its_files() {
     ] {
         project.commit(script);
         assert_refused(&project.run(NEXT), &["--licence"]);
-        project.converse("", "\n\ny\n").ok();
+        // A text that is not recognised gives no default.
+        let licence = if offered.is_some() { "" } else { "\nnone" };
+        project.converse("", &format!("\n{licence}\ny\n")).ok();
         assert_eq!(project.field("licence").as_str(), offered);
     }
 }
@@ -138,7 +146,7 @@ fn full_and_shallow_clone_give_the_same_entry() {
             .unwrap()
             .starts_with("git-")
     );
-    assert!(project.text().contains(r#"de = "Text-de", en = "Text-en""#));
+    assert!(project.text().contains(r#"summary = "Text-de""#));
 }
 
 #[test]
@@ -149,7 +157,7 @@ fn questions_offer_a_dual_licence_but_no_english_summary() {
         git remote add origin https://ci:Erfunden42@git.example/deich.git",
     );
     project
-        .converse("", "\n\nErfasst Schäden.\n\n\n\n\ny\n")
+        .converse("", "\n\nErfasst Schäden.\n\n\n\n\n\ny\n")
         .ok();
     assert!(project.text().contains(r#"summary = "Erfasst Schäden.""#));
     assert_eq!(project.field("licence"), "Apache-2.0 OR BSD-3-Clause");
@@ -160,8 +168,11 @@ fn questions_offer_a_dual_licence_but_no_english_summary() {
 fn other_tags_name_no_version() {
     let project = Project::new("mkdir kasse; touch kasse/index.php");
     project.sh("git tag karte/7.0.0; git tag vor-umzug-2026");
-    let asked = project.converse("kasse", "\nKassiert.\n\n\n\n\nn\n");
-    assert_says(&asked, &["Version: git-", "Licence: Apache-2.0"]);
+    let scripted = project.run(&FIRST.replace(". ", "kasse ").replace("--yes", "-n"));
+    assert_says(&scripted, &["Version: git-"]);
+    // A person can judge whether the tag of another part applies.
+    let asked = project.converse("kasse", "\nKassiert.\n\n\n\n\n\n\nn\n");
+    assert_says(&asked, &["1 7.0.0 2 git-", "Licence: Apache-2.0"]);
 
     project.sh("git tag v1.4.0");
     project.run(FIRST).ok();
@@ -174,7 +185,7 @@ fn notes_come_from_the_changelog_or_else_the_tag() {
     for (version, notes) in [
         ("2.0", "Karten."),
         ("2.1", "Für alle."),
-        ("2.2", "Für alle."),
+        ("2.2", "Mit &lt;script>."),
     ] {
         project.commit(&format!("touch {version}"));
         project.sh(&format!(r"printf 'F\374r alle.' | git tag -F - v{version}"));
@@ -185,6 +196,10 @@ fn notes_come_from_the_changelog_or_else_the_tag() {
             "{text}"
         );
     }
+    assert_says(
+        &project.run("show deichwart --versions"),
+        &["Mit <script>."],
+    );
 }
 
 #[test]
@@ -232,7 +247,7 @@ fn incomplete_tree_needs_more_than_yes() {
     ] {
         let project = Project::new(script);
         assert_refused(&project.run(FIRST), &["incomplete", "archive"]);
-        assert_refused(&project.converse("", "\n\n\n\n\n\n\ny\n"), &["archive"]);
+        assert_refused(&project.converse("", "\n\n\n\n\n\n\n\ny\n"), &["archive"]);
     }
 }
 

@@ -312,7 +312,17 @@ fn unrelated_repository_of_the_same_name_replaces_nothing() {
         &source,
         "rm -rf .git; git init -q; git add -A; git commit -qm anders",
     );
-    run(&town.nodes[0], &source, FIRST_RELEASE).ok();
+    // A title that the author types would name the entry.
+    sh(
+        &source,
+        "echo name: Deichwart >publiccode.yml; git add -A; git commit -qm Name",
+    );
+    run(
+        &town.nodes[0],
+        &source,
+        &FIRST_RELEASE.replace(" --title Deichwart", ""),
+    )
+    .ok();
     assert_eq!(show(&town.nodes[0], REF)["version"], "1.0.0");
 }
 

@@ -2,7 +2,8 @@
 
 use super::*;
 
-const PREVIEW: &str = "publish . --type software --summary Deichschau --licence MIT --dry-run";
+const PREVIEW: &str =
+    "publish . --type software --title Deichwart --summary Deichschau --licence MIT --dry-run";
 /// Has git pass `README.md` through the spy, by a setting in an included file.
 const FILTER: &str = "git config -f .git/more filter.f.clean $SPY; git config include.path more
     echo '* filter=f' >.git/info/attributes; touch -d yesterday README.md";
@@ -98,7 +99,7 @@ fn links_suggest_nothing() {
         sh(&source, &script);
         // Guesses show only in the questions.
         let arguments = ["publish", source.to_str().unwrap()];
-        let asked = town.nodes[0].converse(&arguments, "\nText\n\n\n").stderr;
+        let asked = town.nodes[0].converse(&arguments, "\nText\n\n\n\n").stderr;
         assert!(asked.contains("What may others do"), "{asked}");
         if asked.contains("vertraulich") || asked.contains("1  Apache") {
             revealed.push(name);
