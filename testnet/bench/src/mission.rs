@@ -18,8 +18,9 @@ pub(crate) const ENTRIES: usize = 40;
 const USES: usize = 15;
 const SERVICES: usize = 2;
 const PROGRAMS: usize = 3;
-/// The length of a document in words is below this, and above a tenth of it.
-const DOCUMENT_WORDS_MAX: u64 = 2_000;
+/// The distinct words of two in three real documents take less than this. The others take up to three
+/// times as much.
+const SHORT_LIST_BYTES: u64 = 8_000;
 
 static WORDS: LazyLock<Vec<&str>> = LazyLock::new(|| {
     let all = include_str!("../../../crates/search/thesaurus/groups.txt").split([';', '\n']);
@@ -140,11 +141,21 @@ fn generate(catalog: usize, number: usize) -> Entry {
 
 /// Returns the distinct words of a document, as far as they fit into an entry.
 fn document_words(random: &mut Random) -> String {
+    let drawn = random.next() % SHORT_LIST_BYTES;
+    let wanted = match random.next() % 3 {
+        0 => SHORT_LIST_BYTES + 2 * drawn,
+        _ => drawn.max(SHORT_LIST_BYTES / 10),
+    };
+    let room = WORDS_BYTES_MAX.min(wanted as usize);
+
     let mut seen = BTreeSet::new();
     let mut bytes = 0;
-    for _ in 0..(random.next() % DOCUMENT_WORDS_MAX).max(DOCUMENT_WORDS_MAX / 10) {
+    loop {
         let word = word(random);
-        if bytes + word.len() < WORDS_BYTES_MAX && seen.insert(word) {
+        if bytes + word.len() >= room {
+            break;
+        }
+        if seen.insert(word) {
             bytes += word.len() + 1;
         }
     }
