@@ -17,8 +17,7 @@ const DEPTH_MAX: usize = 8;
 /// file is wrapped.
 pub(crate) fn lines(path: &str, source: &str, columns: usize) -> Vec<String> {
     if !markdown::is_markdown(path) {
-        let text = terminal::block(source);
-        return text.trim_end().lines().map(str::to_owned).collect();
+        return without_pictures(&terminal::block(source));
     }
 
     let mut layout = Layout {
@@ -29,6 +28,19 @@ pub(crate) fn lines(path: &str, source: &str, columns: usize) -> Vec<String> {
         layout.event(event);
     }
     layout.lines
+}
+
+/// Returns the lines of `text`, except for the paragraphs that are pictures in reStructuredText.
+fn without_pictures(text: &str) -> Vec<String> {
+    let paragraphs = text.trim_end().split("\n\n");
+    let is_picture = |paragraph: &str| {
+        let first = paragraph.trim_start().lines().next().unwrap_or_default();
+        first.starts_with(".. ") && first.contains(" image:: ")
+    };
+    let kept: Vec<&str> = paragraphs
+        .filter(|paragraph| !is_picture(paragraph))
+        .collect();
+    kept.join("\n\n").lines().map(str::to_owned).collect()
 }
 
 #[derive(Default)]
@@ -76,6 +88,8 @@ impl Layout {
             Tag::Strikethrough => self.text += "~~",
             Tag::Emphasis | Tag::Strong => {}
             Tag::TableCell if !self.text.is_empty() => self.text += " | ",
+            // A row may take several lines.
+            Tag::TableHead | Tag::TableRow => self.margins.push("- ".to_owned()),
             Tag::CodeBlock(_) => {
                 self.end_line();
                 self.is_in_code = true;
@@ -105,7 +119,6 @@ impl Layout {
             TagEnd::Link => self.end_link(),
             TagEnd::Strikethrough => self.text += "~~",
             TagEnd::Emphasis | TagEnd::Strong | TagEnd::TableCell => {}
-            TagEnd::TableHead | TagEnd::TableRow => self.end_line(),
             TagEnd::Heading(level) => {
                 self.end_link();
                 if !self.text.trim().is_empty() {
@@ -120,7 +133,7 @@ impl Layout {
                 self.is_in_code = false;
                 self.needs_gap = true;
             }
-            TagEnd::Item | TagEnd::BlockQuote(_) => {
+            TagEnd::Item | TagEnd::BlockQuote(_) | TagEnd::TableHead | TagEnd::TableRow => {
                 self.end_line();
                 self.margins.pop();
             }
@@ -138,7 +151,10 @@ impl Layout {
             return;
         };
         let label = self.text[start..].trim().trim_matches('`');
-        let address = address.trim_start_matches("mailto:");
+        let address = match address.strip_prefix("mailto:") {
+            Some(mail) => mail.split('?').next().unwrap_or(mail),
+            None => &address,
+        };
         if !label.is_empty() && label != address && !address.starts_with('#') {
             self.text += &format!(" ({address})");
         }
@@ -192,6 +208,9 @@ mod tests {
     fn badges_and_tags_leave_nothing() {
         let source = "<p>\n<img\n src=\"a.png\">\n</p>\n\n<h1>Kasse</h1>\n\n[![CI](a)](b)\n\n1 < 2";
         assert_eq!(lines("README.md", source, 80), ["# Kasse", "", "1 < 2"]);
+
+        let source = "Kasse\n\n.. image:: a.svg\n   :target: b\n\nText";
+        assert_eq!(lines("README.rst", source, 80), ["Kasse", "", "Text"]);
     }
 
     #[test]

@@ -167,11 +167,21 @@ pub fn updated(language: Language, date: Day) -> String {
 pub fn date_of(language: Language, entry: &Entry) -> String {
     match entry.mirror {
         Some(_) => language.say(msg!("origin-listed-on", day = entry.updated.day())),
-        // Old code and old documents can be published today.
-        None if entry.kind == Kind::Asset => released(language, entry).unwrap_or_else(|| {
-            language.say(msg!("view-listed", day = utc_day(language, entry.updated)))
-        }),
+        None if entry.kind == Kind::Asset => age(language, entry),
         None => updated(language, entry.updated.day()),
+    }
+}
+
+/// Formats the day of an entry's release, or else that of its listing. Old code and old documents can
+/// be published today, so a bare date would mislead.
+pub fn age(language: Language, entry: &Entry) -> String {
+    let day = utc_day(language, entry.updated);
+    match released(language, entry) {
+        Some(released) => released,
+        None if entry.is_document() && entry.files.is_some() => {
+            language.say(msg!("view-undated", day))
+        }
+        None => language.say(msg!("view-listed", day)),
     }
 }
 

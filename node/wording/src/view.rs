@@ -40,14 +40,10 @@ pub fn byline(language: Language, entry: &Entry) -> Vec<String> {
         maker = language.say(msg!("view-listed-by", name = maker));
     }
 
-    let updated = utc_day(language, entry.updated);
-    let date = match labels::released(language, entry) {
-        Some(released) => released,
-        // A bare date would pass for the age of a document.
-        None if entry.kind == Kind::Asset || entry.is_outside() => {
-            language.say(msg!("view-listed", day = updated))
-        }
-        None => updated,
+    let date = if entry.kind == Kind::Asset || entry.is_outside() || entry.released.is_some() {
+        labels::age(language, entry)
+    } else {
+        utc_day(language, entry.updated)
     };
 
     let sort = join_nonempty([Some(sort(language, entry)), state], ", ");

@@ -616,6 +616,7 @@ view-reports-some = { $count } von { $total } Berichten (mehr: --all).
 view-source = Quelle
 view-successor = Nachfolger
 view-terms = Bedingungen
+view-undated = undatiert, aufgenommen am { $day }
 view-until = bis { $value }
 view-upkeep = Wartung
 view-used-by = Genutzt von

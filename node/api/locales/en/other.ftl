@@ -592,6 +592,7 @@ view-reports-some = { $count } of { $total } reports (more: --all).
 view-source = Source
 view-successor = successor
 view-terms = Terms
+view-undated = undated, listed { $day }
 view-until = until { $value }
 view-upkeep = Upkeep
 view-used-by = Used by
