@@ -45,7 +45,8 @@ struct Shared {
     access: Access,
     pages: pages::Pages,
     fetches: Arc<Fetches>,
-    staff_downloads: Arc<Semaphore>,
+    staff_downloads: Semaphore,
+    archived_files: Arc<Semaphore>,
 }
 
 type SharedState = State<Arc<Shared>>;
@@ -69,7 +70,8 @@ fn shared(node: Node, fetches: Arc<Fetches>) -> Arc<Shared> {
         node,
         pages: pages::Pages::new(),
         fetches,
-        staff_downloads: Arc::new(Semaphore::new(files::DOWNLOADS_MAX)),
+        staff_downloads: Semaphore::new(files::DOWNLOADS_MAX),
+        archived_files: Arc::new(Semaphore::new(files::ARCHIVED_FILES_MAX)),
     })
 }
 

@@ -185,21 +185,25 @@ fn public_pages_leak_no_private_data() {
 #[test]
 fn slow_readers_block_no_other_download() {
     let mut town = Town::founded(1);
-    let public = free_port();
+    let (public, staff) = (free_port(), free_port());
     let node = &mut town.nodes[0];
-    configure(node, public, free_port());
+    configure(node, public, staff);
     node.start();
     node.wait_ready();
     // More than the buffers of a connection hold.
     crate::durability::publish(node, "kuubu", 8 << 20);
 
-    let paths =
-        ["files/daten.bin", "files.zip"].map(|end| format!("/katalog/entries/uelzen/kuubu/{end}"));
-    wait_for("the file", || get(public, &paths[0], "Host: a").0 == 200);
+    let file = "/katalog/entries/uelzen/kuubu/files/daten.bin";
+    wait_for("the file", || get(public, file, "Host: a").0 == 200);
+    let targets = [
+        (public, file),
+        (public, "/katalog/entries/uelzen/kuubu/files.zip"),
+        (staff, "/intern/entries/uelzen/kuubu/files.zip"),
+    ];
     let mut stalled = Vec::new();
-    for path in paths.iter().cycle().take(12) {
-        let mut stream = TcpStream::connect(("127.0.0.1", public)).unwrap();
-        write!(stream, "GET {path} HTTP/1.1\r\nHost: a\r\n\r\n").unwrap();
+    for (port, path) in targets.into_iter().cycle().take(18) {
+        let mut stream = TcpStream::connect(("127.0.0.1", port)).unwrap();
+        write!(stream, "GET {path} HTTP/1.1\r\nHost: localhost\r\n\r\n").unwrap();
         let mut status = [0; 12];
         stream.read_exact(&mut status).unwrap();
         assert_eq!(&status, b"HTTP/1.1 200");

@@ -11,16 +11,17 @@ use kreisnetz_api::{FetchData, FileRequest, encode_path, terminal};
 use kreisnetz_files::Archive;
 use kreisnetz_query::Requester;
 use kreisnetz_web::Request;
+use tokio::sync::Semaphore;
 
 use super::{Shared, SharedState, pages, pictures};
 use crate::http::download;
 use crate::http::reply::Reply;
 
-/// Maximum number of concurrent file requests. Each one waits for peers or occupies a thread.
+/// Maximum number of file requests that are being prepared. Each one may wait for peers.
 pub(super) const DOWNLOADS_MAX: usize = 32;
-/// Number of download slots that one zip archive occupies. An archive needs more memory, because
-/// its file list can take several megabytes.
-const ARCHIVE_SLOTS: u32 = 8;
+/// Maximum number of files in all zip archives that a listener is sending. Each takes memory until its
+/// archive ends. Sending a single file needs only its connection.
+pub(super) const ARCHIVED_FILES_MAX: usize = 40_000;
 
 /// `GET /entries/{county}/{slug}/files`.
 pub(super) async fn list(
@@ -60,11 +61,12 @@ async fn attachment(
     path: &str,
     headers: &HeaderMap,
 ) -> Result<Reply, Failure> {
-    let permit = Arc::clone(&shared.staff_downloads)
-        .try_acquire_owned()
+    let _permit = shared
+        .staff_downloads
+        .try_acquire()
         .map_err(|_| ErrorCode::NodeBusy)?;
     let (file, size) = open(shared, reference, path).await?;
-    Ok(named(download::reply(file, size, headers, permit), path))
+    Ok(named(download::reply(file, size, headers, ()), path))
 }
 
 async fn open(shared: &Shared, reference: &str, path: &str) -> Result<(File, u64), Failure> {
@@ -119,8 +121,10 @@ pub(super) async fn archive(
     let node = &shared.node;
     let reference = format!("{county}/{slug}");
     let reply = async {
-        let permit = Arc::clone(&shared.staff_downloads).try_acquire_many_owned(ARCHIVE_SLOTS);
-        let permit = permit.map_err(|_| ErrorCode::NodeBusy)?;
+        let _permit = shared
+            .staff_downloads
+            .try_acquire()
+            .map_err(|_| ErrorCode::NodeBusy)?;
         let archive = match node.open_archive(&reference).await {
             Err(failure) if failure.code() == ErrorCode::FilesIncomplete => {
                 shared.fetches.files(node, &reference, None).await?;
@@ -128,7 +132,7 @@ pub(super) async fn archive(
             }
             opened => opened?,
         };
-        zip(archive, permit)
+        zip(archive, &shared.archived_files)
     };
 
     match reply.await {
@@ -137,8 +141,12 @@ pub(super) async fn archive(
     }
 }
 
-/// Streams an archive. `permit` is held until the last byte is queued.
-pub(super) fn zip(archive: Archive, permit: impl Send + 'static) -> Result<Reply, Failure> {
+/// Streams an archive, unless that would exceed [`ARCHIVED_FILES_MAX`].
+pub(super) fn zip(archive: Archive, archived_files: &Arc<Semaphore>) -> Result<Reply, Failure> {
+    let count = u32::try_from(archive.file_count()).unwrap_or(u32::MAX);
+    let permit = Arc::clone(archived_files).try_acquire_many_owned(count);
+    let permit = permit.map_err(|_| ErrorCode::NodeBusy)?;
+
     let name = format!("{}.zip", archive.name);
     Ok(named(download::read(archive.zip()?, permit), &name))
 }

@@ -31,9 +31,6 @@ const WORKERS: usize = 1;
 const QUEUE_TIMEOUT: Duration = Duration::from_secs(10);
 /// Maximum total size of the responses that clients have not read yet.
 const UNSENT_BYTES_MAX: usize = 16 << 20;
-/// Maximum number of files in all zip archives that are being sent. Each takes memory until its archive
-/// ends. The download of a single file needs only its connection.
-const ARCHIVED_FILES_MAX: usize = 40_000;
 
 /// Response headers that allow cross-origin reads from any site. This is safe because the public
 /// page uses no credentials.
@@ -74,7 +71,7 @@ pub(crate) async fn serve(listener: impl PeerListener, node: Node, stop: Cancell
         assets: pages::Pages::new(),
         workers: Arc::new(Semaphore::new(WORKERS)),
         unsent_bytes: Arc::new(Semaphore::new(UNSENT_BYTES_MAX)),
-        archived_files: Arc::new(Semaphore::new(ARCHIVED_FILES_MAX)),
+        archived_files: Arc::new(Semaphore::new(files::ARCHIVED_FILES_MAX)),
     });
 
     let routes = Router::new()
@@ -180,15 +177,7 @@ async fn archive(
 ) -> Reply {
     let reference = format!("{county}/{slug}");
     match shared.node.public_archive(&shared.views, reference).await {
-        Ok(archive) => {
-            let count = u32::try_from(archive.file_count()).unwrap_or(u32::MAX);
-            match Arc::clone(&shared.archived_files).try_acquire_many_owned(count) {
-                Ok(permit) => {
-                    files::zip(archive, permit).unwrap_or_else(|failure| failed(&failure))
-                }
-                Err(_) => busy(),
-            }
-        }
+        Ok(archive) => files::zip(archive, &shared.archived_files).unwrap_or_else(|_| busy()),
         Err(failure) if failure.http_status() >= 500 => failed(&failure),
         Err(_) => page(State(shared), uri, headers).await,
     }
