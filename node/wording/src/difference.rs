@@ -6,7 +6,6 @@ use kreisnetz_api::{Difference, terminal};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::schema::{self, Shape};
-use kreisnetz_entries::text::unescape_markup;
 use serde_json::Value;
 use similar::{Algorithm, DiffTag, capture_diff_slices, group_diff_ops};
 
@@ -73,7 +72,7 @@ pub fn labelled(
             fields::phrase(language, path, field, value)
         }
         _ if path.starts_with(FieldName::ReleaseNotes.as_str()) => {
-            unescape_markup(&fields::value(language, "", &shape, value))
+            fields::value(language, FieldName::ReleaseNotes.as_str(), &shape, value)
         }
         _ => fields::value(language, "", &shape, value),
     };

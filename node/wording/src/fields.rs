@@ -8,6 +8,7 @@ use kreisnetz_api::i18n::{Family, Language, day, integer, msg};
 use kreisnetz_api::{Day, ShowData, terminal};
 use kreisnetz_entries::county;
 use kreisnetz_entries::schema::{self, Field, FieldName, Shape};
+use kreisnetz_entries::text::unescape_markup;
 use kreisnetz_entries::vocabulary::MAINTENANCE;
 use serde_json::{Map, Value};
 
@@ -151,7 +152,12 @@ pub(super) fn value(language: Language, name: &str, shape: &Shape, raw: &Value) 
             if may_contain_commas(of) { "; " } else { ", " },
         ),
         (Shape::LangLine { .. } | Shape::LangText { .. }, Value::Object(_)) => {
-            terminal::line(best_translation(language, raw).map_or("", |(_, text)| text.trim()))
+            let text =
+                terminal::line(best_translation(language, raw).map_or("", |(_, text)| text.trim()));
+            if name == FieldName::ReleaseNotes.as_str() {
+                return unescape_markup(&text);
+            }
+            text
         }
         (Shape::Term(vocabulary), Value::String(word)) => {
             labels::inline(vocabulary, language, word)

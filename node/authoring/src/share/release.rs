@@ -67,14 +67,19 @@ impl Heading {
         words.filter(|word| !word.is_empty())
     }
 
-    /// Whether the heading ends the section of a release whose heading has the level `own`.
-    fn ends_section(&self, own: HeadingLevel) -> bool {
+    /// Whether the heading ends the section of the release `version`, whose heading has the level `own`.
+    fn ends_section(&self, own: HeadingLevel, version: &str) -> bool {
+        // A bare number, as in "PHP 8", is a version only where releases are named like that.
+        let has_parts = |version: &str| version.trim_end_matches('.').contains(['.', '-']);
+        let is_version =
+            |word| bare_version(word).is_some_and(|other| has_parts(other) || !has_parts(version));
         if self.level <= own {
-            return self.words().any(|word| bare_version(word).is_some());
+            return self.words().any(is_version);
         }
-        // Generators give a patch release a smaller heading than the release after it.
-        let first = self.words().next().and_then(bare_version);
-        first.is_some_and(|version| version.trim_end_matches('.').contains('.'))
+
+        // Generators give a patch release a smaller heading, which has only its version and its date.
+        let mut words = self.words().filter(|word| *word != "-");
+        words.next().is_some_and(is_version) && words.all(is_version)
     }
 
     /// Returns the version that the heading announces. A date may stand on either side of it.
@@ -116,7 +121,7 @@ pub(super) fn notes(changelog: &str, version: &str) -> Option<String> {
     let version = bare_version(version)?;
     let mut headings = headings(changelog).into_iter();
     let own = headings.find(|heading| heading.version() == Some(version))?;
-    let next = headings.find(|heading| heading.ends_section(own.level));
+    let next = headings.find(|heading| heading.ends_section(own.level, version));
     let end = next.map_or(changelog.len(), |next| next.range.start);
 
     // The link targets of all versions follow the oldest section.
@@ -160,7 +165,7 @@ mod tests {
 
     #[test]
     fn only_another_release_ends_the_notes() {
-        let own = "a\n## Breaking\n### Needs PHP 8.1\nb";
+        let own = "a\n## Breaking: PHP 8\n### Needs PHP 8.1\n### 1.1 Migration\nb";
         let changelog = format!("## [4.2.0]\n{own}\n## 4.2.0 beta 1\nc");
         assert_eq!(notes(&changelog, "4.2.0").unwrap(), own);
     }

@@ -3,7 +3,7 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{
-    AssetDraftsRequest, DraftRequest, DraftText, FetchProgress, FetchRequest, File, Problem,
+    AssetDraftsRequest, Day, DraftRequest, DraftText, FetchProgress, FetchRequest, File, Problem,
     ProblemLevel, choice, terminal,
 };
 use kreisnetz_authoring::share::document::{TYPES, type_named_in};
@@ -548,17 +548,20 @@ impl Interview<'_> {
         client: &Client,
     ) -> Result<(), Failure> {
         let is_document = !is_software(&self.fields) && !self.share.is_checkout();
+        let today = session.output.now.day().into();
         let answer = match &self.answers.date {
             Some(date) => date.clone(),
             None if !is_document || self.is_published(client).await => return Ok(()),
             None if session.is_interactive() => session
-                .prompt_checked(msg!("document-date"), |answer| parse_date(answer).map(drop))?,
+                .prompt_checked(msg!("document-date"), |answer| {
+                    parse_date(answer, today).map(drop)
+                })?,
             None => String::new(),
         };
 
         // The date of the earlier text is not that of this one.
         self.fields.remove("released");
-        if let Some(date) = parse_date(&answer)? {
+        if let Some(date) = parse_date(&answer, today)? {
             self.fields.insert("released".into(), date.into());
         }
         Ok(())
@@ -840,16 +843,18 @@ fn parse_licence(name: &str) -> Result<String, Failure> {
 }
 
 /// Returns the date as a draft states it, or `None` for no answer.
-fn parse_date(answer: &str) -> Result<Option<String>, Failure> {
+fn parse_date(answer: &str, today: Day) -> Result<Option<String>, Failure> {
     if ["", NO_TEXT].contains(&answer) {
         return Ok(None);
     }
-    let date = lenient::date(answer).ok_or_else(|| {
-        Failure::new(
-            ErrorCode::Usage,
-            msg!("error-usage-document_date", value = %answer),
-        )
-        .hint(msg!("hint-usage-document_date"))
-    })?;
+    let date = lenient::date(answer)
+        .filter(|date| *date <= today.date())
+        .ok_or_else(|| {
+            Failure::new(
+                ErrorCode::Usage,
+                msg!("error-usage-document_date", value = %answer),
+            )
+            .hint(msg!("hint-usage-document_date"))
+        })?;
     Ok(Some(date.to_string()))
 }
