@@ -16,7 +16,7 @@ const CELLS_MAX: usize = 60_000;
 /// What a reader sees of a file.
 #[derive(Debug, Default)]
 pub struct Document<'a> {
-    /// Of HTML, only text, headings, links and pictures remain, as the events of their Markdown. Every
+    /// Of HTML, only text, headings, code, links and pictures remain, as the events of their Markdown. Every
     /// element is closed, except that HTML can leave a link open or close it twice.
     pub events: Vec<Event<'a>>,
     /// The title that the settings for a site generator state.
@@ -45,13 +45,13 @@ pub fn table_options(source: &str) -> Options {
     options
 }
 
-/// Reads GitHub Flavored Markdown 0.29, with GitHub's alerts.
+/// Reads GitHub Flavored Markdown 0.29, with GitHub's alerts and footnotes.
 pub fn read(source: &str) -> Document<'_> {
     let (front_matter, source) = source.split_at(front_matter_len(source));
     let options = table_options(source)
         | Options::ENABLE_STRIKETHROUGH
         | Options::ENABLE_TASKLISTS
-        | Options::ENABLE_HEADING_ATTRIBUTES
+        | Options::ENABLE_FOOTNOTES
         | Options::ENABLE_GFM;
 
     let mut reader = Reader::default();
@@ -93,6 +93,10 @@ struct Reader<'a> {
     block: String,
     /// The names of the open elements that hide their text.
     hiding: Vec<String>,
+    /// How many of them began in a block of HTML. The others end with their paragraph.
+    hiding_blocks: usize,
+    /// Whether a `code` element is open.
+    is_code: bool,
     /// The number of open links, pictures and blocks of code. An address in them is not made a link.
     verbatim: usize,
 }
@@ -116,6 +120,19 @@ impl<'a> Reader<'a> {
                 dest_url,
                 ..
             }) => self.push(Event::Start(link(format!("mailto:{dest_url}")))),
+            Event::FootnoteReference(name) => self.text(&format!("[{name}]")),
+            Event::Start(Tag::FootnoteDefinition(name)) => {
+                self.element(Tag::Paragraph, format!("[{name}]"))
+            }
+            Event::End(TagEnd::FootnoteDefinition) => {}
+            // A placeholder such as `<s>` is never closed, and must not hide the rest of the file.
+            Event::End(
+                TagEnd::Paragraph | TagEnd::Heading(_) | TagEnd::Item | TagEnd::TableCell,
+            ) => {
+                self.hiding.truncate(self.hiding_blocks);
+                self.is_code = false;
+                self.push(event);
+            }
             other => self.push(other),
         }
     }
@@ -138,6 +155,9 @@ impl<'a> Reader<'a> {
 
     /// Adds `text`, with a link for each web address in it.
     fn text(&mut self, text: &str) {
+        if self.is_code && self.verbatim == 0 {
+            return self.push(Event::Code(text.to_owned().into()));
+        }
         let mut finder = LinkFinder::new();
         for span in finder.kinds(&[LinkKind::Url]).spans(text) {
             let words = span.as_str().to_owned();
@@ -171,7 +191,7 @@ impl<'a> Reader<'a> {
         self.push(Event::End(TagEnd::Paragraph));
     }
 
-    /// Turns the collected block into paragraphs and headings. Some of the paragraphs are empty.
+    /// Turns the collected block into paragraphs, headings and code. Some of the paragraphs are empty.
     fn html_block(&mut self) {
         let mut end = TagEnd::Paragraph;
         self.push(Event::Start(Tag::Paragraph));
@@ -185,6 +205,8 @@ impl<'a> Reader<'a> {
             self.push(Event::Start(tag));
         }
         self.push(Event::End(end));
+        self.hiding_blocks = self.hiding.len();
+        self.is_code = false;
     }
 
     fn piece(&mut self, piece: Piece) {
@@ -200,12 +222,17 @@ impl<'a> Reader<'a> {
             Piece::LineBreak | Piece::Block(_) => self.push(Event::HardBreak),
             Piece::Comment => self.document.has_comments = true,
             Piece::Start { name, hides } => {
+                self.is_code |= name == "code";
                 if hides || self.hiding.last() == Some(&name) {
                     self.document.has_hidden_text = true;
                     self.hiding.push(name);
                 }
             }
-            Piece::End { name } => drop(self.hiding.pop_if(|open| *open == name)),
+            Piece::End { name } => {
+                self.is_code &= name != "code";
+                self.hiding.pop_if(|open| *open == name);
+                self.hiding_blocks = self.hiding_blocks.min(self.hiding.len());
+            }
         }
     }
 }
@@ -272,5 +299,13 @@ mod tests {
         let source =
             "<h1 title=\"a hidden gem\">a</h1><img hidden src=x><p hidden>b</p>\n\nc <del>d</del>";
         assert_eq!(seen(source), "#ac ");
+    }
+
+    #[test]
+    fn placeholder_hides_no_later_paragraph() {
+        assert_eq!(
+            seen("- tool <s>\n\n## GET /akten/{id}"),
+            "tool #GET /akten/{id}"
+        );
     }
 }

@@ -73,6 +73,7 @@ impl Layout {
             Event::Code(code) => {
                 self.text += &format!("`{}`", terminal::line(&code).replace(' ', GLUE));
             }
+            Event::HardBreak if self.is_in_code => self.text.push('\n'),
             Event::SoftBreak => self.text.push(' '),
             Event::HardBreak => self.end_line(),
             _ => {}
@@ -127,7 +128,8 @@ impl Layout {
                 self.end_block();
             }
             TagEnd::CodeBlock => {
-                for line in std::mem::take(&mut self.text).lines() {
+                self.link = None;
+                for line in std::mem::take(&mut self.text).trim_matches('\n').lines() {
                     self.push(&format!("    {line}"));
                 }
                 self.is_in_code = false;
@@ -226,6 +228,14 @@ mod tests {
                 "",
                 "    rsync --archive --delete a b"
             ]
+        );
+        assert_eq!(
+            lines(
+                "README.md",
+                "<pre><code>\ncd /srv\nmake all\n</code></pre>",
+                5
+            ),
+            ["    cd /srv", "    make all"]
         );
         assert_eq!(
             lines("README.rst", "make all install", 5),

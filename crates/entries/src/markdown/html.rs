@@ -2,7 +2,7 @@
 //!
 //! Safety does not depend on this module: whatever it takes for text is escaped like any other.
 
-use pulldown_cmark::{Event, HeadingLevel, Parser, Tag};
+use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Parser, Tag};
 
 /// The starts and ends of what browsers do not show.
 const HIDDEN: [(&str, &str); 3] = [
@@ -25,7 +25,7 @@ pub(super) enum Piece {
         description: String,
     },
     LineBreak,
-    /// A heading begins, or the paragraph after it.
+    /// A heading or a block of code begins, or the paragraph after it.
     Block(Tag<'static>),
     Comment,
     Start {
@@ -111,8 +111,13 @@ fn read_tag(tag: &str, pieces: &mut Vec<Piece>) {
             description: attribute("alt").unwrap_or_default(),
         }),
         "/td" | "/th" | "/dt" => Some(Piece::Text(" ".to_owned())),
-        "br" | "/p" | "/div" | "/li" | "/tr" | "/dd" | "/summary" => Some(Piece::LineBreak),
-        "/h1" | "/h2" | "/h3" | "/h4" | "/h5" | "/h6" => Some(Piece::Block(Tag::Paragraph)),
+        "br" | "p" | "li" | "/p" | "/div" | "/li" | "/ul" | "/ol" | "/tr" | "/dd" | "/summary" => {
+            Some(Piece::LineBreak)
+        }
+        "pre" => Some(Piece::Block(Tag::CodeBlock(CodeBlockKind::Indented))),
+        "/pre" | "/h1" | "/h2" | "/h3" | "/h4" | "/h5" | "/h6" => {
+            Some(Piece::Block(Tag::Paragraph))
+        }
         other => heading(other).map(Piece::Block),
     });
 }
