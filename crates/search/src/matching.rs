@@ -21,7 +21,7 @@ const GENERIC_FACTOR: f32 = 0.4;
 /// Score multiplier for lowercase query words, if the query also has nouns.
 const NON_NOUN_FACTOR: f32 = 0.6;
 
-/// Additional weight of a related document that has something for every query word.
+/// Additional weight of a related document that has something for every essential query word.
 const COMPLETE_FACTOR: f32 = 2.0;
 
 /// Score multiplier for a document whose title consists of exactly the query words.
@@ -158,7 +158,10 @@ impl Queries {
         let has_noun = tokens.iter().any(is_noun);
 
         let all_words = all_words(tokens, &ways);
+        // Two nouns say what a query is about, whatever its verb.
+        let has_nouns = tokens.iter().filter(|token| is_noun(token)).count() > 1;
         let mut related = Vec::new();
+        let mut essential = Vec::new();
         let mut optional = Vec::new();
         for (token, mut ways) in tokens.iter().zip(ways) {
             if is_optional(token, tokens) {
@@ -172,13 +175,16 @@ impl Queries {
             } else {
                 1.0
             };
-            related.push(any(ways, factor));
+            let query = any(ways, factor);
+            if !has_nouns || is_noun(token) {
+                essential.push(query.box_clone());
+            }
+            related.push(query);
         }
 
         // With one word every related document is complete, however faint its match.
-        if related.len() > 1 {
-            let complete =
-                BooleanQuery::intersection(related.iter().map(|query| query.box_clone()).collect());
+        if essential.len() > 1 {
+            let complete = BooleanQuery::intersection(essential);
             related.push(Box::new(BoostQuery::new(
                 Box::new(complete),
                 COMPLETE_FACTOR,
