@@ -186,6 +186,8 @@ fn family_of(req: &spdx::LicenseReq) -> Family {
     match id.name {
         "CC0-1.0" | "Unlicense" | "DL-DE-ZERO-2.0" | "PDDL-1.0" | "0BSD" => Family::PublicDomain,
         name if open_data.contains(&name) => Family::OpenData,
+        // SPDX counts the non-commercial share-alike licences as copyleft, but they are not free.
+        name if name.contains("-NC-") => Family::NotOpen,
         _ if id.is_copyleft() || id.name.starts_with("EUPL-") => Family::Copyleft,
         _ if id.is_osi_approved() || id.is_fsf_free_libre() => Family::Permissive,
         _ => Family::NotOpen,
@@ -253,6 +255,7 @@ mod tests {
             ("MIT AND GPL-3.0-only", Family::Copyleft),
             ("LicenseRef-Kreis", Family::NotOpen),
             ("CC-BY-NC-4.0", Family::NotOpen),
+            ("CC-BY-NC-SA-4.0", Family::NotOpen),
         ] {
             assert_eq!(family(expression), expected, "{expression}");
         }
