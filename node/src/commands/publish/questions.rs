@@ -548,7 +548,7 @@ impl Interview<'_> {
         client: &Client,
     ) -> Result<(), Failure> {
         let is_document = !is_software(&self.fields) && !self.share.is_checkout();
-        let today = session.output.now.day().into();
+        let today = session.output.now.day();
         let answer = match &self.answers.date {
             Some(date) => date.clone(),
             None if !is_document || self.is_published(client).await => return Ok(()),
