@@ -144,7 +144,8 @@ fn use_without_a_mirror_appears_only_under_its_county() {
     assert_eq!(show(&world, reference).entry.title.as_untrusted(), "Akte");
     for address in [
         "/publishers/luechow-dannenberg",
-        "/entries?publisher=luechow-dannenberg",
+        "/entries?publisher=luechow-dannenberg&kind=adoption",
+        "/entries?publisher=luechow-dannenberg&kind=adoption&q=Akte",
     ] {
         assert!(
             page_in("de", &world, 9, address).contains(reference),

@@ -172,7 +172,11 @@ fn run_attack(world: &mut World, attack: Attack) -> Site {
     }
     assert_eq!(before.one("main"), unrelated(&site).one("main"));
     // Hostile entries appear in lists and on other entries' pages only if they are valid.
-    for (address, minimum) in [("/entries?all=yes&publisher=loerrach", 7), (HEIDEHELFER, 1)] {
+    for (address, minimum) in [
+        ("/entries?all=yes&publisher=loerrach", 6),
+        ("/entries?all=yes&publisher=loerrach&kind=adoption", 1),
+        (HEIDEHELFER, 1),
+    ] {
         let page = site.page(address, "de");
         let count = local_links(&page)
             .filter(|link| link.contains("/evil-"))
