@@ -818,7 +818,10 @@ impl History {
         if !self.is_connected() {
             return;
         }
-        // A node fetches the entries again when their block has ended.
+        if !self.is_in_sync() {
+            self.catalog.send_to(&self.user).await;
+        }
+        // After a block, a node keeps fetching the entries that its newest copy of the catalog lacks.
         if self.truth.was_blocked {
             let entries = self.catalog.delta().entries;
             self.user
@@ -827,9 +830,6 @@ impl History {
                 .restore_entries(entries)
                 .await
                 .unwrap();
-        }
-        if !self.is_in_sync() {
-            self.catalog.send_to(&self.user).await;
         }
         assert!(
             self.is_in_sync() || self.unmerged.is_some(),
@@ -1217,5 +1217,17 @@ async fn recall_survives_the_all_clear_of_a_thief() {
     ])
     .await;
     assert!(history.is_recalled(A));
+    history.end().await;
+}
+
+#[tokio::test]
+async fn fix_reaches_a_user_who_was_offline_when_a_block_ended() {
+    let history = History::of(&[
+        Event::ToggleBlock(Block::Entry),
+        Event::User(User::ToggleOnline),
+        Event::ToggleBlock(Block::Entry),
+        Event::Recover(Machine::Intact, Answers::Truthful),
+    ])
+    .await;
     history.end().await;
 }
