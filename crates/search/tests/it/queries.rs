@@ -203,3 +203,14 @@ fn rejects_queries_over_limits() {
     assert_eq!(longest.hits.len(), 3);
     assert!(search("x".repeat(limits::QUERY_BYTES_MAX)).is_ok());
 }
+
+#[test]
+fn asking_for_a_guide_does_not_find_every_guide() {
+    let library = Library::new(vec![
+        document("Lippe", "bus", "Leitfaden für den Rufbus"),
+        document("Lippe", "laden", "Anleitung für einen Dorfladen"),
+    ]);
+    let found = library.search("Drachenei ausbrüten Anleitung");
+    assert!(found.results.matches.is_empty());
+    assert_eq!(slugs(&library.search("Rufbus Anleitung").hits), ["bus"]);
+}
