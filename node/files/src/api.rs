@@ -261,7 +261,7 @@ impl Offer for Assets {
     }
 }
 
-fn not_stored() -> Failure {
+pub(super) fn not_stored() -> Failure {
     Failure::new(
         ErrorCode::FilesIncomplete,
         msg!("error-files_incomplete-not_held"),

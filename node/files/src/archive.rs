@@ -6,8 +6,7 @@ use std::io::{self, Read, Write};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::vec::IntoIter;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::Failure;
 use kreisnetz_blobs::Blob;
 use kreisnetz_entries::manifest::{FileMode, Manifest, ManifestFile};
 use kreisnetz_home::blocking::spawn_blocking;
@@ -19,6 +18,7 @@ use zip::write::{SimpleFileOptions, StreamWriter};
 use zip::{CompressionMethod, DateTime, ZipWriter};
 
 use super::Assets;
+use crate::api::not_stored;
 
 /// A fully stored asset that can be written as a zip archive.
 pub struct Archive {
@@ -47,13 +47,7 @@ impl Assets {
             Ok::<_, Failure>(is_stored.then_some(archive))
         });
         let archive = checked.await.map_err(Failure::internal)??;
-        archive.ok_or_else(|| {
-            Failure::new(
-                ErrorCode::FilesIncomplete,
-                msg!("error-files_incomplete-not_held"),
-            )
-            .hint(msg!("hint-files_incomplete-not_held"))
-        })
+        archive.ok_or_else(not_stored)
     }
 }
 

@@ -257,7 +257,7 @@ async fn fetch_files(
     let request = plan.fetch_request(adoption);
     let fetched = fetch(session, client, &request)
         .await
-        .map_err(explain_unsigned)?;
+        .map_err(|failure| explain_unsigned(failure, &adoption.reference))?;
     if let Some(to) = to
         && !adoption.dry_run
         && fetched.manifest.is_some()
@@ -271,12 +271,13 @@ async fn fetch_files(
 }
 
 /// Adds what incomplete files mean for an adoption. The node does not know why it fetches them.
-fn explain_unsigned(failure: Failure) -> Failure {
+fn explain_unsigned(failure: Failure, reference: &str) -> Failure {
     if failure.code() != ErrorCode::FilesIncomplete {
         return failure;
     }
     let message = msg!("error-files_incomplete-adoption", why = failure.message());
-    Failure::new(ErrorCode::FilesIncomplete, message).hint(msg!("hint-files_incomplete-adoption"))
+    let hint = msg!("hint-files_incomplete-adoption", ref = reference);
+    Failure::new(ErrorCode::FilesIncomplete, message).hint(hint)
 }
 
 /// Fails if the files of the planned version cannot be saved in a folder.

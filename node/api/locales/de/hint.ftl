@@ -76,8 +76,8 @@ hint-expectation_failed-shown = rufen Sie den Befehl noch einmal auf und sehen S
 hint-files_incomplete = später wiederholen, wenn mehr Knoten erreichbar sind
 hint-files_incomplete-adoption =
     später wiederholen, wenn mehr Knoten erreichbar sind
-    { $kreisnetz } nachnutzen EINTRAG --no-files
-hint-files_incomplete-not_held = erneut abrufen mit: { $kreisnetz } download EINTRAG
+    { $kreisnetz } nachnutzen { $ref } --no-files
+hint-files_incomplete-not_held = den Befehl wiederholen; dabei wird das Fehlende erneut abgerufen
 
 hint-hash_mismatch = später wiederholen, wenn mehr Knoten erreichbar sind
 hint-hash_mismatch-backup = eine andere Kopie nehmen, oder eine ältere: { $kreisnetz } backup list ORDNER

@@ -76,8 +76,8 @@ hint-expectation_failed-shown = run the command again and look at the changes
 hint-files_incomplete = run it again when more nodes are online
 hint-files_incomplete-adoption =
     run it again when more nodes are online
-    { $kreisnetz } adopt REF --no-files
-hint-files_incomplete-not_held = this fetches it again: { $kreisnetz } download REF
+    { $kreisnetz } adopt { $ref } --no-files
+hint-files_incomplete-not_held = run the command again; it then fetches what is missing
 
 hint-hash_mismatch = run it again when more nodes are online
 hint-hash_mismatch-backup = take another copy of it, or an older one: { $kreisnetz } backup list DIR
