@@ -332,7 +332,7 @@ fn inflate(bytes: &[u8]) -> Result<SmallDelta, MessageError> {
 pub struct DialBackResult {
     /// The address, exactly as the requester has published it.
     pub address: String,
-    /// One-word failure reason, or empty on success.
+    /// The reason of a failure, such as `refused` or `no_node:403`. Empty on success.
     pub failure: String,
 }
 

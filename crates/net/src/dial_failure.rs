@@ -1,6 +1,7 @@
 //! Maps libp2p and OS dial errors to reasons that an operator can act on.
 
 use std::error::Error;
+use std::fmt;
 use std::io::{self, ErrorKind};
 
 use hyper::StatusCode;
@@ -27,8 +28,8 @@ pub enum DialFailure {
     CertificateDate,
     /// The certificate was issued for another name.
     CertificateName,
-    /// A web server responded, but there is no node behind it.
-    NoNode,
+    /// A web server responded with this status, but there is no node behind it.
+    NoNode(StatusCode),
     /// The proxy denied access to the address.
     ProxyRefused,
     ProxyUnreachable,
@@ -52,6 +53,7 @@ pub enum DialFailure {
 }
 
 impl DialFailure {
+    /// One failure of each kind.
     pub const ALL: [Self; 18] = [
         Self::OtherPeer,
         Self::Ourselves,
@@ -59,7 +61,7 @@ impl DialFailure {
         Self::Certificate,
         Self::CertificateDate,
         Self::CertificateName,
-        Self::NoNode,
+        Self::NoNode(StatusCode::NOT_FOUND),
         Self::ProxyRefused,
         Self::ProxyUnreachable,
         Self::UnknownName,
@@ -78,8 +80,25 @@ impl DialFailure {
         matches!(self, Self::Broken)
     }
 
-    /// Returns the machine-readable name.
-    pub const fn as_str(self) -> &'static str {
+    /// Whether a web server was reached, and the fault is in its answer or its certificate.
+    pub const fn is_at_web_server(self) -> bool {
+        matches!(
+            self,
+            Self::NoNode(_) | Self::Certificate | Self::CertificateDate | Self::CertificateName
+        )
+    }
+
+    /// Reads what [`Display`](fmt::Display) has written.
+    pub fn parse(text: &str) -> Option<Self> {
+        match text.strip_prefix("no_node:") {
+            Some(status) => status.parse().ok().map(Self::NoNode),
+            None => Self::ALL
+                .into_iter()
+                .find(|known| known.to_string() == text),
+        }
+    }
+
+    const fn name(self) -> &'static str {
         match self {
             Self::OtherPeer => "other_peer",
             Self::Ourselves => "ourselves",
@@ -87,7 +106,7 @@ impl DialFailure {
             Self::Certificate => "certificate",
             Self::CertificateDate => "certificate_date",
             Self::CertificateName => "certificate_name",
-            Self::NoNode => "no_node",
+            Self::NoNode(_) => "no_node",
             Self::ProxyRefused => "proxy_refused",
             Self::ProxyUnreachable => "proxy_unreachable",
             Self::UnknownName => "unknown_name",
@@ -99,6 +118,16 @@ impl DialFailure {
             Self::OwnLimit => "own_limit",
             Self::NotAllowed => "not_allowed",
             Self::NoAddress => "no_address",
+        }
+    }
+}
+
+impl fmt::Display for DialFailure {
+    /// Writes the machine-readable form, such as `refused` or `no_node:403`.
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NoNode(status) => write!(formatter, "{}:{}", self.name(), status.as_u16()),
+            _ => formatter.write_str(self.name()),
         }
     }
 }
@@ -236,7 +265,9 @@ fn https_failure(error: &HttpsError) -> DialFailure {
         HttpsError::NoNode { status, .. } if *status == StatusCode::TOO_MANY_REQUESTS => {
             DialFailure::Broken
         }
-        HttpsError::NoNode { .. } | HttpsError::Status(_) => DialFailure::NoNode,
+        HttpsError::NoNode { status, .. } | HttpsError::Status(status) => {
+            DialFailure::NoNode(*status)
+        }
     }
 }
 
@@ -249,6 +280,14 @@ mod tests {
 
     use super::{DialFailure, DialOutcome};
     use crate::test_peers::{COESFELD, peer};
+
+    #[test]
+    fn every_failure_survives_as_text() {
+        for failure in DialFailure::ALL {
+            assert_eq!(DialFailure::parse(&failure.to_string()), Some(failure));
+        }
+        assert_eq!(DialFailure::parse("no_node:call us"), None);
+    }
 
     #[test]
     fn unwraps_nested_io_errors() {

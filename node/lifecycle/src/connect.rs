@@ -284,8 +284,9 @@ fn fetch_failure(invitation: &Invitation, error: FetchError) -> Failure {
         let reason = reasons.get(address).unwrap_or(&DialFailure::NotAllowed);
         attempts.push((display_address(address), *reason));
     }
+    let hint = outbound::web_server_hint(attempts.iter().map(|(_, reason)| *reason));
     let message = outbound::list_unreached(msg!("error-timeout-invitation"), attempts);
-    Failure::new(ErrorCode::Timeout, message).hint(msg!("hint-timeout-invitation"))
+    Failure::new(ErrorCode::Timeout, message).hint(hint.unwrap_or(msg!("hint-timeout-invitation")))
 }
 
 fn open_bundle(path: &Path) -> Result<Reader<BufReader<std::fs::File>>, Failure> {

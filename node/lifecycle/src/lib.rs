@@ -17,4 +17,4 @@ pub mod recover;
 pub mod recovery_sheet;
 mod unreached_reason;
 
-pub use unreached_reason::unreached_reason;
+pub use unreached_reason::unreachable_peer;

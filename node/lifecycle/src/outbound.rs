@@ -10,7 +10,7 @@ use kreisnetz_net::dial_failure::DialFailure;
 use kreisnetz_net::dial_rules::DialRules;
 use kreisnetz_net::proxy::Proxy;
 
-use crate::unreached_reason::unreached_reason;
+use crate::unreachable_peer;
 
 /// Returns the configured proxy. Fails like [`LoadedConfig::proxy`].
 pub fn proxy(loaded: &LoadedConfig) -> Result<Proxy, Failure> {
@@ -40,6 +40,18 @@ pub fn unpublishable_addresses(loaded: &LoadedConfig) -> Vec<String> {
     addresses.iter().map(display_address).collect()
 }
 
+/// Returns the advice for `failures` if one of them shows that the way out of the county is open.
+pub fn web_server_hint(failures: impl IntoIterator<Item = DialFailure>) -> Option<Message> {
+    let failures = failures.into_iter();
+    match failures
+        .filter(|failure| failure.is_at_web_server())
+        .min()?
+    {
+        DialFailure::NoNode(_) => Some(msg!("hint-timeout-web_server")),
+        _ => Some(msg!("hint-timeout-web_certificate")),
+    }
+}
+
 /// Adds a line to `summary` for each address, which says why it was not reached.
 pub fn list_unreached(
     summary: Message,
@@ -47,8 +59,7 @@ pub fn list_unreached(
 ) -> Message {
     let mut lines = Vec::new();
     for (address, failure) in attempts {
-        let reason = unreached_reason(failure).label();
-        let line = msg!("failure-unreached", address, reason);
+        let line = unreachable_peer(Some(address), failure).describe();
         if !lines.contains(&line) {
             lines.push(line);
         }

@@ -1,10 +1,22 @@
 //! Converts the reason for a failed dial, because the API does not depend on the network's crate.
 
-use kreisnetz_api::UnreachedReason;
+use kreisnetz_api::{UnreachablePeer, UnreachedReason};
 use kreisnetz_net::dial_failure::DialFailure;
 
-/// Returns the API's name for `failure`, which has a label.
-pub const fn unreached_reason(failure: DialFailure) -> UnreachedReason {
+/// Describes a failed dial of `address` for the API.
+pub fn unreachable_peer(address: Option<String>, failure: DialFailure) -> UnreachablePeer {
+    let http_status = match failure {
+        DialFailure::NoNode(status) => Some(status.as_u16()),
+        _ => None,
+    };
+    UnreachablePeer {
+        address,
+        reason: reason(failure),
+        http_status,
+    }
+}
+
+const fn reason(failure: DialFailure) -> UnreachedReason {
     match failure {
         DialFailure::OtherPeer => UnreachedReason::OtherPeer,
         DialFailure::Ourselves => UnreachedReason::Ourselves,
@@ -12,7 +24,7 @@ pub const fn unreached_reason(failure: DialFailure) -> UnreachedReason {
         DialFailure::Certificate => UnreachedReason::Certificate,
         DialFailure::CertificateDate => UnreachedReason::CertificateDate,
         DialFailure::CertificateName => UnreachedReason::CertificateName,
-        DialFailure::NoNode => UnreachedReason::NoNode,
+        DialFailure::NoNode(_) => UnreachedReason::NoNode,
         DialFailure::ProxyRefused => UnreachedReason::ProxyRefused,
         DialFailure::ProxyUnreachable => UnreachedReason::ProxyUnreachable,
         DialFailure::UnknownName => UnreachedReason::UnknownName,

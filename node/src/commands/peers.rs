@@ -96,7 +96,9 @@ fn unconnected(items: &[&PeerItem], screen: &Screen) -> String {
             .and_then(|failed| failed.address.as_deref());
         let parts = [
             Some(screen.say(label)),
-            reason(item).map(|reason| screen.say(reason.label())),
+            item.unreached
+                .as_ref()
+                .map(|failed| screen.say(failed.why())),
             address.map(terminal::line),
         ];
         lines.push(Fact::with_label(&name(item), join_nonempty(parts, "; ")));

@@ -116,7 +116,9 @@ async fn dial_all(rules: &DialRules, peer: PeerId, addresses: &[Multiaddr]) -> V
             let failure = failure_of(outcome, peer, address);
             DialBackResult {
                 address: address.to_string(),
-                failure: failure.map_or("", DialFailure::as_str).to_owned(),
+                failure: failure
+                    .map(|failure| failure.to_string())
+                    .unwrap_or_default(),
             }
         }
     });

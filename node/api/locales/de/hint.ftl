@@ -339,6 +339,10 @@ hint-timeout-unreachable =
     die Verbindung mit { $kreisnetz } doctor --pre charter.cbor prüfen oder mit --network DATEI eine neuere angeben
     den Katalog aus einer Sicherung oder einem Bündel nehmen: --from DATEI
 
+hint-timeout-web_certificate =
+    diese Meldung an den Kreis mit dieser Adresse senden; sein Webserver muss ein gültiges Zertifikat mit vollständiger Kette senden
+    falls Ihr Proxy TLS aufbricht, sein Zertifikat nach /usr/local/share/ca-certificates legen, dann: sudo update-ca-certificates
+hint-timeout-web_server = diese Meldung an den Kreis mit dieser Adresse senden: Sein Knoten ist angehalten, oder sein Webserver gibt /kreisnetz/ nicht an ihn weiter
 hint-too_large = kürzen; große Texte gehören in eine Datei einer Lösung
 hint-too_large-file = prüfen Sie, ob es die richtige Datei ist
 hint-too_large-response = fragen Sie weniger Einträge auf einmal ab

@@ -224,7 +224,6 @@ failure-suggestions =
         [one] meinten Sie { $refs }?
        *[other] meinten Sie einen dieser Einträge? { $refs }
     }
-failure-unreached = { $address }: { $reason }
 
 failure-unreached-list =
     { $summary }

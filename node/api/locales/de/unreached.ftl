@@ -17,3 +17,4 @@ unreached-refused = abgewiesen
 unreached-timed_out = keine Antwort
 unreached-unknown_name = der Name lässt sich nicht auflösen
 unreached-unreachable = kein Weg dorthin
+unreached-with-status = { $reason } (HTTP-Status { $status })

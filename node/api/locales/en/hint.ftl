@@ -339,6 +339,10 @@ hint-timeout-unreachable =
     check the connection with { $kreisnetz } doctor --pre charter.cbor, or give a newer one with --network FILE
     take the catalog from a backup or bundle: --from FILE
 
+hint-timeout-web_certificate =
+    send this message to the county with that address; its web server must send a valid certificate with the whole chain
+    if your proxy intercepts TLS, put its certificate into /usr/local/share/ca-certificates, then: sudo update-ca-certificates
+hint-timeout-web_server = send this message to the county with that address: its node is stopped, or its web server does not pass /kreisnetz/ on to it
 hint-too_large = make it smaller; large texts belong in a file of an asset
 hint-too_large-file = check that it is the right file
 hint-too_large-response = request fewer entries at a time

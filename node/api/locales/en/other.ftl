@@ -202,7 +202,6 @@ failure-suggestions =
         [one] did you mean { $refs }?
        *[other] did you mean one of these? { $refs }
     }
-failure-unreached = { $address }: { $reason }
 
 failure-unreached-list =
     { $summary }

@@ -17,3 +17,4 @@ unreached-refused = refused
 unreached-timed_out = no answer
 unreached-unknown_name = the name cannot be resolved
 unreached-unreachable = no route to host
+unreached-with-status = { $reason } (HTTP status { $status })

@@ -63,12 +63,39 @@ pub struct UnreachablePeer {
     /// The address at which the connection failed, if known.
     pub address: Option<String>,
     pub reason: UnreachedReason,
+    /// The status with which a web server answered in place of the node.
+    #[serde(default)]
+    pub http_status: Option<u16>,
 }
 
 impl UnreachablePeer {
+    pub fn why(&self) -> Message {
+        let reason = self.reason.label();
+        match self.http_status {
+            Some(status) => msg!("unreached-with-status", reason, %status),
+            None => reason,
+        }
+    }
+
+    /// Returns what to do if this is an address of our own node.
+    pub fn inbound_hint(&self) -> Message {
+        let address = self.address.as_deref().unwrap_or_default();
+        match self.reason {
+            UnreachedReason::Certificate => msg!("doctor-reached-certificate-hint"),
+            UnreachedReason::CertificateDate => msg!("doctor-reached-certificate_date-hint"),
+            UnreachedReason::CertificateName => msg!("doctor-reached-certificate_name-hint"),
+            UnreachedReason::UnknownName => msg!("doctor-reached-unknown_name-hint"),
+            UnreachedReason::NoNode => msg!("doctor-reached-no_node-hint"),
+            UnreachedReason::OtherPeer => msg!("doctor-reached-other_peer-hint"),
+            UnreachedReason::Broken => msg!("doctor-reached-broken-hint"),
+            _ if address.starts_with("https://") => msg!("doctor-reached-web-hint"),
+            _ => msg!("doctor-reached-port-hint"),
+        }
+    }
+
     /// Returns the address, if there is one, followed by the reason.
     pub fn describe(&self) -> Message {
-        let reason = self.reason.label();
+        let reason = self.why();
         match &self.address {
             Some(address) => msg!("unreached-at-address", address, reason),
             None => reason,
@@ -77,7 +104,7 @@ impl UnreachablePeer {
 }
 
 /// Why an address could not be reached. The most informative reasons come first.
-// `kreisnetz_lifecycle::unreached_reason` converts the network's `DialFailure`.
+// `kreisnetz_lifecycle::unreachable_peer` converts the network's `DialFailure`.
 #[derive(
     Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Label, Ord, PartialEq, PartialOrd, Serialize,
 )]

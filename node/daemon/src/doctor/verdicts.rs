@@ -9,7 +9,7 @@ use kreisnetz_api::health::{CheckId, ProbeId, no_peers_remedy};
 use kreisnetz_api::i18n::{Argument, Message, Value, msg};
 use kreisnetz_api::{Check, Level, ReachData, UnreachablePeer, UnreachedReason};
 use kreisnetz_identity::Timestamp;
-use kreisnetz_lifecycle::unreached_reason;
+use kreisnetz_lifecycle::unreachable_peer;
 use kreisnetz_net::dial_failure::DialFailure;
 use kreisnetz_net::https::{CertificateProblem, HttpsError, Visit};
 use kreisnetz_net::proxy::ProxyError;
@@ -109,7 +109,7 @@ pub(super) fn reachability_check(data: &ReachData, expects_inbound: bool) -> Che
         } else {
             Level::Ok
         };
-        return finding(id, level, message, inbound_hint(first));
+        return finding(id, level, message, first.inbound_hint());
     }
 
     if !data.reached.is_empty() {
@@ -126,22 +126,6 @@ pub(super) fn reachability_check(data: &ReachData, expects_inbound: bool) -> Che
         )
     } else {
         Check::passed(id, msg!("doctor-reached-unnamed"))
-    }
-}
-
-/// Returns the hint for an address of this node that others do not reach.
-fn inbound_hint(unreached: &UnreachablePeer) -> Message {
-    let address = unreached.address.as_deref().unwrap_or_default();
-    match unreached.reason {
-        UnreachedReason::Certificate => msg!("doctor-reached-certificate-hint"),
-        UnreachedReason::CertificateDate => msg!("doctor-reached-certificate_date-hint"),
-        UnreachedReason::CertificateName => msg!("doctor-reached-certificate_name-hint"),
-        UnreachedReason::UnknownName => msg!("doctor-reached-unknown_name-hint"),
-        UnreachedReason::NoNode => msg!("doctor-reached-no_node-hint"),
-        UnreachedReason::OtherPeer => msg!("doctor-reached-other_peer-hint"),
-        UnreachedReason::Broken => msg!("doctor-reached-broken-hint"),
-        _ if address.starts_with("https://") => msg!("doctor-reached-web-hint"),
-        _ => msg!("doctor-reached-port-hint"),
     }
 }
 
@@ -281,10 +265,7 @@ fn route_check(route: Route, results: &ProbeResults, is_cut_off: bool) -> Option
         let Err(failure) = dial.result else {
             return Some(open_route(route, &dial.address));
         };
-        closed.push(UnreachablePeer {
-            address: Some(dial.address.clone()),
-            reason: unreached_reason(failure),
-        });
+        closed.push(unreachable_peer(Some(dial.address.clone()), failure));
     }
     closed.sort_by_key(|dial| dial.reason);
     let most_informative = closed.first()?;
@@ -500,8 +481,8 @@ fn wait_check(address: &str, result: &io::Result<Visit>, is_needed: bool) -> Che
 fn why_stopped(error: &io::Error) -> Value {
     match https_error(error) {
         Some(HttpsError::NoNode { status, .. }) => Value::Text(status.to_string()),
-        _ => unreached_reason(DialFailure::from(error))
-            .label()
+        _ => unreachable_peer(None, DialFailure::from(error))
+            .why()
             .to_value(),
     }
 }
@@ -613,7 +594,7 @@ mod tests {
             greeting,
             follow_up: None,
         };
-        let hint = hint(WEB, Route::Https, DialFailure::NoNode, Some(web));
+        let hint = hint(WEB, Route::Https, DialFailure::NoNode(status), Some(web));
         assert!(hint.starts_with("ask the other county"), "{hint}");
     }
 
@@ -623,6 +604,7 @@ mod tests {
             vec![UnreachablePeer {
                 address: Some(address.to_owned()),
                 reason,
+                http_status: None,
             }]
         };
         for (address, reason, remedy) in [
@@ -656,10 +638,7 @@ mod tests {
     fn doctor_does_not_advise_running_doctor() {
         let mut shown = checks(&ProbeResults::default(), false, Timestamp::from_seconds(0));
         for failure in DialFailure::ALL {
-            let unreached = [UnreachablePeer {
-                address: Some(SOCKET.to_owned()),
-                reason: unreached_reason(failure),
-            }];
+            let unreached = [unreachable_peer(Some(SOCKET.to_owned()), failure)];
             for (id, hint) in [
                 (CheckId::NoPeers, msg!("check-no_peers-hint")),
                 (CheckId::AddressStale, msg!("check-address_stale-hint")),
@@ -678,13 +657,8 @@ mod tests {
 
     #[test]
     fn peer_that_closes_at_once_may_be_full() {
-        let check = |failure: DialFailure| {
-            let peer = UnreachablePeer {
-                address: Some(WEB.to_owned()),
-                reason: unreached_reason(failure),
-            };
-            slots_check(&[peer])
-        };
+        let check =
+            |failure: DialFailure| slots_check(&[unreachable_peer(Some(WEB.to_owned()), failure)]);
         let message = Language::English.say(check(DialFailure::Broken).unwrap().message);
         assert!(message.contains(WEB) && message.contains("no free slot"));
         assert!(check(DialFailure::TimedOut).is_none());

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use futures::future::try_join_all;
 use kreisnetz_address::display_address;
-use kreisnetz_api::{ReachData, UnreachablePeer};
-use kreisnetz_lifecycle::unreached_reason;
+use kreisnetz_api::ReachData;
+use kreisnetz_lifecycle::unreachable_peer;
 use kreisnetz_net::dial_failure::DialFailure;
 use kreisnetz_net::handle::{Link, NetworkHandle, NetworkStopped};
 use kreisnetz_net::translate::Direction;
@@ -79,10 +79,7 @@ fn summarise(responses: impl IntoIterator<Item = Vec<DialBackResult>>) -> ReachD
         } else {
             &mut data.unreached
         };
-        list.push(UnreachablePeer {
-            address: Some(address),
-            reason: unreached_reason(failure),
-        });
+        list.push(unreachable_peer(Some(address), failure));
     }
     data
 }
@@ -93,8 +90,7 @@ fn parse_result(result: &DialBackResult) -> Option<(String, Result<(), DialFailu
     let outcome = if result.failure.is_empty() {
         Ok(())
     } else {
-        let mut failures = DialFailure::ALL.into_iter();
-        Err(failures.find(|known| known.as_str() == result.failure)?)
+        Err(DialFailure::parse(&result.failure)?)
     };
     Some((display_address(&address), outcome))
 }

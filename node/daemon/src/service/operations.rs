@@ -78,7 +78,7 @@ impl Handler for DialRequest {
             .dial(contact)
             .await
             .map_err(stopping)?
-            .map_err(|failure| invalid(failure.as_str().to_owned()))?;
+            .map_err(|failure| invalid(failure.to_string()))?;
         network_memory::write(&node.storage, &node.net.memory().await.map_err(stopping)?).await;
         node.query(PeersRequest::default()).await
     }

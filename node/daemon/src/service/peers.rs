@@ -7,7 +7,7 @@ use kreisnetz_api::{
     Moment, PeerItem, PeerPath, PeerState, PeerTransport, Publisher, UnreachablePeer, moment_of,
 };
 use kreisnetz_identity::Timestamp;
-use kreisnetz_lifecycle::unreached_reason;
+use kreisnetz_lifecycle::unreachable_peer;
 use kreisnetz_net::dialler;
 use kreisnetz_net::handle::{Link, PeerReport};
 use kreisnetz_net::translate::{Carrier, Direction};
@@ -100,10 +100,7 @@ fn item(report: &PeerReport, owners: &BTreeMap<String, Publisher>) -> PeerItem {
 
 /// Converts a dial failure to its API form, with a human-readable address.
 pub(super) fn unreached(peer: &dialler::Unreached) -> UnreachablePeer {
-    UnreachablePeer {
-        address: peer.address.as_ref().map(display_address),
-        reason: unreached_reason(peer.failure),
-    }
+    unreachable_peer(peer.address.as_ref().map(display_address), peer.failure)
 }
 
 fn state(report: &PeerReport) -> PeerState {

@@ -17,7 +17,7 @@ use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::clock::day_of;
 use kreisnetz_home::{SpaceLevel, reader};
 use kreisnetz_identity::PublisherId;
-use kreisnetz_lifecycle::outbound::list_unreached;
+use kreisnetz_lifecycle::outbound::{list_unreached, web_server_hint};
 use kreisnetz_net::dial_failure::DialFailure;
 use kreisnetz_net::handle::{NetworkHandle, NetworkStatus, NetworkStopped, SyncReport};
 use kreisnetz_net::limits::BUSY_RETRY_WITHIN;
@@ -445,7 +445,8 @@ fn timeout_failure(progress: &Progress, network: &NetworkStatus) -> Failure {
             .hint(msg!("hint-timeout-sync_private"))
             .with_cause(Cause::DialForbidden)
     } else {
-        failure.hint(msg!("hint-timeout-sync"))
+        let hint = web_server_hint(network.unreached.iter().map(|peer| peer.failure));
+        failure.hint(hint.unwrap_or(msg!("hint-timeout-sync")))
     }
 }
 

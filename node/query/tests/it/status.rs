@@ -87,6 +87,7 @@ fn readiness_depends_on_peers() {
 fn warning_about_missing_peers_gives_cause_and_remedy() {
     let world = World::with_kuubu();
     let reason = |address: Option<&str>, reason| UnreachablePeer {
+        http_status: None,
         address: address.map(str::to_owned),
         reason,
     };
