@@ -22,7 +22,7 @@ use kreisnetz_api::{Check, PeerItem, ReachData};
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{Home, charter_file, open_reader, peer_id, read_key};
 use kreisnetz_identity::{KeyRole, Timestamp};
-use kreisnetz_lifecycle::connect::invited_contacts;
+use kreisnetz_lifecycle::connect::{invited_contacts, is_invitation, parse_invitation};
 use kreisnetz_lifecycle::outbound;
 use libp2p::multiaddr::Protocol;
 use libp2p::{Multiaddr, PeerId};
@@ -53,7 +53,7 @@ impl Target {
         Some(Self { address, peer })
     }
 
-    /// Parses a target to probe: a charter file, a multiaddress, an `IP:port` pair or a host name.
+    /// Parses a target to probe: an invitation, a charter file, a multiaddress, an `IP:port` pair or a host name.
     ///
     /// # Errors
     ///
@@ -65,6 +65,15 @@ impl Target {
             return Ok(parse_contacts(
                 trustees.flat_map(|trustee| &trustee.addresses),
             ));
+        }
+
+        if is_invitation(text) {
+            let invitation = parse_invitation(text)?;
+            let target = |address: &Multiaddr| Self {
+                address: address.clone(),
+                peer: None,
+            };
+            return Ok(invitation.addresses().map(target).collect());
         }
 
         let address = if text.starts_with('/') {

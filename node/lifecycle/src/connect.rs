@@ -64,6 +64,17 @@ pub fn parse_invitation(text: &str) -> Result<Invitation, Failure> {
     })
 }
 
+/// If `text` is an invitation, allows its private addresses, as [`Origin::Typed`] does.
+pub fn allow_invited(mut loaded: LoadedConfig, text: &str) -> LoadedConfig {
+    if let Some(invitation) = Invitation::parse(text) {
+        let configured = DialRules::new(&outbound::private_ranges(&loaded), &[]);
+        let refused = refused_ranges(&configured, invitation.addresses());
+        let ranges = &mut loaded.config.network.private_ranges;
+        ranges.extend(refused.iter().map(ToString::to_string));
+    }
+    loaded
+}
+
 /// Returns the URL of a public page without query, fragment, known page name and trailing slash.
 pub fn base_url(url: &str) -> &str {
     let url = url.split(['?', '#']).next().unwrap_or(url);

@@ -14,7 +14,7 @@ mod tests;
 
 pub use holder::find_county;
 pub use journal::Journal;
-pub use plan::{check_contact, check_proxy, no_network};
+pub use plan::{check_contact, check_proxy, no_network, with_proxy};
 pub use request::{InitRequest, RootKeys, RootKeysError};
 #[cfg(test)]
 pub(crate) use tests::test_home;
@@ -312,7 +312,7 @@ fn write_plain_files(plan: &Plan, home: &Home, identity: &Identity) -> Result<()
 /// Returns the path and role of each file that `init` writes, except the store.
 fn files(plan: &Plan, home: &Home) -> Vec<(PathBuf, &'static str)> {
     let mut files = Vec::new();
-    if !home.is_reader() {
+    if !home.config().exists() {
         files.push((home.config(), "config"));
     }
     files.extend([

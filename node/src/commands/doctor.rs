@@ -13,6 +13,8 @@ use kreisnetz_daemon::doctor::{
     Target, adapt_hint, diagnose, reachability_check, report, send_test, slots_check,
 };
 use kreisnetz_home::{Home, SECRET_MODE, require_absent, write_new};
+use kreisnetz_lifecycle::connect::allow_invited;
+use kreisnetz_lifecycle::init::with_proxy;
 
 use super::status::check_line;
 use crate::client::Client;
@@ -25,10 +27,12 @@ use crate::session::Session;
 #[derive(clap::Parser, Debug)]
 #[command(name = "doctor", alias = "diagnose")]
 pub(super) struct DoctorArgs {
-    #[arg(value_name = "ADDRESS|FILE")]
+    #[arg(value_name = "INVITATION|ADDRESS|FILE")]
     targets: Vec<String>,
     #[arg(long)]
     pre: bool,
+    #[arg(long, value_name = "env|none|URL", requires = "pre")]
+    proxy: Option<String>,
     #[arg(long, value_name = "FILE", num_args = 0..=1, default_missing_value = "kreisnetz-report.txt")]
     report: Option<PathBuf>,
 }
@@ -85,6 +89,10 @@ impl OwnNode {
 /// Tests connections and mail. Returns the results, followed by the failing `status` checks.
 async fn run_checks(session: &mut Session<'_>, args: &DoctorArgs) -> Result<Vec<Check>, Failure> {
     let mut targets = given_or_configured(session, &args.targets)?;
+    let mut loaded = with_proxy(session.loaded, args.proxy.as_deref())?;
+    for text in &args.targets {
+        loaded = allow_invited(loaded, text);
+    }
     let node = if args.pre {
         OwnNode::default()
     } else {
@@ -109,7 +117,7 @@ async fn run_checks(session: &mut Session<'_>, args: &DoctorArgs) -> Result<Vec<
 
     let begins = session.say(msg!("doctor-begins"));
     session.output.note(&begins);
-    let loaded = session.loaded;
+    let loaded = &loaded;
     let now = loaded.clock()?.now();
     let sends_mail = !args.pre && args.targets.is_empty() && !session.global.dry_run;
     let (checks, reach, mail) = tokio::join!(
@@ -152,7 +160,7 @@ fn given_or_configured(
     }
     let mut targets = Vec::new();
     for text in arguments {
-        targets.extend(Target::from_argument(text)?);
+        targets.extend(session.as_user(text.as_ref(), || Target::from_argument(text))?);
     }
     Ok(targets)
 }

@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{Admission, moment_of};
 use kreisnetz_api::{AnswerSource, ApiResponse, Application, InitData, terminal};
@@ -182,14 +182,8 @@ async fn connect_home(
     request: &InitRequest,
     invitation: &str,
 ) -> Result<(Connected, InitOutcome), Failure> {
-    let mut settings = session.loaded.clone();
-    if let Some(url) = request.proxy_setting() {
-        init::check_proxy(url)?;
-        url.clone_into(&mut settings.config.proxy.url);
-    }
-    let found = connect::find(&settings, invitation)
-        .await
-        .map_err(with_init_hints)?;
+    let settings = init::with_proxy(session.loaded, request.proxy_setting())?;
+    let found = connect::find(&settings, invitation).await?;
 
     // A request that will be refused must not replace the home's charter first.
     let planned = init::prepare(request, &found.network.charter)?;
@@ -202,17 +196,6 @@ async fn connect_home(
             .set("proxy.url", url, false, request.dry_run)?;
     }
     Ok((connected, planned))
-}
-
-/// Replaces the hints for an unreached network. `connect` suggests a proxy in the environment, which
-/// the node would not have later.
-fn with_init_hints(failure: Failure) -> Failure {
-    // The hint for a site says why its bundle was no help either.
-    let is_about_site = matches!(failure.cause(), Some(Cause::Download { .. }));
-    match failure.code() {
-        ErrorCode::Timeout if !is_about_site => failure.hint(msg!("hint-timeout-init")),
-        _ => failure,
-    }
 }
 
 /// Creates the identity, unless the home has it.

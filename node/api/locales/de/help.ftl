@@ -152,7 +152,7 @@ help-command-connect =
     zu einer anderen Satzung, werden Sie gefragt; Identität und Einträge bleiben.
     „abgleichen“ aktualisiert die Daten; zum Veröffentlichen dient „init“.
 help-command-doctor =
-    kreisnetz doctor [ADRESSE|DATEI…]: sucht die Ursache von Verbindungsproblemen
+    kreisnetz doctor [EINLADUNG|ADRESSE|DATEI…]: untersucht Verbindungsprobleme
 
     Prüft Proxy, Namensauflösung, TCP und HTTPS, das Zertifikat, große
     Anfragen, späte Antworten und die Uhr, dazu die Prüfungen von `status`. Das
@@ -164,6 +164,7 @@ help-command-doctor =
     Satzung; sonst werden die Adressen geprüft, die der Knoten kennt.
 
       --pre                nur die Verbindungen prüfen, auch schon vor `init`
+      --proxy ADRESSE      mit --pre: diesen Proxy probieren, ohne ihn zu speichern
       --report [DATEI]     schreibt einen Bericht für den Support:
                            Version, Prüfungen, Einstellungen, Protokoll; ohne
                            Schlüssel, Kennwörter und interne Adressen
@@ -491,7 +492,7 @@ help-examples-connect =
     { $kreisnetz } verbinden kreise.bundle
 help-examples-doctor =
     { $kreisnetz } diagnose
-    { $kreisnetz } diagnose --pre https://kreisnetz.kreis.example
+    { $kreisnetz } diagnose --pre EINLADUNG --proxy http://proxy.intern:3128
 help-examples-download =
     { $kreisnetz } herunterladen uelzen/heidehelfer
     { $kreisnetz } herunterladen uelzen/heidehelfer --to /tmp/heidehelfer
@@ -807,9 +808,9 @@ help-topic-recovery =
     Rechner verloren: Führen Sie auf einem neuen Rechner { $kreisnetz } connect EINLADUNG
     aus, dann { $kreisnetz } recover. Katalog und Dateien kommen von anderen Knoten. Mit
     einer Sicherung tritt { $kreisnetz } backup restore DATEI an die Stelle von connect.
-    Ohne Sicherung stellen Sie bei Bedarf Proxy oder private Adressen voran:
-      KREISNETZ_PROXY__URL=http://proxy.intern:3128
-      KREISNETZ_NETWORK__PRIVATE_RANGES=10.0.0.0/8
+    Ohne Sicherung tragen Sie bei Bedarf zuerst Proxy und private Adressen ein:
+      { $kreisnetz } config set proxy.url http://proxy.intern:3128
+      { $kreisnetz } config set network.private_ranges 10.0.0.0/8
 
     Schlüssel gestohlen: Ist der Rechner noch vertrauenswürdig, halten Sie den
     Knoten an und führen dort { $kreisnetz } recover --stolen aus. Anderswo signierte

@@ -114,7 +114,7 @@ hint-import_invalid-git = git muss installiert sein; das Verzeichnis muss Ihnen 
 hint-import_invalid-identity = init legt identity.cbor im Datenordner ab
 hint-import_invalid-invitation_download =
     die Startseite des öffentlichen Katalogs im Browser öffnen und die Einladung von dort kopieren
-    hinter einem Proxy dem Befehl voranstellen: HTTPS_PROXY=http://proxy.intern:3128
+    hinter einem Proxy zuerst: { $kreisnetz } config set proxy.url http://proxy.intern:3128
 hint-import_invalid-invitation_html = die Adresse im Browser öffnen: Sie ist vielleicht falsch, oder ein Proxy verlangt eine Anmeldung
 hint-import_invalid-invitation_page = geben Sie die Startseite des öffentlichen Katalogs an, oder kopieren Sie die Einladung von dort
 hint-import_invalid-login = die Datei mit dem Browser herunterladen, dann: { $kreisnetz } import DATEI
@@ -312,30 +312,24 @@ hint-timeout-held_by = { $kreisnetz } peers
 hint-timeout-held_catalog =
     die Verbindung mit { $kreisnetz } doctor prüfen oder mit --network DATEI eine neuere Satzung angeben
     mit dem Katalog dieses Rechners fortfahren, der veraltet sein kann: --offline
-hint-timeout-init =
-    hinter einem Proxy ergänzen: --proxy http://proxy.intern:3128
-    später wiederholen oder um eine neue Einladung bitten; waren Sie schon verbunden, kann sie entfallen
-    ohne Verbindung um ein Bündel bitten: { $kreisnetz } init DATEI
 hint-timeout-invitation =
-    hinter einem Proxy dem Befehl voranstellen: HTTPS_PROXY=http://proxy.intern:3128
-    bei einer älteren Einladung um eine neue bitten
-    ohne Verbindung um ein Bündel bitten: { $kreisnetz } verbinden DATEI
+    hinter einem Proxy zuerst: { $kreisnetz } config set proxy.url http://proxy.intern:3128
+    später wiederholen oder um eine neue Einladung bitten
+    ohne Verbindung um ein Bündel bitten und diese Datei anstelle der Einladung angeben
 hint-timeout-leave = Führen Sie { $kreisnetz } leave erneut aus, wenn andere Mitglieder erreichbar sind
-hint-timeout-private =
-    dem Befehl Ihren Adressbereich voranstellen, etwa: KREISNETZ_NETWORK__PRIVATE_RANGES=10.0.0.0/8
-    nach der Wiederherstellung dauerhaft eintragen: { $kreisnetz } config set network.private_ranges '["10.0.0.0/8"]'
+hint-timeout-private = zuerst Ihren Adressbereich erlauben, etwa: { $kreisnetz } config set network.private_ranges '["10.0.0.0/8"]'
 hint-timeout-site =
     auch die Website liefert keine Kataloge; benachrichtigen Sie den Betreiber: { $url }: { $why }
     die Verbindung prüfen: { $kreisnetz } doctor
 hint-timeout-stuck = Datenträger und Protokoll prüfen; notfalls den Knoten neu starten
 hint-timeout-sync =
     { $kreisnetz } doctor zeigt, welche Verbindungen nach außen möglich sind
-    hinter einem Proxy dem Befehl voranstellen: KREISNETZ_PROXY__URL=http://proxy.intern:3128
+    hinter einem Proxy zuerst: { $kreisnetz } config set proxy.url http://proxy.intern:3128
 hint-timeout-sync_incomplete = den Befehl später wiederholen
 hint-timeout-sync_private = private Adressen werden nur angewählt, wenn network.private_ranges sie erlaubt, etwa: { $kreisnetz } config set network.private_ranges '["10.0.0.0/8"]'
 hint-timeout-sync_proxy = der Proxy lässt die Verbindung nicht zu; Einzelheiten: { $kreisnetz } doctor
 hint-timeout-unreachable =
-    hinter einem Proxy dem Befehl voranstellen: KREISNETZ_PROXY__URL=http://proxy.intern:3128
+    hinter einem Proxy zuerst: { $kreisnetz } config set proxy.url http://proxy.intern:3128
     die Verbindung mit { $kreisnetz } doctor --pre charter.cbor prüfen oder mit --network DATEI eine neuere angeben
     den Katalog aus einer Sicherung oder einem Bündel nehmen: --from DATEI
 

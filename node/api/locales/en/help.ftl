@@ -149,7 +149,7 @@ help-command-connect =
     leads to another charter, you are asked; your identity and entries stay.
     "sync" refreshes the data, and "init" lets you publish.
 help-command-doctor =
-    kreisnetz doctor [ADDRESS|FILE…]: diagnose connection problems
+    kreisnetz doctor [INVITATION|ADDRESS|FILE…]: diagnose connection problems
 
     Tests the proxy, DNS, TCP, HTTPS, certificates, large requests, slow
     responses and the clock, and runs the checks of `status`. You can forward the
@@ -160,6 +160,7 @@ help-command-doctor =
     charter file. By default, the addresses known to the node are tested.
 
       --pre                check connectivity only; works before `init`
+      --proxy ADDRESS      with --pre: try this proxy, without saving it
       --report [FILE]      write a support report with version, checks, settings
                            and log. Omits keys, passwords and internal addresses
 
@@ -479,7 +480,7 @@ help-examples-connect =
     { $kreisnetz } connect counties.bundle
 help-examples-doctor =
     { $kreisnetz } doctor
-    { $kreisnetz } doctor --pre https://kreisnetz.kreis.example
+    { $kreisnetz } doctor --pre INVITATION --proxy http://proxy.intern:3128
 help-examples-download =
     { $kreisnetz } download uelzen/heidehelfer
     { $kreisnetz } download uelzen/heidehelfer --to /tmp/heidehelfer
@@ -783,8 +784,8 @@ help-topic-recovery =
     { $kreisnetz } recover. The catalog and its files come from other nodes. If you have
     a backup, run { $kreisnetz } backup restore FILE in place of connect. Otherwise,
     set your proxy or private address ranges, if any, in the environment:
-      KREISNETZ_PROXY__URL=http://proxy.intern:3128
-      KREISNETZ_NETWORK__PRIVATE_RANGES=10.0.0.0/8
+      { $kreisnetz } config set proxy.url http://proxy.intern:3128
+      { $kreisnetz } config set network.private_ranges 10.0.0.0/8
 
     If the key is stolen and you still trust the machine, stop the node and run
     { $kreisnetz } recover --stolen there. It reverts the changes that this machine did

@@ -114,7 +114,7 @@ hint-import_invalid-git = git must be installed, the checkout must belong to you
 hint-import_invalid-identity = init writes identity.cbor into the home
 hint-import_invalid-invitation_download =
     open the start page of the public catalog in a browser, and copy the invitation from there
-    behind a proxy, put this before the command: HTTPS_PROXY=http://proxy.intern:3128
+    behind a proxy, first run: { $kreisnetz } config set proxy.url http://proxy.intern:3128
 hint-import_invalid-invitation_html = open the address in a browser: it may be wrong, or a proxy may ask you to log in
 hint-import_invalid-invitation_page = give the address of the public catalog's start page, or copy the invitation from that page
 hint-import_invalid-login = fetch the file with a browser, then: { $kreisnetz } import FILE
@@ -312,30 +312,24 @@ hint-timeout-held_by = { $kreisnetz } peers
 hint-timeout-held_catalog =
     check the connection with { $kreisnetz } doctor, or give a newer charter with --network FILE
     continue with the catalog on this machine, which may be old: --offline
-hint-timeout-init =
-    behind a proxy, add: --proxy http://proxy.intern:3128
-    try again later, or ask for a new invitation; if you have connected before, leave it out
-    without a connection, ask for a bundle: { $kreisnetz } init FILE
 hint-timeout-invitation =
-    behind a proxy, put this before the command: HTTPS_PROXY=http://proxy.intern:3128
-    if the invitation is old, ask for a new one
-    without a connection, ask for a bundle: { $kreisnetz } connect FILE
+    behind a proxy, first run: { $kreisnetz } config set proxy.url http://proxy.intern:3128
+    try again later, or ask for a new invitation
+    without a connection, ask for a bundle, and name that file in place of the invitation
 hint-timeout-leave = run { $kreisnetz } leave again when other members can be reached
-hint-timeout-private =
-    put your address range before the command, such as: KREISNETZ_NETWORK__PRIVATE_RANGES=10.0.0.0/8
-    after the recovery, make it permanent: { $kreisnetz } config set network.private_ranges '["10.0.0.0/8"]'
+hint-timeout-private = allow your address range first, such as: { $kreisnetz } config set network.private_ranges '["10.0.0.0/8"]'
 hint-timeout-site =
     the site has no catalogs either, tell its operator: { $url }: { $why }
     check the connection: { $kreisnetz } doctor
 hint-timeout-stuck = check the disk and the log; if this lasts, restart the node
 hint-timeout-sync =
     { $kreisnetz } doctor shows which outbound routes are open
-    behind a proxy, put this before the command: KREISNETZ_PROXY__URL=http://proxy.intern:3128
+    behind a proxy, first run: { $kreisnetz } config set proxy.url http://proxy.intern:3128
 hint-timeout-sync_incomplete = run the command again later
 hint-timeout-sync_private = private addresses are dialled only if network.private_ranges allows them, such as: { $kreisnetz } config set network.private_ranges '["10.0.0.0/8"]'
 hint-timeout-sync_proxy = the proxy does not let the connection through; for details: { $kreisnetz } doctor
 hint-timeout-unreachable =
-    behind a proxy, put this before the command: KREISNETZ_PROXY__URL=http://proxy.intern:3128
+    behind a proxy, first run: { $kreisnetz } config set proxy.url http://proxy.intern:3128
     check the connection with { $kreisnetz } doctor --pre charter.cbor, or give a newer one with --network FILE
     take the catalog from a backup or bundle: --from FILE
 

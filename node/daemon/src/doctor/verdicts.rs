@@ -54,7 +54,7 @@ pub(super) fn checks(results: &ProbeResults, is_uninitialised: bool, now: Timest
         return checks;
     }
 
-    checks.push(proxy_check(results, is_uninitialised, is_cut_off));
+    checks.push(proxy_check(results, is_cut_off));
     checks.extend(name_check(results, is_cut_off));
     for route in Route::ALL {
         checks.extend(route_check(route, results, is_cut_off));
@@ -180,18 +180,13 @@ fn failed(id: ProbeId, is_needed: bool, message: Message, hint: Message) -> Chec
     }
 }
 
-/// A home that `is_uninitialised` has no settings yet, so its hints name `HTTPS_PROXY` instead.
-fn proxy_check(results: &ProbeResults, is_uninitialised: bool, is_cut_off: bool) -> Check {
+fn proxy_check(results: &ProbeResults, is_cut_off: bool) -> Check {
     let id = ProbeId::Proxy;
     let Some(proxy) = &results.proxy else {
         if !is_cut_off {
             return Check::passed(id, msg!("doctor-proxy-none"));
         }
-        let hint = if is_uninitialised {
-            msg!("doctor-proxy-missing-hint-pre")
-        } else {
-            msg!("doctor-proxy-missing-hint")
-        };
+        let hint = msg!("doctor-proxy-missing-hint");
         return finding(id, Level::Ok, msg!("doctor-proxy-missing"), hint);
     };
     let Some((address, result)) = &results.proxy_test else {
@@ -222,22 +217,18 @@ fn proxy_check(results: &ProbeResults, is_uninitialised: bool, is_cut_off: bool)
             msg!("doctor-proxy-unreachable", proxy)
         }
     };
-    let hint = proxy_hint(error, address, is_uninitialised);
+    let hint = proxy_hint(error, address);
     failed(id, is_cut_off, message, hint)
 }
 
-fn proxy_hint(error: &ProxyError, address: &str, is_uninitialised: bool) -> Message {
+fn proxy_hint(error: &ProxyError, address: &str) -> Message {
     match error {
         ProxyError::Password { schemes } if !schemes.to_ascii_lowercase().contains("basic") => {
             msg!("doctor-proxy-password-hint-scheme")
         }
-        ProxyError::Password { .. } if is_uninitialised => msg!("doctor-proxy-password-hint-pre"),
         ProxyError::Password { .. } => msg!("doctor-proxy-password-hint"),
         ProxyError::Refused(_) => msg!("doctor-proxy-refused-hint", address),
         ProxyError::NotReached(_) => msg!("doctor-proxy-not_reached-hint", address),
-        ProxyError::Unreachable(_) | ProxyError::Broken(_) if is_uninitialised => {
-            msg!("doctor-proxy-unreachable-hint-pre")
-        }
         ProxyError::Unreachable(_) | ProxyError::Broken(_) => msg!("doctor-proxy-unreachable-hint"),
     }
 }

@@ -106,6 +106,8 @@ impl LoadedConfig {
         if system {
             write_system_wide(&path, text)?;
         } else {
+            // A proxy has to be set before `init` or `connect` can reach the network.
+            crate::create_folder(self.home(), crate::FOLDER_MODE)?;
             write(&path, text, SECRET_MODE)?;
         }
         load_lenient(self.sources.clone())
@@ -231,10 +233,7 @@ fn write(path: &Path, text: &str, mode: u32) -> Result<(), Failure> {
     let mode = path
         .metadata()
         .map_or(mode, |metadata| metadata.permissions().mode() & 0o777);
-    replace(path, mode, text.as_bytes()).map_err(|failure| match failure.code() {
-        ErrorCode::NotFound => Failure::from(ErrorCode::NotInitialised),
-        _ => failure,
-    })?;
+    replace(path, mode, text.as_bytes())?;
     set_mode(path, mode)
 }
 

@@ -6,7 +6,7 @@ use kreisnetz_api::{Admission, Publisher};
 use kreisnetz_catalog::Chain;
 use kreisnetz_entries::contact::is_email;
 use kreisnetz_entries::naming::Claim;
-use kreisnetz_home::config::proxy_authority;
+use kreisnetz_home::config::{LoadedConfig, proxy_authority};
 use kreisnetz_identity::{NetworkId, PublisherId};
 use kreisnetz_net::dial_rules::ascii_domain;
 
@@ -121,6 +121,16 @@ pub fn check_proxy(proxy: &str) -> Result<(), Failure> {
         .hint(msg!("hint-usage-wrong_proxy")));
     }
     Ok(())
+}
+
+/// Returns a copy of `loaded` in which `proxy`, if given, replaces `proxy.url`.
+pub fn with_proxy(loaded: &LoadedConfig, proxy: Option<&str>) -> Result<LoadedConfig, Failure> {
+    let mut settings = loaded.clone();
+    if let Some(url) = proxy {
+        check_proxy(url)?;
+        url.clone_into(&mut settings.config.proxy.url);
+    }
+    Ok(settings)
 }
 
 /// Accepts an e-mail address that an entry can hold.
