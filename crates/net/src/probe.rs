@@ -105,9 +105,14 @@ impl Probe {
     /// # Errors
     ///
     /// An OS error, or a wrapped [`HttpsError`](super::https::HttpsError) or [`ProxyError`].
-    pub async fn visit(&self, address: &Multiaddr, test: TestRequest) -> io::Result<Visit> {
-        let address = WebAddress::of(address).ok_or(io::ErrorKind::InvalidInput)?;
-        visit(&self.web, &address, test).await
+    pub fn visit(
+        &self,
+        address: &Multiaddr,
+        test: TestRequest,
+    ) -> impl Future<Output = io::Result<Visit>> + use<> {
+        let web = self.web.clone();
+        let address = WebAddress::of(address).ok_or(io::ErrorKind::InvalidInput);
+        async move { visit(&web, &address?, test).await }
     }
 }
 

@@ -64,7 +64,7 @@ checks! {
     ClockOff "clock_off" Warning;
     /// No node of another member is connected.
     NoPeers "no_peers" Warning;
-    /// Members cannot reach any address in `network.external`, or one cannot be published.
+    /// Members reach no address in `network.external`, one cannot be published, or a web address fails.
     AddressStale "address_stale" Warning;
     /// The node has not compared its catalogs with a peer for too long.
     Lag "lag" Warning;

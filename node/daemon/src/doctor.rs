@@ -18,12 +18,12 @@ use std::path::Path;
 use kreisnetz_address::Contact;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{Check, PeerItem, ReachData};
+use kreisnetz_api::{Check, PeerItem, ReachData, UnreachablePeer};
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{Home, charter_file, open_reader, peer_id, read_key};
 use kreisnetz_identity::{KeyRole, Timestamp};
 use kreisnetz_lifecycle::connect::{invited_contacts, is_invitation, parse_invitation};
-use kreisnetz_lifecycle::outbound;
+use kreisnetz_lifecycle::{outbound, unreachable_peer};
 use libp2p::multiaddr::Protocol;
 use libp2p::{Multiaddr, PeerId};
 
@@ -73,7 +73,7 @@ impl Target {
                 address: address.clone(),
                 peer: None,
             };
-            return Ok(invitation.addresses().map(target).collect());
+            return Ok(invitation.addresses().iter().map(target).collect());
         }
 
         let address = if text.starts_with('/') {
@@ -176,10 +176,6 @@ pub async fn diagnose(
         }
     }
     let external = loaded.config.network.external_addresses();
-    let external: Vec<Target> = external
-        .iter()
-        .filter_map(|address| Target::parse(&address.to_string()))
-        .collect();
 
     let (findings, own) = tokio::join!(
         trials::run(&distinct, rules),
@@ -192,6 +188,22 @@ pub async fn diagnose(
 
     let is_uninitialised = !Home::new(loaded.home()).is_initialised();
     Ok(verdicts::checks(&findings, is_uninitialised, now))
+}
+
+/// Fetches this node's own web addresses, and returns those that fail.
+pub(crate) async fn failing_web_addresses(
+    loaded: &LoadedConfig,
+) -> Result<Vec<UnreachablePeer>, Failure> {
+    let external = loaded.config.network.external_addresses();
+    let results = trials::probe_own_servers(&external, outbound::proxy(loaded)?).await;
+
+    let mut failing = Vec::new();
+    for result in results.map_err(Failure::internal)? {
+        if let Err(error) = &result.greeting {
+            failing.push(unreachable_peer(Some(result.address), error.into()));
+        }
+    }
+    Ok(failing)
 }
 
 /// Reports whether this node is reachable from outside.

@@ -122,6 +122,7 @@ pub(crate) struct NodeState {
     this_node: Option<watch::Receiver<LocalNode>>,
     /// The configured addresses, if members have failed to reach all of them.
     pub(crate) stale_addresses: watch::Sender<Vec<String>>,
+    pub(crate) failing_web_addresses: watch::Sender<Vec<kreisnetz_api::UnreachablePeer>>,
     /// Asks the watchdog to check the node's parts now.
     pub(crate) check_requested: tokio::sync::Notify,
     /// Changes each time the watchdog has seen every part make progress.
@@ -228,6 +229,7 @@ impl Node {
                 mail_problem: watch::Sender::new(None),
                 this_node,
                 stale_addresses: watch::Sender::default(),
+                failing_web_addresses: watch::Sender::default(),
                 check_requested: tokio::sync::Notify::new(),
                 check_passed: watch::Sender::new(()),
                 sync: sync::SyncState::default(),

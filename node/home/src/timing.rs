@@ -33,7 +33,7 @@ pub struct Timing {
     pub spread_time: Duration,
     /// Timeout for dialling a holder and opening a stream.
     pub dial_timeout: Duration,
-    /// Interval for asking members to dial this node, while it has no inbound connection.
+    /// Interval for testing this node's addresses, while nothing shows that they work.
     pub reach_interval: Duration,
 }
 

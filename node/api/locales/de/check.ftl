@@ -2,6 +2,7 @@
 
 check-address_stale = andere Mitglieder erreichen diesen Knoten nicht unter { $addresses }
 check-address_stale-hint = nach einem Umzug den DNS-Eintrag oder network.external berichtigen; sonst: { $kreisnetz } config check, dann { $kreisnetz } doctor
+check-address_stale-web = dieser Knoten kann seine eigene Webadresse nicht abrufen, und kein Mitglied hat ihn dort erreicht: { $tries }
 check-backup_old = die neueste Sicherung in { $folder } ist vom { $day }
 check-backup_old-hint = jetzt sichern: { $kreisnetz } backup create; den Timer prüfen: systemctl status { $backup_unit }.timer { $backup_unit }.service
 check-backup_old-never = in { $folder } liegt keine Sicherung, oder der Knoten kann den Ordner nicht lesen

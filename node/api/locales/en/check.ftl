@@ -2,6 +2,7 @@
 
 check-address_stale = other members cannot reach this node at { $addresses }
 check-address_stale-hint = after a move, correct the DNS record or network.external; otherwise: { $kreisnetz } config check, then { $kreisnetz } doctor
+check-address_stale-web = this node cannot fetch its own web address, and no member has reached it there: { $tries }
 check-backup_old = the newest backup in { $folder } is from { $day }
 check-backup_old-hint = make one: { $kreisnetz } backup create; see why the timer did not: systemctl status { $backup_unit }.timer { $backup_unit }.service
 check-backup_old-never = there is no backup in { $folder }, or the node cannot read the folder

@@ -4,6 +4,7 @@ use std::time::{Duration, Instant};
 
 use ipnet::IpNet;
 use kreisnetz_address::Contact;
+use kreisnetz_api::UnreachablePeer;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::LocalNode;
 use kreisnetz_entries::entry::Entry;
@@ -22,6 +23,7 @@ use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
 use super::network::parse_all;
+use crate::doctor::failing_web_addresses;
 use crate::service::Node;
 use crate::service::dial_back::test_reachability;
 
@@ -31,6 +33,8 @@ const SIGN_INTERVAL_MIN: Duration = Duration::from_secs(10 * 60);
 /// Interval between checks of our published addresses while another machine is using our key.
 /// Frequent checks would make the two machines keep overwriting each other's addresses.
 const RECHECK_INTERVAL: Duration = Duration::from_secs(7 * 24 * 60 * 60);
+/// How long a fetch of our own web address, or an inbound session through it, proves that it works.
+const WEB_CHECK_INTERVAL: Duration = Duration::from_hours(1);
 
 /// The address settings, and the addresses that the next publication will name.
 #[derive(Clone, Debug)]
@@ -223,7 +227,13 @@ impl Schedule {
 /// Keeps this node's published addresses up to date, and watches whether the configured ones work.
 pub(super) async fn run(node: Node, addresses: OwnAddresses, stop: CancellationToken) {
     let is_configured = !addresses.reach.external.is_empty();
+    let has_web_address = addresses
+        .reach
+        .external
+        .iter()
+        .any(|address| carrier(address) == Carrier::Https);
     tokio::select! {
+        _ = watch_web_addresses(&node), if has_web_address => {}
         _ = watch_reachability(&node), if is_configured => {}
         _ = publish(&node, &addresses) => {}
         () = stop.cancelled() => {}
@@ -254,6 +264,53 @@ async fn watch_reachability(node: &Node) -> Result<(), NetworkStopped> {
         }
         node.stale_addresses.send_replace(stale);
     }
+}
+
+/// Fetches this node's own web addresses every hour. A broken certificate would otherwise go unnoticed
+/// for as long as some members connect over TCP.
+async fn watch_web_addresses(node: &Node) -> Result<(), NetworkStopped> {
+    let mut last_success: Option<Instant> = None;
+    loop {
+        tokio::time::sleep(node.timing.reach_interval).await;
+        let has_session = node.net.peers().await?.iter().any(|peer| {
+            matches!(
+                peer.link,
+                Link::Connected {
+                    direction: Direction::Inbound,
+                    carrier: Carrier::Https,
+                    ..
+                }
+            )
+        });
+        let is_due = last_success.is_none_or(|at| at.elapsed() >= WEB_CHECK_INTERVAL);
+
+        let failing = match (has_session, is_due) {
+            (true, _) => Vec::new(),
+            (false, true) => test_web_addresses(node).await?,
+            (false, false) => continue,
+        };
+        // After a failure the test is repeated soon, so that the warning ends with the repair.
+        last_success = failing.is_empty().then(Instant::now);
+        node.failing_web_addresses.send_replace(failing);
+    }
+}
+
+/// Returns the web addresses that neither this node nor a member reaches. Many counties cannot reach
+/// their own public address from inside.
+async fn test_web_addresses(node: &Node) -> Result<Vec<UnreachablePeer>, NetworkStopped> {
+    let mut failing = failing_web_addresses(&node.settings).await.unwrap_or_else(|failure| {
+        tracing::warn!(event = "web_address_untested", %failure, "the node cannot test its own web address");
+        Vec::new()
+    });
+    if !failing.is_empty() {
+        let reached = test_reachability(&node.net).await?.reached;
+        failing.retain(|own| {
+            !own.address
+                .as_ref()
+                .is_some_and(|address| reached.contains(address))
+        });
+    }
+    Ok(failing)
 }
 
 /// Publishes this node's peer id and addresses when they change, once it has caught up.

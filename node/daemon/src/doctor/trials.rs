@@ -160,30 +160,31 @@ fn start_dials(
     dials
 }
 
-/// Sends requests to this node's own web addresses, to check their certificates.
+/// Sends a request to each of this node's own web addresses.
 pub(super) async fn probe_own_servers(
-    external: &[Target],
+    external: &[Multiaddr],
     proxy: Proxy,
 ) -> io::Result<Vec<WebResult>> {
     // Inside the county's network, the county's host name often resolves to a private address.
     let anywhere = [Ipv4Net::default().into(), Ipv6Net::default().into()];
     let probe = Probe::new(DialRules::new(&anywhere, &[]).with_proxy(proxy))?;
 
-    let visits = external
+    let mut visits = Vec::new();
+    for address in external
         .iter()
-        .filter(|target| Route::from_address(&target.address) == Route::Https)
-        .map(async |target| {
-            let greeting = timeout(
-                SHORT_TIMEOUT,
-                probe.visit(&target.address, TestRequest::Greet),
-            )
-            .await;
+        .filter(|address| Route::from_address(address) == Route::Https)
+    {
+        let greeting = timeout(SHORT_TIMEOUT, probe.visit(address, TestRequest::Greet));
+        visits.push(async move {
             WebResult {
-                address: display_address(&target.address),
-                greeting: greeting.unwrap_or_else(|_| Err(ErrorKind::TimedOut.into())),
+                address: display_address(address),
+                greeting: greeting
+                    .await
+                    .unwrap_or_else(|_| Err(ErrorKind::TimedOut.into())),
                 follow_up: None,
             }
         });
+    }
     Ok(join_all(visits).await)
 }
 

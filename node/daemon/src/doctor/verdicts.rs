@@ -77,7 +77,9 @@ pub fn adapt_hint(check: &mut Check, unreached: &[UnreachablePeer]) {
         Some(CheckId::NoPeers) => {
             no_peers_remedy(unreached).unwrap_or(msg!("doctor-no_peers-hint"))
         }
-        Some(CheckId::AddressStale) => msg!("doctor-address_stale-hint"),
+        Some(CheckId::AddressStale) if check.hint == Some(msg!("check-address_stale-hint")) => {
+            msg!("doctor-address_stale-hint")
+        }
         _ => return,
     };
     check.hint = Some(hint);

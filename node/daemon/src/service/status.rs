@@ -49,6 +49,7 @@ impl RunningNode for NodeState {
             picture_error: self.assets.picture_error.borrow().clone(),
             files: self.assets.status(),
             stale_addresses,
+            failing_web_addresses: self.failing_web_addresses.borrow().clone(),
             space: self.disk_space.level(),
             changed_settings: self.settings.changed_keys().ok(),
         })

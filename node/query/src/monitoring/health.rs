@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use kreisnetz_api::health::{CheckId, Checks, Component, no_peers_remedy};
 use kreisnetz_api::i18n::{Value, ago, instant, msg};
-use kreisnetz_api::{KeysStatus, moment_of};
+use kreisnetz_api::{KeysStatus, UnreachablePeer, moment_of};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_home::clock::ClockComparison;
@@ -139,7 +139,17 @@ impl QueryView {
             report_no_peers(checks, network);
         }
 
-        if !node.stale_addresses.is_empty() {
+        if let Some(first) = node.failing_web_addresses.first() {
+            let tries = node
+                .failing_web_addresses
+                .iter()
+                .map(UnreachablePeer::describe);
+            checks.report(
+                CheckId::AddressStale,
+                msg!("check-address_stale-web", tries = Value::list(tries)),
+                first.inbound_hint(),
+            );
+        } else if !node.stale_addresses.is_empty() {
             checks.report(
                 CheckId::AddressStale,
                 msg!(

@@ -70,6 +70,8 @@ pub struct RuntimeStatus {
     pub files: FilesStatus,
     /// The configured addresses that cannot be published, and the others if members reach none.
     pub stale_addresses: Vec<String>,
+    /// The web addresses of this node that it cannot fetch, and that no member has reached.
+    pub failing_web_addresses: Vec<kreisnetz_api::UnreachablePeer>,
     /// Free disk space level.
     pub space: SpaceLevel,
     /// Changed settings that are not yet in effect. `None` if the configuration files are invalid.

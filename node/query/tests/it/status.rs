@@ -28,6 +28,7 @@ use kreisnetz_testworld::world::{COESFELD, DAY, START, UELZEN, World, at, refere
 pub(super) fn running() -> RuntimeStatus {
     RuntimeStatus {
         stale_addresses: Vec::new(),
+        failing_web_addresses: Vec::new(),
         uptime_seconds: 3600,
         network: Connectivity {
             connected: 2,

@@ -428,6 +428,31 @@ fn reports_own_expired_certificate() {
 }
 
 #[test]
+fn status_names_a_failing_web_address_while_peers_are_connected() {
+    let mut town = Town::founded(2);
+    let runtime = runtime();
+    let nowhere = SocketAddr::from(([127, 0, 0, 1], free_port()));
+    // The node does not know this authority, as if the chain were incomplete.
+    let acceptor = tls_acceptor(&town.folder().join("authority.pem"));
+    let proxy = proxy(&runtime, ProxyBehaviour::Forward, nowhere, acceptor);
+
+    let uelzen = &mut town.nodes[0];
+    let external = format!(r#"["127.0.0.1:{}", "https://{NAME}"]"#, uelzen.port);
+    for (key, value) in [("network.external", &external), ("proxy.url", &proxy)] {
+        uelzen.run(&["config", "set", key, value]).ok();
+    }
+    uelzen.timing.reach_interval = Duration::from_secs(1);
+    town.nodes.iter_mut().for_each(Node::start);
+
+    let uelzen = &town.nodes[0];
+    uelzen.wait_peers(1);
+    wait_for("the warning", || {
+        let text = uelzen.run(&["status"]).stdout;
+        text.contains(&format!("https://{NAME}: the certificate")) && text.contains("whole chain")
+    });
+}
+
+#[test]
 fn doctor_uses_the_new_address_of_a_moved_peer() {
     let mut town = Town::founded(2);
     let [uelzen, luechow] = &mut town.nodes[..] else {
