@@ -40,6 +40,11 @@ impl Home {
         })
     }
 
+    /// Whether the keys that the node needs to start exist. It does not read them.
+    pub fn has_key_files(&self) -> bool {
+        (self.signing_key().exists() || self.uses_credential()) && self.transport_key().exists()
+    }
+
     /// Reads the certificate that authorises the signing key. Returns `None` if it is missing or
     /// malformed.
     pub fn read_delegation(&self) -> Result<Option<Signed<Delegation>>, Failure> {

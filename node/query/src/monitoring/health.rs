@@ -46,6 +46,9 @@ impl QueryView {
         home: &Home,
         damaged_proposals: &[PathBuf],
     ) -> Checks {
+        // A running node has read its keys, and reports their loss as `files_lost`.
+        let has_keys = keys.epoch.is_some() && (context.node.is_some() || home.has_key_files());
+
         let mut checks = Checks::default();
         match context.node {
             Some(node) => {
@@ -55,8 +58,8 @@ impl QueryView {
             }
             // A reader needs no running node, and neither does a publisher without a server.
             None if own.is_none() || !home.expects_service() => {}
-            // After `leave` the service is meant to be off.
-            None if keys.epoch.is_none() && own.is_some_and(|own| own.has_left) => {}
+            // The node cannot start, and `key_missing` says why.
+            None if !has_keys => {}
             None => checks.report(
                 CheckId::Stopped,
                 msg!("check-stopped"),
@@ -67,6 +70,9 @@ impl QueryView {
         check_clock(&mut checks, context.node, self.now);
 
         if let Some(own) = own {
+            if !has_keys {
+                report_missing_key(&mut checks, own);
+            }
             check_own_catalog(&mut checks, own, keys, self.now);
             self.check_membership(&mut checks, own, context.node.is_some());
             self.check_upkeep(&mut checks);
@@ -429,15 +435,16 @@ fn report_no_peers(checks: &mut Checks, network: &Connectivity) {
     checks.report(CheckId::NoPeers, message, hint);
 }
 
+fn report_missing_key(checks: &mut Checks, own: &KnownPublisher) {
+    let message = if own.has_left {
+        msg!("check-key_missing-left")
+    } else {
+        msg!("check-key_missing")
+    };
+    checks.report(CheckId::KeyMissing, message, msg!("check-key_missing-hint"));
+}
+
 fn check_own_catalog(checks: &mut Checks, own: &KnownPublisher, keys: &KeysStatus, now: Timestamp) {
-    if keys.epoch.is_none() {
-        let message = if own.has_left {
-            msg!("check-key_missing-left")
-        } else {
-            msg!("check-key_missing")
-        };
-        checks.report(CheckId::KeyMissing, message, msg!("check-key_missing-hint"));
-    }
     if let count @ 1.. = keys.foreign_heads.count {
         checks.report(
             CheckId::ForeignHead,

@@ -210,3 +210,25 @@ fn systemd_retries_transient_failures() {
     node.start();
     node.wait_ready();
 }
+
+#[test]
+fn lost_signing_key_is_final_and_explained() {
+    let mut town = Town::started(1);
+    let node = &mut town.nodes[0];
+    node.stop();
+    fs::remove_file(node.home.join("keys/signing.key")).unwrap();
+
+    node.spawn_with(&[]);
+    let code = node.wait_exit().unwrap().to_string();
+    let mut final_codes = UNIT
+        .lines()
+        .filter_map(|line| line.strip_prefix("RestartPreventExitStatus="))
+        .flat_map(str::split_whitespace);
+    assert!(final_codes.any(|listed| listed == code), "{code}");
+
+    let status = node.run(&["status"]).stdout;
+    assert!(
+        status.contains("recover") && !status.contains("systemctl"),
+        "{status}"
+    );
+}
