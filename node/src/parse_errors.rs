@@ -95,7 +95,12 @@ fn unknown_command(name: &str, command: Option<&str>) -> Failure {
             command = action.as_deref().unwrap_or(name)
         ),
     );
-    match nearest(name, candidates.into_iter()) {
+    let nearest = match name {
+        // The documents speak of joining, and no command has that name.
+        "join" | "beitreten" => Some("init".to_owned()),
+        _ => nearest(name, candidates.into_iter()),
+    };
+    match nearest {
         Some(nearest) => failure.hint(msg!("hint-unknown_command-nearest", nearest)),
         None => match command {
             Some(command) => failure.hint(msg!("hint-unknown_command-actions", parent = command)),

@@ -712,3 +712,8 @@ fn argument_in_another_encoding_is_refused() {
     assert_eq!(output.exit, 2);
     assert!(output.err.contains("not valid UTF-8"), "{}", output.err);
 }
+
+#[test]
+fn join_leads_to_init() {
+    assert!(piped(&["join"]).err.contains("did you mean \"init\""));
+}

@@ -108,12 +108,16 @@ impl Home {
     }
 
     /// Like [`Self::installation`], for text that is read elsewhere, such as a mail. The reader's
-    /// shell is unknown, so commands for a system service always get `sudo`.
+    /// shell is unknown, so commands for a system service always get `sudo`, and the others `--home`.
     pub fn installation_for_others(&self) -> Installation {
         match Instance::of_home(self.root()) {
             Some(instance) => Installation::of_instance(instance.name()).with_sudo(),
             None if self.is_systemd_service() => Installation::default().with_sudo(),
-            None => Installation::default(),
+            None if self.root() == Path::new(SYSTEM_HOME) => Installation::default(),
+            None => {
+                let root = std::path::absolute(self.root()).unwrap_or_else(|_| self.root().into());
+                Installation::at_home(&root.to_string_lossy())
+            }
         }
     }
 

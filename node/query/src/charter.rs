@@ -271,12 +271,10 @@ impl QueryView {
             return Some(TRUSTEES_ADVISED);
         }
 
-        match trustee_counties {
-            1 if member_counties >= TRUSTEES_FIRST => Some(TRUSTEES_FIRST),
-            // Two trustees are stuck when one falls silent.
-            2 => Some(TRUSTEES_FIRST),
-            _ => None,
-        }
+        // One trustee decides alone, and two are stuck when one falls silent.
+        let can_grow =
+            (1..TRUSTEES_FIRST).contains(&trustee_counties) && member_counties >= TRUSTEES_FIRST;
+        can_grow.then_some(TRUSTEES_FIRST)
     }
 
     pub(crate) fn check_charter(&self, checks: &mut Checks, node: Option<&RuntimeStatus>) {

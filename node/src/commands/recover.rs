@@ -307,18 +307,24 @@ fn render_origin(data: &RecoverData, screen: &Screen) -> String {
 }
 
 fn render_entries(data: &RecoverData, screen: &Screen) -> String {
-    let mut entries: Vec<_> = data.entries.iter().collect();
+    // The starter content would push the county's own entries off the screen.
+    let (mirrors, mut entries): (Vec<_>, Vec<_>) =
+        data.entries.iter().partition(|entry| entry.is_mirror);
     entries.sort_by_key(|entry| entry.withdrawn.is_some());
 
     let mut rows = Vec::new();
-    for entry in entries.into_iter().take(LISTED_MAX) {
+    for entry in entries.iter().take(LISTED_MAX) {
         rows.push(Fact::with_label(&entry.slug, describe_entry(entry, screen)));
     }
 
     let count = data.entries.len();
-    message_line(screen, msg!("recover-entries", count))
-        + &facts(screen, &rows)
-        + &render_unlisted(count, screen)
+    let mut text = message_line(screen, msg!("recover-entries", count));
+    text += &facts(screen, &rows);
+    text += &render_unlisted(entries.len(), screen);
+    if !mirrors.is_empty() {
+        text += &message_line(screen, msg!("recover-mirrors", count = mirrors.len()));
+    }
+    text
 }
 
 fn describe_entry(entry: &RecoveredEntry, screen: &Screen) -> String {

@@ -786,7 +786,7 @@ help-topic-reachability =
     einer anderen Adresse erreichbar als im eigenen Netz, etwa hinter einer Firewall,
     dann nennen Sie diese und starten den Knoten neu:
 
-    {"  "}{ $kreisnetz } config set network.external '["/ip4/203.0.113.10/tcp/443"]'
+    {"  "}{ $kreisnetz } config set network.external kreisnetz.kreis.example:4480
 
     Den anderen teilt der Knoten das selbst mit: Sobald Sie etwas veröffentlicht
     haben, signiert er Kennung und Adressen im Eintrag „node“ Ihres Katalogs, wann

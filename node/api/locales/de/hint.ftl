@@ -7,7 +7,7 @@ hint-address_in_use-socket = das andere Programm beenden oder mit { $key } einen
 hint-already_initialised =
     { $kreisnetz } status
     für eine andere: --home ORDNER
-hint-already_initialised-address = die Adresse ändern: { $kreisnetz } config set network.external /dns/HOSTNAME/tcp/4480
+hint-already_initialised-address = die Adresse ändern: { $kreisnetz } config set network.external HOST:4480
     eine interne IP-Adresse muss außerdem in network.private_ranges stehen
 hint-already_initialised-member =
     Einen verlorenen Rechner ersetzen Sie mit: { $kreisnetz } recover --sheet DATEI
@@ -208,7 +208,7 @@ hint-not_found-instance =
     die Instanzen auflisten: ls /etc/kreisnetz/instances
     die Instanz anlegen: sudo kreisnetz-instance add { $name }
 hint-not_found-invitation =
-    die öffentliche Adresse dieses Knotens angeben: { $kreisnetz } config set network.external /dns/HOSTNAME/tcp/4480
+    die öffentliche Adresse dieses Knotens angeben: { $kreisnetz } config set network.external HOST:4480
     eine interne IP-Adresse muss außerdem in network.private_ranges stehen
     danach den Knoten neu starten; er veröffentlicht die Adresse nach wenigen Sekunden
     ohne Verbindung eine Datei weitergeben: { $kreisnetz } export bundle -o DATEI

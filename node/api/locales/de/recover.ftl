@@ -19,6 +19,7 @@ recover-key =
         [one] Wiederherstellungsschlüssel (8 Gruppen):
        *[other] Schlüssel eines weiteren Blatts (8 Gruppen):
     }
+recover-mirrors = und { $count } aus öffentlichen Listen; --dry-run --json nennt alle
 recover-more = und { $count } weitere; --dry-run --json nennt alle
 recover-network = Satzung
 recover-next = Weiter: { $command } · das Blatt zurück in den Tresor legen

@@ -763,7 +763,7 @@ help-topic-reachability =
     To accept connections, open tcp/4480. If the public address differs
     from the machine's, as it does behind NAT, set it and restart the node:
 
-    {"  "}{ $kreisnetz } config set network.external '["/ip4/203.0.113.10/tcp/443"]'
+    {"  "}{ $kreisnetz } config set network.external kreisnetz.kreis.example:4480
 
     After your first publication, the node signs its peer ID and addresses into the
     `node` entry of your catalog whenever they change, including after a restore.

@@ -7,7 +7,7 @@ hint-address_in_use-socket = stop the other program, or name another path with {
 hint-already_initialised =
     { $kreisnetz } status
     to begin another one: --home DIR
-hint-already_initialised-address = to change the address: { $kreisnetz } config set network.external /dns/HOSTNAME/tcp/4480
+hint-already_initialised-address = to change the address: { $kreisnetz } config set network.external HOST:4480
     an internal IP address must also be in network.private_ranges
 hint-already_initialised-member =
     to replace a lost machine: { $kreisnetz } recover --sheet FILE
@@ -208,7 +208,7 @@ hint-not_found-instance =
     to list the instances: ls /etc/kreisnetz/instances
     to create it: sudo kreisnetz-instance add { $name }
 hint-not_found-invitation =
-    name the public address of this node: { $kreisnetz } config set network.external /dns/HOSTNAME/tcp/4480
+    name the public address of this node: { $kreisnetz } config set network.external HOST:4480
     an internal IP address must also be in network.private_ranges
     then restart the node; it publishes the address within seconds
     without a connection, pass on a file: { $kreisnetz } export bundle -o FILE

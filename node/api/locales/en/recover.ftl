@@ -19,6 +19,7 @@ recover-key =
         [one] Recovery key (8 groups):
        *[other] Recovery key of another sheet (8 groups):
     }
+recover-mirrors = and { $count } from public lists; --dry-run --json lists all
 recover-more = and { $count } more; --dry-run --json lists all
 recover-network = Charter
 recover-next = Next: { $command } · put the sheet back in the safe

@@ -450,6 +450,9 @@ impl<'a> Selection<'a> {
             slug: leaf.slug().to_string(),
             kind: leaf.kind().into(),
             title: title(leaf),
+            is_mirror: self
+                .entry_of(leaf)
+                .is_some_and(|entry| entry.mirror().is_some()),
             withdrawn: reason(leaf),
         };
         self.chosen.values().map(entry).collect()

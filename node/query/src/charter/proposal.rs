@@ -37,7 +37,12 @@ pub(super) fn propose(
     // Process removals first. A county's name then resolves to its old identity in the removal, and
     // to its new identity in the additions below.
     let dropped = draft.remove(request)?;
-    draft.add_trustees(request, &published)?;
+    draft.add_trustees(request)?;
+    for trustee in &mut draft.terms.trustees {
+        if trustee.addresses.is_empty() {
+            trustee.addresses = addresses(&published(&trustee.publisher())?);
+        }
+    }
     draft.set_addresses(&request.address, derived, &published)?;
     let mut terms = draft.terms;
     if let Some(name) = &request.name {
@@ -155,11 +160,7 @@ impl TermsBuilder<'_> {
         Ok(())
     }
 
-    fn add_trustees(
-        &mut self,
-        request: &CharterProposal,
-        published: impl Fn(&PublisherId) -> Result<Vec<Contact>, Failure>,
-    ) -> Result<(), Failure> {
+    fn add_trustees(&mut self, request: &CharterProposal) -> Result<(), Failure> {
         let mut identities = Vec::new();
         for name in &request.trustee {
             identities.push(self.member_identity(name)?);
@@ -178,10 +179,9 @@ impl TermsBuilder<'_> {
             }
             self.names.add(&identity);
             if self.terms.trustee(&id).is_none() {
-                let addresses = addresses(&published(&id)?);
                 self.terms.add_trustee(Trustee {
                     identity,
-                    addresses,
+                    addresses: Vec::new(),
                 });
             }
         }

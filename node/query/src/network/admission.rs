@@ -151,6 +151,10 @@ impl QueryView {
             |id: &PublisherId| admission.disputes(id).iter().all(|other| id < other);
 
         let is_vouched = admission.membership(&membership.own) == Membership::Admitted;
+        let possible_vouches = known()
+            .filter(|(id, known)| **id != membership.own && known.identity.ags().is_some())
+            .filter(|(id, _)| admission.membership(id).is_member())
+            .count();
 
         let lapsed = known().filter(|(id, _)| {
             !admission.membership(id).is_member()
@@ -171,9 +175,7 @@ impl QueryView {
             lapsed: membership.publishers(&self.derived, lapsed.map(|(id, _)| *id)),
             silent: self.silent_members(network),
             vouches: admission.vouchers(&membership.own).len() as u64,
-            // This is advice and not a health check, because a member of a small network cannot get
-            // that many vouches.
-            vouches_advised: is_vouched.then_some(VOUCHES_RECOMMENDED as u64),
+            vouches_advised: is_vouched.then_some(possible_vouches.min(VOUCHES_RECOMMENDED) as u64),
             sole_supports: if is_vouched {
                 membership.publishers(&self.derived, membership.sole_supports().iter().copied())
             } else {

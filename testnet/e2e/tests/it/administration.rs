@@ -270,3 +270,36 @@ fn assert_says(node: &Node, words: &[&str], text: &str) {
     child.wait().unwrap();
     assert!(has_said);
 }
+
+#[test]
+fn recover_counts_the_starter_content() {
+    let town = Town::founded(1);
+    let uelzen = &town.nodes[0];
+    uelzen.publish_service("bus", "Rufbus");
+    run_line(uelzen, "publish --starter").ok();
+
+    let recover = format!("recover --dry-run --sheet {}", uelzen.sheet());
+    let preview = run_line(uelzen, &recover).ok().stdout;
+    assert!(
+        preview.contains("Rufbus") && preview.lines().count() < 24,
+        "{preview}"
+    );
+}
+
+#[test]
+fn proposal_takes_the_addresses_that_a_trustee_has_published() {
+    let town = Town::unfounded(0);
+    let mut stade = town.visitor("stade");
+    let init = "init --found --county stade --contact it@stade.example --sheet";
+    run_line(&stade, &format!("{init} {}", stade.sheet())).ok();
+    stade.listen();
+    stade.start();
+    stade.wait_ready();
+    stade.publish_service("bus", "Rufbus");
+
+    let proposed = run_line(&stade, "charter propose --name Nord -o next.cbor").ok();
+    assert!(
+        proposed.stdout.contains(&stade.port.to_string()),
+        "{proposed:?}"
+    );
+}
