@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Value, msg, shell_quote, size};
+use kreisnetz_api::i18n::{Value, msg, size};
 use kreisnetz_api::{
     AdoptData, AdoptRequest, ApiResponse, ApiResult, FetchData, HeldRelease, Resolution,
     ResolveRequest, ShowData, Update, terminal,
@@ -340,7 +340,7 @@ pub(super) fn render(
 
     // The entry's name alone would get the release on offer.
     let adopted = match data.offered {
-        Some(_) => shell_quote(&format!("{}@{}", data.reference, data.release.pin())),
+        Some(_) => format!("{}@{}", data.reference, data.release.pin()),
         None => data.reference.to_string(),
     };
     if data.to.is_none() && data.total_bytes > 0 && !data.earlier.is_empty() {
@@ -354,10 +354,7 @@ pub(super) fn render(
             msg!("adopt-earlier", version)
         };
         out += &marked_line(screen, Mark::Warning, message);
-        out += &command(
-            screen,
-            msg!("adopt-resolve", release = shell_quote(&release.selector())),
-        );
+        out += &command(screen, msg!("adopt-resolve", release = release.selector()));
     }
     if data.to.is_none() && !data.files.is_empty() && data.earlier.is_empty() {
         return out + &next_hint(screen, msg!("next-download", ref = adopted));

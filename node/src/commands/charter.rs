@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Message, msg, shell_quote};
+use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{
     AnswerSource, ApiResponse, ApiResult, ApplyCharter, CharterChange, CharterData, CharterEffect,
     CharterOperation, CharterPredecessor, CharterProposal, CharterRelation, CharterRequest,
@@ -306,7 +306,7 @@ enum Action {
 
 /// Renders a charter version, the action taken and the next step.
 fn render(data: &CharterData, action: Action, screen: &Screen) -> String {
-    let file = data.file.as_deref().map(shell_quote).unwrap_or_default();
+    let file = data.file.as_deref().unwrap_or_default();
     let is_current = data
         .effect
         .as_ref()
@@ -330,7 +330,7 @@ fn render(data: &CharterData, action: Action, screen: &Screen) -> String {
     };
     out += &marked_line(screen, Mark::Success, message);
     if matches!(action, Action::Propose | Action::Sign) {
-        out += &command(screen, next_step(data, &file));
+        out += &command(screen, next_step(data, file));
     }
     out
 }

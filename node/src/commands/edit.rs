@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{msg, shell_quote};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{AnswerSource, ApiResponse, DraftRequest, DraftText, ShowRequest, choice};
 use kreisnetz_authoring::draft_text;
 use kreisnetz_entries::draft::Draft;
@@ -249,10 +249,7 @@ async fn write(
 
     let is_edited = !input::read_draft(session, &path).is_ok_and(|saved| saved.text == text);
     if is_edited && (result.is_err() || session.global.dry_run) {
-        session.explain(msg!(
-            "edit-kept",
-            path = shell_quote(&path.display().to_string())
-        ));
+        session.explain(msg!("edit-kept", path));
     } else {
         let _ = session.as_user(&path, || std::fs::remove_file(&path));
     }

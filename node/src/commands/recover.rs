@@ -7,7 +7,7 @@ use std::os::fd::AsRawFd;
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
-use kreisnetz_api::i18n::{Value, msg, shell_quote, utc_day};
+use kreisnetz_api::i18n::{Value, msg, utc_day};
 use kreisnetz_api::{
     ApiResponse, CatalogSource, LeafChange, RecentChange, RecoverData, RecoveredEntry,
 };
@@ -157,8 +157,7 @@ fn run(session: &mut Session<'_>, args: RecoverArgs) -> Result<u8, Failure> {
 fn suggest_backup(session: &Session<'_>, failure: Failure) -> Failure {
     let lacks_source = failure.cause() == Some(&Cause::NothingToRecover);
     match latest_backup(session) {
-        Ok(file) if lacks_source => {
-            let backup = shell_quote(&file.to_string_lossy());
+        Ok(backup) if lacks_source => {
             Failure::new(ErrorCode::NotFound, msg!("error-not_found-restore_first"))
                 .hint(msg!("hint-not_found-restore_first", backup))
         }

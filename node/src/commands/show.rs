@@ -9,7 +9,7 @@ mod versions;
 use std::path::PathBuf;
 
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
-use kreisnetz_api::i18n::{msg, shell_quote, size};
+use kreisnetz_api::i18n::{msg, size};
 use kreisnetz_api::{
     Admission, ApiResponse, CharterRequest, FetchRequest, File, PublisherRequest, ShowData,
     ShowRequest, WarningKind, terminal,
@@ -130,7 +130,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
             return show_other(session, backend, name, &args, failure).await;
         }
         Ok(found) if is_bare && is_namesake(&found.data, name) => {
-            note_also_entry(session, name, &shell_quote(&found.data.entry.reference));
+            note_also_entry(session, name, &found.data.entry.reference);
             return show_other(session, backend, name, &args, ErrorCode::NotFound.into()).await;
         }
         Ok(found) => found,

@@ -1,6 +1,6 @@
 //! What the browsing commands print: a heading, numbered rows and one footer line.
 
-use kreisnetz_api::i18n::{msg, shell_quote};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::terminal;
 use kreisnetz_wording::text::join_nonempty;
 use unicode_width::UnicodeWidthStr;
@@ -77,7 +77,7 @@ impl Page {
             None => return self.with_footer(count, String::new()),
             Some(_) if screen.is_terminal => "1".to_owned(),
             // Row numbers work only on a terminal.
-            Some(reference) => shell_quote(reference),
+            Some(reference) => reference.clone(),
         };
         let next = screen.say(msg!("next-details", ref = name));
         self.with_footer(count, next)

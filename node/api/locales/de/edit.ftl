@@ -104,7 +104,7 @@ edit-item-entry = Eintrag
 edit-item-files = Datei
 edit-item-links = Link
 
-edit-kept = Ihr Text bleibt erhalten. Später veröffentlichen: { $kreisnetz } veröffentlichen { $path }
+edit-kept = Ihr Text bleibt erhalten. Später veröffentlichen: { $kreisnetz } veröffentlichen { QUOTE($path) }
 edit-kept-removed = { $path } ist veröffentlicht und wurde gelöscht. Den Eintrag ändern: { $kreisnetz } bearbeiten NAME
 edit-kinds = Andere Einträge anlegen
 

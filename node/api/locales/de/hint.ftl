@@ -1,7 +1,7 @@
 ### What helps after the error of the same name: one to three lines, each a command or an act.
 
 hint-address_in_use = das andere Programm beenden oder einen anderen Port wählen, etwa: { $kreisnetz } config set network.listen /ip4/0.0.0.0/tcp/4481
-hint-address_in_use-listener = das andere Programm beenden oder einen anderen Port wählen: { $kreisnetz } config set { $key } ADRESSE
+hint-address_in_use-listener = das andere Programm beenden oder einen anderen Port wählen: { $kreisnetz } config set { QUOTE($key) } ADRESSE
 hint-address_in_use-socket = das andere Programm beenden oder mit { $key } einen anderen Pfad wählen
 
 hint-already_initialised =
@@ -20,8 +20,8 @@ hint-ambiguous-identities = lassen Sie sich am Telefon die Kennung vorlesen; Ken
 
 hint-blocked = { $kreisnetz } satzung nennt die Sperren der Treuhänder; erfragen Sie den Grund bei einem von ihnen
 hint-blocked-copy = die Kopie aus Ihrer Nachnutzung trotzdem verwenden: --despite-recall
-hint-blocked-hidden = wieder einblenden: { $kreisnetz } trust { $ref } --forget
-hint-blocked-policy = diese lokale Sperre aufheben: { $kreisnetz } trust { $publisher } --forget
+hint-blocked-hidden = wieder einblenden: { $kreisnetz } trust { QUOTE($ref) } --forget
+hint-blocked-policy = diese lokale Sperre aufheben: { $kreisnetz } trust { QUOTE($publisher) } --forget
 
 hint-config_invalid =
     { $kreisnetz } config check
@@ -30,10 +30,10 @@ hint-config_invalid-charter = charter.cbor aus einer Sicherung oder von einem Mi
 hint-config_invalid-file_system = ein lokales Linux-Dateisystem wie ext4 verwenden, das Rechte, Sperren und Sockets kennt; in WSL keinen Ordner unter /mnt/c
 hint-config_invalid-key_log = unset { $key }
 hint-config_invalid-no_socket = die Datei verschieben oder mit { $key } einen anderen Pfad wählen
-hint-config_invalid-not_saved = den weiterhin geltenden Wert anzeigen: { $kreisnetz } config get { $key }
+hint-config_invalid-not_saved = den weiterhin geltenden Wert anzeigen: { $kreisnetz } config get { QUOTE($key) }
 hint-config_invalid-proxy = { $kreisnetz } config set proxy.url http://proxy.intern:3128; aus einer wpad.dat- oder PAC-Datei übernehmen Sie Host und Port hinter PROXY
 hint-config_invalid-proxy_password = die Datei so schreiben, wie der Proxy Name und Kennwort verlangt
-hint-config_invalid-public_links = Tragen Sie die Adressen von Impressum und Datenschutzerklärung ein: { $kreisnetz } config set { $key } URL
+hint-config_invalid-public_links = Tragen Sie die Adressen von Impressum und Datenschutzerklärung ein: { $kreisnetz } config set { QUOTE($key) } URL
 hint-config_invalid-signing_key = { hint-key_missing }
 hint-config_invalid-socket_folder = den Ordner mit Schreibrecht für den Knoten anlegen; unter systemd in ReadWritePaths= eintragen
 hint-config_invalid-syntax = die Datei ist kein gültiges TOML. Berichtigen Sie sie in einem Editor; die Zeile nennt { $kreisnetz } config check
@@ -57,7 +57,7 @@ hint-draft_invalid = korrigieren Sie die Angaben und wiederholen Sie den Befehl
 hint-draft_invalid-older = falls das gewollt ist: { $kreisnetz } publish PFAD --allow-older
 hint-draft_invalid-secrets = entfernen und ändern Sie echte Zugangsdaten; für jede unbedenkliche Datei oder ihren Ordner: --allow-secret PFAD
 hint-encoding_invalid = aus anderer Quelle noch einmal holen
-hint-encoding_invalid-entry_files = die Gründe nennt: { $kreisnetz } zeige { $ref }
+hint-encoding_invalid-entry_files = die Gründe nennt: { $kreisnetz } zeige { QUOTE($ref) }
 
 hint-encoding_invalid-hazard = bitten Sie den Herausgeber um eine Fassung ohne diese Datei
 hint-encoding_invalid-node_file = Starten Sie den Knoten neu. Tritt der Fehler wieder auf, hat womöglich jemand sein Benutzerkonto übernommen
@@ -69,7 +69,7 @@ hint-exists-yes = mit --yes ersetzen
 
 hint-expectation_failed = { $kreisnetz } veröffentlichen --dry-run
 hint-expectation_failed-charter_outdated = den Vorschlag neu erstellen: { $kreisnetz } satzung vorschlagen
-hint-expectation_failed-download = sehen Sie nach, was jetzt angeboten wird, und wiederholen Sie dann den Befehl: { $kreisnetz } zeige { $ref }
+hint-expectation_failed-download = sehen Sie nach, was jetzt angeboten wird, und wiederholen Sie dann den Befehl: { $kreisnetz } zeige { QUOTE($ref) }
 
 hint-expectation_failed-recover = wiederholt sich der Fehler, besitzt möglicherweise jemand anderes Ihren Wiederherstellungsschlüssel: kreisnetz hilfe recovery
 hint-expectation_failed-shown = rufen Sie den Befehl noch einmal auf und sehen Sie sich die Änderungen an
@@ -159,7 +159,7 @@ hint-missing_input-network =
     stattdessen mit einer Satzungsdatei: { $kreisnetz } init --network DATEI
     ein neues Netz gründen: { $kreisnetz } init --found
 hint-missing_input-question = geben Sie für eine Frage --title und --task an
-hint-missing_input-recall_versions = geben Sie { $ref }@VERSION, --before VERSION oder --all an; eine Übersicht zeigt: { $kreisnetz } zeige { $ref } --versions
+hint-missing_input-recall_versions = geben Sie { $ref }@VERSION, --before VERSION oder --all an; eine Übersicht zeigt: { $kreisnetz } zeige { QUOTE($ref) } --versions
     .form = Kreuzen Sie mindestens eine an.
 hint-missing_input-sheet = die Datei des Wiederherstellungsblatts mit --sheet DATEI angeben oder den Befehl im Terminal ausführen
 
@@ -223,8 +223,8 @@ hint-not_found-no_addresses =
     mit einem leeren Katalog beginnen: --offline
 hint-not_found-no_backup = jetzt sichern: { $kreisnetz } backup create
 hint-not_found-no_catalog = der Kreis nimmt noch nicht teil, oder sein Katalog wurde noch nicht übertragen: { $kreisnetz } peers
-hint-not_found-no_files = Links und Kontakt: { $kreisnetz } zeige { $ref }
-hint-not_found-no_readme = Dateien auflisten: { $kreisnetz } zeige { $ref } --files
+hint-not_found-no_files = Links und Kontakt: { $kreisnetz } zeige { QUOTE($ref) }
+hint-not_found-no_readme = Dateien auflisten: { $kreisnetz } zeige { QUOTE($ref) } --files
 hint-not_found-not_in_file = eine eigene Sicherung verwenden oder ein Mitglied um ein Bündel bitten: kreisnetz export bundle -o DATEI
 hint-not_found-old_catalog = Ist diese Identität noch Mitglied, warten Sie, bis { $kreisnetz } status keinen Rückstand mehr meldet. Andernfalls importieren Sie ein Bündel, das ihren Katalog enthält.
 hint-not_found-own_asset = { $kreisnetz } list mine
@@ -232,7 +232,7 @@ hint-not_found-own_catalog =
     später erneut versuchen oder ihn aus einer Sicherung oder einem Bündel nehmen: --from DATEI
     mit einem leeren Katalog beginnen: --offline
 hint-not_found-pattern = { $kreisnetz } recover --dry-run listet die Einträge auf
-hint-not_found-restore_first = zuerst die Sicherung einspielen: { $kreisnetz } backup restore --replace { $backup }
+hint-not_found-restore_first = zuerst die Sicherung einspielen: { $kreisnetz } backup restore --replace { QUOTE($backup) }
 hint-not_found-sync = Stand der Daten auf diesem Rechner: { $as_of }; aktualisieren mit: { $kreisnetz } abgleichen
 hint-not_found-task_words = versuchen Sie ein anderes Stichwort, oder wählen Sie „Sonstiges“
 hint-not_found-topic = kreisnetz hilfe
@@ -241,10 +241,10 @@ hint-not_found-undo_recall = wie Sie Entwarnung geben oder erneut zurückrufen, 
 hint-not_found-unlisted = Eine zurückgezogene Version lässt sich nur über ihre Kennung angeben; zuletzt zurückgezogen: { $last }
 hint-not_found-unpublished = zuerst veröffentlichen: { $kreisnetz } publish
 hint-not_found-unresolved = den Namen prüfen oder die öffentliche IP-Adresse angeben
-hint-not_found-version = eine Übersicht zeigt: { $kreisnetz } zeige { $ref } --versions
+hint-not_found-version = eine Übersicht zeigt: { $kreisnetz } zeige { QUOTE($ref) } --versions
     .form = Die Seite des Eintrags führt die Versionen auf.
 hint-not_found-vouch = Ihre Bürgschaften: { $kreisnetz } vouch
-hint-not_found-words = danach suchen: { $kreisnetz } suche { $words }
+hint-not_found-words = danach suchen: { $kreisnetz } suche { QUOTE($words) }
 
 hint-not_initialised =
     zum Suchen und Lesen: { $kreisnetz } verbinden EINLADUNG
@@ -278,9 +278,9 @@ hint-quota = { $kreisnetz } config show
 
 hint-recalled = fragen Sie den Herausgeber; der Kontakt steht in der Anzeige
 hint-recalled-release =
-    Grund und Kontakt: { $kreisnetz } zeige { $ref }
+    Grund und Kontakt: { $kreisnetz } zeige { QUOTE($ref) }
     trotzdem verwenden: --despite-recall
-hint-recalled-unresolved = wenn der Herausgeber bestätigt, dass sie unbedenklich sind: { $kreisnetz } erledigen { $ref } --keep
+hint-recalled-unresolved = wenn der Herausgeber bestätigt, dass sie unbedenklich sind: { $kreisnetz } erledigen { QUOTE($ref) } --keep
 hint-seq_exhausted = den Knoten anhalten, dann auf einem sauberen Rechner: { $kreisnetz } recover
 
 hint-signature_invalid = aus anderer Quelle noch einmal holen
@@ -344,7 +344,7 @@ hint-unknown_command = kreisnetz hilfe
 hint-unknown_command-actions = kreisnetz hilfe { $parent }
 hint-unknown_command-nearest = meinten Sie „{ $nearest }“?
 hint-unknown_command-search =
-    danach suchen: { $kreisnetz } suche { $command }
+    danach suchen: { $kreisnetz } suche { QUOTE($command) }
     alle Befehle: kreisnetz hilfe
 
 hint-unknown_field = wählen Sie aus den genannten Feldern
@@ -381,7 +381,7 @@ hint-usage-draft_copy = um diesen Eintrag zu ändern, nennen Sie die Datei { $sl
 hint-usage-editor = nennen Sie in VISUAL oder EDITOR einen installierten Editor, etwa EDITOR=nano
 hint-usage-estimate = geben Sie --cost-once und --cost-year an, bei geschätzten Beträgen mit --estimate
 hint-usage-found_connected = für den Beitritt --found weglassen; für eine Gründung einen neuen Datenordner angeben: --home ORDNER
-hint-usage-hide_own = { $kreisnetz } zurückziehen { $slug } --reason legal
+hint-usage-hide_own = { $kreisnetz } zurückziehen { QUOTE($slug) } --reason legal
 hint-usage-host = HOST, HOST:PORT (443 oder ab 1024) oder https://HOST/kreisnetz mit einem öffentlichen Namen angeben; andere Pfade verwenden Knoten nicht
 hint-usage-invalid_answer = geben Sie eine andere ein
 hint-usage-invitation = kopieren Sie alles von „kreisnetz:“ bis zu den 64 Zeichen nach dem letzten Komma; setzen Sie mehrere Zeilen in Anführungszeichen
@@ -389,13 +389,13 @@ hint-usage-leave_trustee = Geben Sie das Amt zuerst durch eine Änderung der Sat
 hint-usage-licence = nennen Sie eine SPDX-Kennung wie CC-BY-4.0 oder DL-DE-BY-2.0, oder „keine“
 hint-usage-list =
     möglich sind themen, kreise, nachbarn, aufgaben, andere, neueste, meistgenutzt, alle oder der Name eines Handlungsfelds, einer Art oder eines Kreises
-    danach suchen: { $kreisnetz } suche { $words }
+    danach suchen: { $kreisnetz } suche { QUOTE($words) }
 hint-usage-name_alike = wählen Sie einen Namen mit Rechtsform: Zweckverband …, … GmbH
 hint-usage-name_invalid = 3 bis 100 Zeichen in lateinischer Schrift, in einer Zeile
 hint-usage-nearest = meinten Sie „{ $nearest }“?
 hint-usage-new_kind = verwenden Sie { $kreisnetz } bearbeiten county, { $kreisnetz } bearbeiten node, { $kreisnetz } bürgen oder { $kreisnetz } rückruf
 hint-usage-other_county =
-    um eine Lösung zu übernehmen, laden Sie ihre Dateien: { $kreisnetz } herunterladen { $old }/NAME
+    um eine Lösung zu übernehmen, laden Sie ihre Dateien: { $kreisnetz } herunterladen { QUOTE($old) }/NAME
     veröffentlichen Sie sie als eigenen Eintrag: { $kreisnetz } neu Lösung
     danach trägt { $name } mit { $kreisnetz } bearbeiten NAME ein: successor = "{ $own }/NAME"
     alle Nachnutzer erhalten dann eine Nachricht mit dem Befehl zum Umstellen

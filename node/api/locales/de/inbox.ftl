@@ -20,7 +20,7 @@ inbox-questions = { $count ->
         [one] 1 offene Frage
        *[other] { $count } offene Fragen
     }
-inbox-read = Als gelesen markieren: { $kreisnetz } posteingang gelesen { $id }
+inbox-read = Als gelesen markieren: { $kreisnetz } posteingang gelesen { QUOTE($id) }
 inbox-vouch-request = Eine Identität mit dem Namen { $name } bittet um Ihre Bürgschaft. Den Namen kann jeder angeben: Rufen Sie die Nummer von der amtlichen Internetseite an und vergleichen Sie die Prüfziffern { $digits }
 inbox-what-adoption = Nachnutzung
 inbox-what-all_clear = Entwarnung

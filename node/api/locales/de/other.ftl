@@ -193,17 +193,17 @@ download-done = { $title } in { $to } gespeichert: { $count ->
        *[other] { $count } Dateien
     }, { $size }, signiert von { $name }
 download-install = Bitte spielen Sie diese Version ein und entfernen Sie die betroffene.
-download-next = Bitte melden Sie eine Nutzung: { $kreisnetz } nachnutzen { $ref }
-download-next-update = Nach der Umstellung: { $kreisnetz } nachnutzen { $ref } --update
+download-next = Bitte melden Sie eine Nutzung: { $kreisnetz } nachnutzen { QUOTE($ref) }
+download-next-update = Nach der Umstellung: { $kreisnetz } nachnutzen { QUOTE($ref) } --update
 download-package = Fertiges Paket: { $path }
-download-resolve = Danach die Warnung beenden: { $kreisnetz } erledigen { $ref } --gone
+download-resolve = Danach die Warnung beenden: { $kreisnetz } erledigen { QUOTE($ref) } --gone
 download-start = Beginnen Sie mit { $path }
 export-done =
     { $file }: { $catalogs ->
         [one] 1 Katalog
        *[other] { $catalogs } Kataloge
     }, { $size }
-export-next = Weiter: { $kreisnetz } import { $file }
+export-next = Weiter: { $kreisnetz } import { QUOTE($file) }
 export-sha256 = SHA-256
 export-skipped = bisher ohne Katalog: { $names }
 export-would =
@@ -228,7 +228,7 @@ failure-suggestions =
 failure-unreached-list =
     { $summary }
     { $unreached }
-file-next = Weiter: { $kreisnetz } nachnutzen { $ref }
+file-next = Weiter: { $kreisnetz } nachnutzen { QUOTE($ref) }
 file-saved = { $path }, { $size }: nach { $to } geschrieben
 file-would-fetch = { $path }, { $size }, davon { $missing } zu holen bei { $holders }.
 file-would-held = { $path }, { $size }: bereits vorhanden.
@@ -400,14 +400,14 @@ mirror-mark = Angaben aus { $source }, ungeprüft
 mirror-variant = in der Fassung von { $name }
 money = { $amount }{"\u00A0"}€
 
-next-answer = Antworten: { $kreisnetz } neu --answer { $ref }
-next-details = Näheres: { $kreisnetz } zeige { $ref }
-next-download = Speichern: { $kreisnetz } herunterladen { $ref }
-next-join = Interesse melden: { $kreisnetz } nachnutzen { $ref }
-next-publisher = Mehr von dort: { $kreisnetz } zeige { $ref }
-next-request = Andere fragen: { $kreisnetz } neu Frage --title "{ $words }"
-next-request-task = Andere fragen: { $kreisnetz } neu Frage --task { $id } --title "…"
-next-similar = Ähnliches: { $kreisnetz } zeige { $ref }
+next-answer = Antworten: { $kreisnetz } neu --answer { QUOTE($ref) }
+next-details = Näheres: { $kreisnetz } zeige { QUOTE($ref) }
+next-download = Speichern: { $kreisnetz } herunterladen { QUOTE($ref) }
+next-join = Interesse melden: { $kreisnetz } nachnutzen { QUOTE($ref) }
+next-publisher = Mehr von dort: { $kreisnetz } zeige { QUOTE($ref) }
+next-request = Andere fragen: { $kreisnetz } neu Frage --title { QUOTE($words) }
+next-request-task = Andere fragen: { $kreisnetz } neu Frage --task { QUOTE($id) } --title "…"
+next-similar = Ähnliches: { $kreisnetz } zeige { QUOTE($ref) }
 
 next-topics = Nach Themen: { $kreisnetz } liste themen
 no = nein
@@ -605,7 +605,7 @@ view-not-admitted = { $name } ist nicht in das Netz aufgenommen. Den Namen kann 
 view-package = Paket
 view-plans = Plant
 view-price = Preis
-view-readme = README lesen: { $kreisnetz } zeige { $ref } --readme
+view-readme = README lesen: { $kreisnetz } zeige { QUOTE($ref) } --readme
 view-related = Siehe auch
 view-reports = { $count ->
         [one] 1 Bericht.

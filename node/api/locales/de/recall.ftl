@@ -20,12 +20,12 @@ recall-row-saved = { $count ->
 recall-row-unaffected = { $version } ist nicht betroffen
 recall-row-used = Sie nutzen diese Version
 recall-steps =
-    1. Angebotene Version abrufen: { $kreisnetz } herunterladen { $ref }
+    1. Angebotene Version abrufen: { $kreisnetz } herunterladen { QUOTE($ref) }
     2. Diese einspielen und die betroffene Version entfernen.
-    3. Warnung beenden: { $kreisnetz } erledigen { $ref } --gone
+    3. Warnung beenden: { $kreisnetz } erledigen { QUOTE($ref) } --gone
     Soll die betroffene Version im Einsatz bleiben, geben Sie stattdessen --keep an.
 recall-steps-no-fix =
-    Sobald die betroffene Version entfernt ist: { $kreisnetz } erledigen { $ref } --gone
+    Sobald die betroffene Version entfernt ist: { $kreisnetz } erledigen { QUOTE($ref) } --gone
     Soll sie im Einsatz bleiben, geben Sie stattdessen --keep an.
 recall-text = RÜCKRUF: { $name } hat { $entry } ({ $versions }) am { $day } zurückgerufen. { $reason }
 recall-unknown-version = eine nicht näher bekannte Version

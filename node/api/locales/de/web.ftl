@@ -32,8 +32,8 @@ web-card-use = Im Einsatz
 web-changes = Änderungen
 web-check-digits = Prüfziffern
 web-check-digits-use = zum telefonischen Abgleich unter der Rufnummer von der amtlichen Internetseite
-web-command-adopt = { $kreisnetz } nachnutzen { $value }
-web-command-update = { $kreisnetz } nachnutzen { $value } --update
+web-command-adopt = { $kreisnetz } nachnutzen { QUOTE($value) }
+web-command-update = { $kreisnetz } nachnutzen { QUOTE($value) } --update
 
 web-compare = Vergleich
 web-compare-add = Eintrag hinzufügen

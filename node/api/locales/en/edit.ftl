@@ -104,7 +104,7 @@ edit-item-entry = Entry
 edit-item-files = File
 edit-item-links = Link
 
-edit-kept = Your text is kept. To publish it later: { $kreisnetz } publish { $path }
+edit-kept = Your text is kept. To publish it later: { $kreisnetz } publish { QUOTE($path) }
 edit-kept-removed = { $path } is published, and has been deleted. To change the entry: { $kreisnetz } edit SLUG
 edit-kinds = Create other entries
 

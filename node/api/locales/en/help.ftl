@@ -783,7 +783,7 @@ help-topic-recovery =
     If the machine is lost, run { $kreisnetz } connect INVITATION on a new one, then
     { $kreisnetz } recover. The catalog and its files come from other nodes. If you have
     a backup, run { $kreisnetz } backup restore FILE in place of connect. Otherwise,
-    set your proxy or private address ranges, if any, in the environment:
+    first set your proxy or private address ranges, if any:
       { $kreisnetz } config set proxy.url http://proxy.intern:3128
       { $kreisnetz } config set network.private_ranges 10.0.0.0/8
 

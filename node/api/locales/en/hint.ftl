@@ -1,7 +1,7 @@
 ### What helps after the error of the same name: one to three lines, each a command or an act.
 
 hint-address_in_use = stop the other program, or choose another port, such as: { $kreisnetz } config set network.listen /ip4/0.0.0.0/tcp/4481
-hint-address_in_use-listener = stop the other program, or choose another port: { $kreisnetz } config set { $key } ADDRESS
+hint-address_in_use-listener = stop the other program, or choose another port: { $kreisnetz } config set { QUOTE($key) } ADDRESS
 hint-address_in_use-socket = stop the other program, or name another path with { $key }
 
 hint-already_initialised =
@@ -20,8 +20,8 @@ hint-ambiguous-identities = ask for the id by telephone; { $kreisnetz } pending 
 
 hint-blocked = { $kreisnetz } charter lists what the trustees have blocked; ask one of them for the reason
 hint-blocked-copy = to use the copy that your county adopted all the same: --despite-recall
-hint-blocked-hidden = to show it again: { $kreisnetz } trust { $ref } --forget
-hint-blocked-policy = to end this local block: { $kreisnetz } trust { $publisher } --forget
+hint-blocked-hidden = to show it again: { $kreisnetz } trust { QUOTE($ref) } --forget
+hint-blocked-policy = to end this local block: { $kreisnetz } trust { QUOTE($publisher) } --forget
 
 hint-config_invalid =
     { $kreisnetz } config check
@@ -30,10 +30,10 @@ hint-config_invalid-charter = copy charter.cbor there from a backup or from a me
 hint-config_invalid-file_system = use a local Linux file system such as ext4, which has permissions, locks and sockets; in WSL, not a folder below /mnt/c
 hint-config_invalid-key_log = unset { $key }
 hint-config_invalid-no_socket = move the file away, or name another path with { $key }
-hint-config_invalid-not_saved = to see the value that still applies: { $kreisnetz } config get { $key }
+hint-config_invalid-not_saved = to see the value that still applies: { $kreisnetz } config get { QUOTE($key) }
 hint-config_invalid-proxy = { $kreisnetz } config set proxy.url http://proxy.intern:3128; from a wpad.dat or .pac file, take the host and port after PROXY
 hint-config_invalid-proxy_password = write the name and the password that the proxy wants into the file
-hint-config_invalid-public_links = Enter the addresses of your legal notice and privacy statement: { $kreisnetz } config set { $key } URL
+hint-config_invalid-public_links = Enter the addresses of your legal notice and privacy statement: { $kreisnetz } config set { QUOTE($key) } URL
 hint-config_invalid-signing_key = { hint-key_missing }
 hint-config_invalid-socket_folder = create its folder and let the node write there; under systemd, add it to ReadWritePaths=
 hint-config_invalid-syntax = the file is not valid TOML. Correct it in an editor; { $kreisnetz } config check names the line
@@ -57,7 +57,7 @@ hint-draft_invalid = correct them and run the command again
 hint-draft_invalid-older = if that is intended: { $kreisnetz } publish PATH --allow-older
 hint-draft_invalid-secrets = remove real secrets, and change them; for each harmless file or folder, add: --allow-secret PATH
 hint-encoding_invalid = fetch it again from another source
-hint-encoding_invalid-entry_files = for the reasons: { $kreisnetz } show { $ref }
+hint-encoding_invalid-entry_files = for the reasons: { $kreisnetz } show { QUOTE($ref) }
 
 hint-encoding_invalid-hazard = ask the publisher to publish them without it
 hint-encoding_invalid-node_file = restart the node; if this happens again, somebody may have taken over its user account
@@ -69,7 +69,7 @@ hint-exists-yes = replace it with --yes
 
 hint-expectation_failed = { $kreisnetz } publish --dry-run
 hint-expectation_failed-charter_outdated = make it again: { $kreisnetz } charter propose
-hint-expectation_failed-download = see what is on offer now, and then repeat the command: { $kreisnetz } show { $ref }
+hint-expectation_failed-download = see what is on offer now, and then repeat the command: { $kreisnetz } show { QUOTE($ref) }
 
 hint-expectation_failed-recover = if this happens again, somebody else may have your recovery key: kreisnetz help recovery
 hint-expectation_failed-shown = run the command again and look at the changes
@@ -159,7 +159,7 @@ hint-missing_input-network =
     with a charter file instead: { $kreisnetz } init --network FILE
     to found a new network: { $kreisnetz } init --found
 hint-missing_input-question = for a question, give --title and --task
-hint-missing_input-recall_versions = give { $ref }@VERSION, --before VERSION or --all; for a list: { $kreisnetz } show { $ref } --versions
+hint-missing_input-recall_versions = give { $ref }@VERSION, --before VERSION or --all; for a list: { $kreisnetz } show { QUOTE($ref) } --versions
     .form = Tick at least one.
 hint-missing_input-sheet = name the file of the recovery sheet with --sheet FILE, or run the command in a terminal
 
@@ -223,8 +223,8 @@ hint-not_found-no_addresses =
     start with an empty catalog: --offline
 hint-not_found-no_backup = make one: { $kreisnetz } backup create
 hint-not_found-no_catalog = it may not have joined yet, or its catalog is on the way: { $kreisnetz } peers
-hint-not_found-no_files = its links and contacts: { $kreisnetz } show { $ref }
-hint-not_found-no_readme = list its files: { $kreisnetz } show { $ref } --files
+hint-not_found-no_files = its links and contacts: { $kreisnetz } show { QUOTE($ref) }
+hint-not_found-no_readme = list its files: { $kreisnetz } show { QUOTE($ref) } --files
 hint-not_found-not_in_file = take a backup of your own, or ask a member for a bundle: kreisnetz export bundle -o FILE
 hint-not_found-old_catalog = If that identity is still a member, wait until { $kreisnetz } status reports no lag. Otherwise import a bundle or a backup that has its catalog.
 hint-not_found-own_asset = { $kreisnetz } list mine
@@ -232,7 +232,7 @@ hint-not_found-own_catalog =
     try again later, or take it from a backup or bundle: --from FILE
     start with an empty catalog: --offline
 hint-not_found-pattern = { $kreisnetz } recover --dry-run lists the entries
-hint-not_found-restore_first = restore it first: { $kreisnetz } backup restore --replace { $backup }
+hint-not_found-restore_first = restore it first: { $kreisnetz } backup restore --replace { QUOTE($backup) }
 hint-not_found-sync = this machine has data as of { $as_of }; to refresh it: { $kreisnetz } sync
 hint-not_found-task_words = try another keyword, or choose "Other"
 hint-not_found-topic = kreisnetz help
@@ -241,10 +241,10 @@ hint-not_found-undo_recall = to give the all-clear, or to recall again, see: kre
 hint-not_found-unlisted = a withdrawn release is named only by its ID; the last one that you withdrew is { $last }
 hint-not_found-unpublished = backups begin after the first: { $kreisnetz } publish
 hint-not_found-unresolved = check the name, or give the public IP address
-hint-not_found-version = for a list: { $kreisnetz } show { $ref } --versions
+hint-not_found-version = for a list: { $kreisnetz } show { QUOTE($ref) } --versions
     .form = The entry's page lists the versions.
 hint-not_found-vouch = your vouches: { $kreisnetz } vouch
-hint-not_found-words = to search for it: { $kreisnetz } search { $words }
+hint-not_found-words = to search for it: { $kreisnetz } search { QUOTE($words) }
 
 hint-not_initialised =
     to search and read: { $kreisnetz } connect INVITATION
@@ -278,9 +278,9 @@ hint-quota = { $kreisnetz } config show
 
 hint-recalled = ask its publisher; `show` names the contact
 hint-recalled-release =
-    for the reason and a contact: { $kreisnetz } show { $ref }
+    for the reason and a contact: { $kreisnetz } show { QUOTE($ref) }
     to take it all the same: --despite-recall
-hint-recalled-unresolved = if the publisher confirms that they are safe: { $kreisnetz } resolve { $ref } --keep
+hint-recalled-unresolved = if the publisher confirms that they are safe: { $kreisnetz } resolve { QUOTE($ref) } --keep
 hint-seq_exhausted = stop the node, then run on a clean machine: { $kreisnetz } recover
 
 hint-signature_invalid = fetch it again from another source
@@ -344,7 +344,7 @@ hint-unknown_command = kreisnetz help
 hint-unknown_command-actions = kreisnetz help { $parent }
 hint-unknown_command-nearest = did you mean "{ $nearest }"?
 hint-unknown_command-search =
-    to search for it: { $kreisnetz } search { $command }
+    to search for it: { $kreisnetz } search { QUOTE($command) }
     all commands: kreisnetz help
 
 hint-unknown_field = choose from the fields that are listed
@@ -381,7 +381,7 @@ hint-usage-draft_copy = to change that entry, name the file { $slug }.toml; for 
 hint-usage-editor = name an installed editor in VISUAL or EDITOR, such as EDITOR=nano
 hint-usage-estimate = give both --cost-once and --cost-year, with --estimate if they are estimates
 hint-usage-found_connected = to join it, leave out --found; to found another one, use a new home: --home DIR
-hint-usage-hide_own = { $kreisnetz } withdraw { $slug } --reason legal
+hint-usage-hide_own = { $kreisnetz } withdraw { QUOTE($slug) } --reason legal
 hint-usage-host = give HOST, HOST:PORT (443, or 1024 and above), or https://HOST/kreisnetz with a public name; nodes use no other path
 hint-usage-invalid_answer = type another one
 hint-usage-invitation = copy all of it, from "kreisnetz:" to the 64 characters after the last comma; put it in quotes if it spans several lines
@@ -389,13 +389,13 @@ hint-usage-leave_trustee = hand over first, by a change of the charter: kreisnet
 hint-usage-licence = give an SPDX identifier such as CC-BY-4.0 or DL-DE-BY-2.0, or "none"
 hint-usage-list =
     choose topics, counties, neighbours, tasks, others, newest, most-used, all, or name a topic, a kind or a county
-    to search for it: { $kreisnetz } search { $words }
+    to search for it: { $kreisnetz } search { QUOTE($words) }
 hint-usage-name_alike = choose a name that includes your legal form: Zweckverband …, … GmbH
 hint-usage-name_invalid = use 3 to 100 characters in Latin script, on one line
 hint-usage-nearest = did you mean "{ $nearest }"?
 hint-usage-new_kind = use { $kreisnetz } edit county, { $kreisnetz } edit node, { $kreisnetz } vouch or { $kreisnetz } recall
 hint-usage-other_county =
-    to take over a solution, get its files: { $kreisnetz } download { $old }/SLUG
+    to take over a solution, get its files: { $kreisnetz } download { QUOTE($old) }/SLUG
     publish it as your own entry: { $kreisnetz } new asset
     then { $name } adds this with { $kreisnetz } edit SLUG: successor = "{ $own }/SLUG"
     all its users get a message with the command that follows it

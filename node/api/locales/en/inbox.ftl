@@ -20,7 +20,7 @@ inbox-questions = { $count ->
         [one] 1 open question
        *[other] { $count } open questions
     }
-inbox-read = Mark as read: { $kreisnetz } inbox read { $id }
+inbox-read = Mark as read: { $kreisnetz } inbox read { QUOTE($id) }
 inbox-vouch-request = An identity with the name { $name } asks for your vouch. Anybody can claim a name: call the number on its official website and compare the check digits { $digits }
 inbox-what-adoption = adoption
 inbox-what-all_clear = all-clear

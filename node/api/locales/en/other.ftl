@@ -171,17 +171,17 @@ download-done = Saved { $title } to { $to }: { $count ->
        *[other] { $count } files
     }, { $size }, signed by { $name }
 download-install = Install it and remove the affected version.
-download-next = If you use it, tell the others: { $kreisnetz } adopt { $ref }
-download-next-update = Once you use this version: { $kreisnetz } adopt { $ref } --update
+download-next = If you use it, tell the others: { $kreisnetz } adopt { QUOTE($ref) }
+download-next-update = Once you use this version: { $kreisnetz } adopt { QUOTE($ref) } --update
 download-package = Ready to install: { $path }
-download-resolve = Then end the warning: { $kreisnetz } resolve { $ref } --gone
+download-resolve = Then end the warning: { $kreisnetz } resolve { QUOTE($ref) } --gone
 download-start = Start with { $path }
 export-done =
     { $file }: { $catalogs ->
         [one] 1 catalog
        *[other] { $catalogs } catalogs
     }, { $size }
-export-next = Next: { $kreisnetz } import { $file }
+export-next = Next: { $kreisnetz } import { QUOTE($file) }
 export-sha256 = SHA-256
 export-skipped = without a catalog so far: { $names }
 export-would =
@@ -206,7 +206,7 @@ failure-suggestions =
 failure-unreached-list =
     { $summary }
     { $unreached }
-file-next = Next: { $kreisnetz } adopt { $ref }
+file-next = Next: { $kreisnetz } adopt { QUOTE($ref) }
 file-saved = { $path }, { $size }: written to { $to }
 file-would-fetch = { $path }, { $size }, of which { $missing } to fetch from { $holders }.
 file-would-held = { $path }, { $size }: here already.
@@ -379,14 +379,14 @@ mirror-mark = copied from { $source }, unverified
 mirror-variant = as published by { $name }
 money = €{ $amount }
 
-next-answer = Add yours: { $kreisnetz } new --answer { $ref }
-next-details = Details: { $kreisnetz } show { $ref }
-next-download = Save it: { $kreisnetz } download { $ref }
-next-join = Report your interest: { $kreisnetz } adopt { $ref }
-next-publisher = More from there: { $kreisnetz } show { $ref }
-next-request = Ask the others: { $kreisnetz } new request --title "{ $words }"
-next-request-task = Ask the others: { $kreisnetz } new request --task { $id } --title "…"
-next-similar = More like it: { $kreisnetz } show { $ref }
+next-answer = Add yours: { $kreisnetz } new --answer { QUOTE($ref) }
+next-details = Details: { $kreisnetz } show { QUOTE($ref) }
+next-download = Save it: { $kreisnetz } download { QUOTE($ref) }
+next-join = Report your interest: { $kreisnetz } adopt { QUOTE($ref) }
+next-publisher = More from there: { $kreisnetz } show { QUOTE($ref) }
+next-request = Ask the others: { $kreisnetz } new request --title { QUOTE($words) }
+next-request-task = Ask the others: { $kreisnetz } new request --task { QUOTE($id) } --title "…"
+next-similar = More like it: { $kreisnetz } show { QUOTE($ref) }
 
 next-topics = By topic: { $kreisnetz } list topics
 no = no
@@ -581,7 +581,7 @@ view-not-admitted = { $name } is not admitted to the network. Anybody can claim 
 view-package = Package
 view-plans = Plans
 view-price = Price
-view-readme = Read its README: { $kreisnetz } show { $ref } --readme
+view-readme = Read its README: { $kreisnetz } show { QUOTE($ref) } --readme
 view-related = Related
 view-reports = { $count ->
         [one] 1 report.

@@ -20,12 +20,12 @@ recall-row-saved = { $count ->
 recall-row-unaffected = { $version } is not affected
 recall-row-used = You use this version
 recall-steps =
-    1. Get the version on offer: { $kreisnetz } download { $ref }
+    1. Get the version on offer: { $kreisnetz } download { QUOTE($ref) }
     2. Install it and remove the affected version.
-    3. End the warning: { $kreisnetz } resolve { $ref } --gone
+    3. End the warning: { $kreisnetz } resolve { QUOTE($ref) } --gone
     If you decide to go on using the affected version, give --keep instead.
 recall-steps-no-fix =
-    Once you have removed the affected version: { $kreisnetz } resolve { $ref } --gone
+    Once you have removed the affected version: { $kreisnetz } resolve { QUOTE($ref) } --gone
     If you decide to go on using it, give --keep instead.
 recall-text = RECALL of { $entry } ({ $versions }) by { $name } on { $day }: { $reason }
 recall-unknown-version = an unknown version

@@ -32,8 +32,8 @@ web-card-use = In use
 web-changes = What has changed
 web-check-digits = Check digits
 web-check-digits-use = to compare by telephone, at the number on the official website
-web-command-adopt = { $kreisnetz } adopt { $value }
-web-command-update = { $kreisnetz } adopt { $value } --update
+web-command-adopt = { $kreisnetz } adopt { QUOTE($value) }
+web-command-update = { $kreisnetz } adopt { QUOTE($value) } --update
 
 web-compare = Comparison
 web-compare-add = Add an entry

@@ -8,6 +8,7 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary;
 use unic_langid::LanguageIdentifier;
 
+use super::command::quote_word;
 use super::{Language, files, number};
 
 type Bundle = FluentBundle<FluentResource>;
@@ -59,6 +60,7 @@ fn bundle(language: Language) -> Bundle {
     let _ = bundle.add_function("TERM", move |positional, named| {
         terms(language, positional, named)
     });
+    let _ = bundle.add_function("QUOTE", |positional, _| quote(positional));
 
     for (_, english, german) in files::all() {
         let text = match language {
@@ -70,6 +72,16 @@ fn bundle(language: Language) -> Bundle {
         bundle.add_resource_overriding(resource);
     }
     bundle
+}
+
+/// Implements the Fluent function `QUOTE`, which makes a value one word of a suggested command. The
+/// value may come from another process, and the user may paste the command after `sudo`.
+fn quote<'a>(positional: &[FluentValue<'a>]) -> FluentValue<'a> {
+    match positional {
+        [FluentValue::String(word)] => quote_word(word).into(),
+        [other] => other.clone(),
+        _ => FluentValue::Error,
+    }
 }
 
 /// Implements the Fluent function `TERM`, which translates vocabulary values into labels.

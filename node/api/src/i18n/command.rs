@@ -159,13 +159,11 @@ impl TryFrom<String> for SuggestedCommand {
         if line == start_line {
             return Ok(Self::start_service());
         }
-        let mut parts = line.splitn(3, ' ');
-        if parts.next() != Some(PROGRAM) {
-            return Err("not a command of kreisnetz");
+        // The words are quoted again, so that the sender cannot add a second command.
+        match shlex::split(&line).as_deref() {
+            Some([program, words @ ..]) if program == PROGRAM => Ok(Self::new(words)),
+            _ => Err("not a command of kreisnetz"),
         }
-        let name = parts.next().unwrap_or_default().to_owned();
-        let arguments = parts.next().unwrap_or_default().to_owned();
-        Ok(Self(Action::Run { name, arguments }))
     }
 }
 
@@ -184,7 +182,7 @@ impl JsonSchema for SuggestedCommand {
 }
 
 /// Like [`shell_quote`], but leaves a word with umlauts alone, such as a German command's name.
-fn quote_word(word: &str) -> String {
+pub(super) fn quote_word(word: &str) -> String {
     if !word.is_empty() && word.chars().all(char::is_alphabetic) {
         word.to_owned()
     } else {
@@ -216,6 +214,12 @@ mod tests {
             r#"'["/ip4/203.0.113.10/tcp/443"]'"#
         );
         assert_eq!(shell_quote("Amt d'Or"), r"'Amt d'\''Or'");
+    }
+
+    #[test]
+    fn received_command_runs_nothing_else() {
+        let forged = SuggestedCommand::try_from("kreisnetz show a/b;id".to_owned());
+        assert_eq!(forged.unwrap().to_string(), "kreisnetz show 'a/b;id'");
     }
 
     #[test]

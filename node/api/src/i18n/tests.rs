@@ -559,3 +559,24 @@ fn strips_control_characters_from_arguments() {
         "there is no entry uelzen/[2Jkuubu"
     );
 }
+
+#[test]
+fn arguments_of_suggested_commands_are_quoted() {
+    // These stand for several words, which their callers quote.
+    let several = ["$refs ", "$undo ", "$start "];
+    for (_, english, german) in files::all() {
+        for line in english.lines().chain(german.lines()) {
+            for after in line.split("{ $kreisnetz }").skip(1) {
+                let command = after.split([',', ';', '.', ':', '·', '`']).next().unwrap();
+                let mut bare = command.split("{ ").filter(|rest| rest.starts_with('$'));
+                assert!(
+                    bare.all(|rest| several.iter().any(|name| rest.starts_with(name))),
+                    "{line}"
+                );
+            }
+        }
+    }
+
+    let hint = Language::English.say(msg!("hint-not_found-version", ref = "a/b;id"));
+    assert!(hint.contains("show 'a/b;id'"), "{hint}");
+}

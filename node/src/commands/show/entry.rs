@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kreisnetz_api::i18n::{Language, Message, msg, shell_quote};
+use kreisnetz_api::i18n::{Language, Message, msg};
 use kreisnetz_api::{Admission, Related, ReportInfo, ShowData};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task;
@@ -169,7 +169,7 @@ fn report_row(language: Language, report: &ReportInfo, all: bool) -> Row {
 /// Returns the command that a reader most likely wants next.
 pub(super) fn next_step(data: &ShowData) -> Message {
     let entry = &data.entry;
-    let name = shell_quote(&entry.reference);
+    let name = &entry.reference;
     let mut users = data.adopters_list.iter();
     let is_adopted = users.any(|user| user.publisher.admission == Admission::Own);
 
@@ -185,6 +185,6 @@ pub(super) fn next_step(data: &ShowData) -> Message {
         msg!("next-similar", ref = task.id())
     } else {
         let county = format!("{}/", entry.publisher.slug);
-        msg!("next-publisher", ref = shell_quote(&county))
+        msg!("next-publisher", ref = county)
     }
 }

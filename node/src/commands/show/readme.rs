@@ -3,7 +3,7 @@
 use std::io::Read;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{msg, shell_quote};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, FetchRequest, FileRequest, Readme, ShowData};
 use kreisnetz_entries::encoding::decode_lossy;
 use kreisnetz_home::blocking::spawn_blocking;
@@ -26,10 +26,7 @@ const BYTES_MAX: u64 = 4 * 1024 * 1024;
 
 /// Renders the first lines of the README, and how to get the rest. Empty if there is none.
 pub(super) fn excerpt(data: &ShowData, screen: &Screen) -> String {
-    let hint = command(
-        screen,
-        msg!("view-readme", ref = shell_quote(&data.pinned_reference())),
-    );
+    let hint = command(screen, msg!("view-readme", ref = data.pinned_reference()));
     let Some(readme) = &data.readme else {
         let can_be_fetched = data.readme_path().is_some() && !data.entry.recalled;
         return if can_be_fetched { hint } else { String::new() };
