@@ -39,13 +39,14 @@ impl Session<'_> {
         !self.global.yes && !self.global.dry_run
     }
 
-    /// Asks for confirmation. The default answer is no.
+    /// Asks for confirmation. Enter only repeats the question, because somebody who has accepted
+    /// several suggestions with it would otherwise lose all answers.
     ///
     /// # Errors
     ///
     /// `declined`, or `missing_input` if the session is not interactive.
     pub(crate) fn confirm(&mut self, question: impl Borrow<Message>) -> Result<(), Failure> {
-        self.confirm_or(false, question)
+        self.confirm_or(None, question)
     }
 
     /// Like [`confirm`](Self::confirm), but defaults to yes.
@@ -53,7 +54,7 @@ impl Session<'_> {
         &mut self,
         question: impl Borrow<Message>,
     ) -> Result<(), Failure> {
-        self.confirm_or(true, question)
+        self.confirm_or(Some(true), question)
     }
 
     /// Shows `plan` and asks for confirmation. Non-interactive JSON output omits the plan.
@@ -82,14 +83,38 @@ impl Session<'_> {
         let _ = write!(self.output.stderr, "{text}");
     }
 
-    fn confirm_or(&mut self, default: bool, question: impl Borrow<Message>) -> Result<(), Failure> {
+    fn confirm_or(
+        &mut self,
+        default: Option<bool>,
+        question: impl Borrow<Message>,
+    ) -> Result<(), Failure> {
+        if self.ask(default, question)? {
+            Ok(())
+        } else {
+            Err(ErrorCode::Declined.into())
+        }
+    }
+
+    /// Asks until the answer is yes or no. Enter chooses `default`, if there is one.
+    pub(crate) fn ask(
+        &mut self,
+        default: Option<bool>,
+        question: impl Borrow<Message>,
+    ) -> Result<bool, Failure> {
         if !self.is_interactive() {
             return Err(missing("--yes"));
         }
-        match self.prompt(question)?.as_str() {
-            "" if default => Ok(()),
-            answer if is_yes(answer) => Ok(()),
-            _ => Err(Failure::from(ErrorCode::Declined)),
+        loop {
+            let answer = self.prompt(question.borrow())?;
+            let choice = if answer.is_empty() {
+                default
+            } else {
+                yes_or_no(&answer)
+            };
+            match choice {
+                Some(choice) => return Ok(choice),
+                None => self.explain(msg!("prompt-yes-or-no")),
+            }
         }
     }
 
@@ -241,6 +266,10 @@ pub(crate) fn missing(flag: &str) -> Failure {
     .hint(msg!("hint-missing_input-flag", %flag))
 }
 
-pub(crate) fn is_yes(answer: &str) -> bool {
-    matches!(answer.to_lowercase().as_str(), "y" | "yes" | "j" | "ja")
+pub(crate) fn yes_or_no(answer: &str) -> Option<bool> {
+    match answer.to_lowercase().as_str() {
+        "y" | "yes" | "j" | "ja" => Some(true),
+        "n" | "no" | "nein" => Some(false),
+        _ => None,
+    }
 }

@@ -17,7 +17,6 @@ use crate::args::{Choice, parse_number};
 use crate::asset_files::{export, fetch, first_steps, planned_fetch, show_saved, warnings};
 use crate::client::Client;
 use crate::connect::Node;
-use crate::prompts::is_yes;
 use crate::render::layout::{
     Fact, command, facts, hanging, marked_line, message_line, next_hint, undo,
 };
@@ -194,8 +193,8 @@ async fn ask_whether_gone(
     for release in releases {
         let version = release.label.name();
         // The adoption is signed by now, so the end of the input only leaves the question open.
-        let answer = session.prompt(msg!("adopt-is-gone", version));
-        if answer.is_ok_and(|answer| is_yes(&answer)) {
+        let answer = session.ask(Some(false), msg!("adopt-is-gone", version));
+        if answer == Ok(true) {
             let request = ResolveRequest {
                 reference: release.selector(),
                 resolution: Some(Resolution::Gone),

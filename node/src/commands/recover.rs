@@ -23,7 +23,7 @@ use zeroize::Zeroizing;
 
 use super::backup::latest_backup;
 use crate::invocation::Invocation;
-use crate::prompts::is_yes;
+use crate::prompts::yes_or_no;
 use crate::render::layout::{Fact, facts, hanging, marked_line, message_line, next_hint};
 use crate::render::members::lapsing;
 use crate::render::screen::{Mark, Screen};
@@ -188,12 +188,7 @@ impl Operator for Session<'_> {
         }
         self.show(&render_changes(std::slice::from_ref(change), self.screen));
         let answer = self.prompt(msg!("recover-own"))?;
-        if is_yes(&answer) {
-            return Ok(Some(true));
-        }
-        Ok(["n", "no", "nein"]
-            .contains(&answer.to_lowercase().as_str())
-            .then_some(false))
+        Ok(yes_or_no(&answer))
     }
 
     fn confirm(&mut self, preview: &ApiResponse<RecoverData>) -> Result<(), Failure> {

@@ -10,14 +10,14 @@ adopt-files-local =
         [one] 1 Datei
        *[other] { $count } Dateien
     }, { $size } geprüft und auf diesem Rechner gespeichert
-adopt-go-on = Diese Angaben zur Nachnutzung werden im Namen Ihres Kreises veröffentlicht. Signieren? [j/N]
+adopt-go-on = Diese Angaben zur Nachnutzung werden im Namen Ihres Kreises veröffentlicht. Signieren? [j/n]
 adopt-is-gone = Bei Ihnen ist außerdem { $version } vermerkt. Ist sie bereits überall entfernt? [j/N]
 adopt-licence = Lizenz
 adopt-needs = Voraussetzungen
 adopt-next = Weiter: { $kreisnetz } nachnutzungen
 adopt-not-saved = Es wurde kein Ordner angelegt. Dafür: { $kreisnetz } herunterladen { QUOTE($ref) }
 adopt-published = { $name } ist jetzt für Ihren Kreis gemeldet: { $stage }
-adopt-record-go-on = Diese Version auf diesem Rechner vermerken? [j/N]
+adopt-record-go-on = Diese Version auf diesem Rechner vermerken? [j/n]
 adopt-recorded = { $version } auf diesem Rechner vermerkt; nichts wurde veröffentlicht
 adopt-resolve = Nach dem Einspielen der neuen Version: { $kreisnetz } erledigen { QUOTE($release) } --gone
 adopt-saved = Im Ordner { $to } abgelegt

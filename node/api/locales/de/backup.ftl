@@ -9,7 +9,7 @@ backup-done =
        *[other] { $members } Dateien
     }
 backup-files-restored = Die Dateien der Sicherung vom { $day } sind zurückgespielt. Starten Sie den Knoten wieder.
-backup-go-on = Diese Sicherung zurückspielen? [j/N]
+backup-go-on = Diese Sicherung zurückspielen? [j/n]
 backup-holds =
     { $file } ist vollständig: { $county }, { $day }, Katalogstand { $seq } mit { $records ->
         [one] 1 Datensatz

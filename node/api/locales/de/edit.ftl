@@ -294,7 +294,7 @@ edit-start = Was möchten Sie beitragen?
 
 edit-strategy = Strategie
 
-edit-take-files = Der Eintrag nennt diese Dateien. Aus diesem Ordner übernehmen? [j/N]
+edit-take-files = Der Eintrag nennt diese Dateien. Aus diesem Ordner übernehmen? [j/n]
 edit-task-add = Weitere Aufgabe angeben
 edit-task-number = Aufgabe { $value }
 edit-task-suggested = Bitte prüfen Sie diesen Vorschlag:

@@ -3,7 +3,7 @@
 according-to = { $text } (laut { $name })
 
 acknowledge-done = Bestätigt.
-acknowledge-go-on = Bestätigen? [j/N]
+acknowledge-go-on = Bestätigen? [j/n]
 acknowledge-nothing = Es gibt nichts zu bestätigen.
 acknowledge-plan = Bestätigen Sie diese Stände nur, wenn dieser Rechner zurückgesetzt oder kopiert wurde. Die fremden Änderungen bleiben dann veröffentlicht, und der frühere Katalog wird nicht länger aufbewahrt. Andernfalls ist der Signierschlüssel gestohlen: Führen Sie dann `{ $kreisnetz } recover --stolen` aus.
 
@@ -141,7 +141,7 @@ connect-next = Weiter: { $kreisnetz } suche WORT · { $kreisnetz } liste · { $k
 connect-next-init = Weiter: Bürgschaften erbitten, falls Sie dort noch nicht Mitglied sind: { $kreisnetz } init
 connect-other-charter = Dieser Ordner folgt der Satzung von „{ $own }“ (Fassung { $own_version }, Prüfziffern { $own_digits }). Ihre Eingabe führt zu einer anderen: „{ $new }“ (Fassung { $new_version }, Prüfziffern { $new_digits }).
 connect-private = Die Einladung nennt interne Adressen, die kreisnetz sonst nicht anwählt. Verbindungen dorthin sind jetzt erlaubt: { $ranges } (Einstellung network.private_ranges)
-connect-replace = Ihre Identität und Ihre Einträge bleiben erhalten. Rufen Sie im Zweifel einen Treuhänder an und vergleichen Sie die Prüfziffern. Der anderen Satzung folgen? [j/N]
+connect-replace = Ihre Identität und Ihre Einträge bleiben erhalten. Rufen Sie im Zweifel einen Treuhänder an und vergleichen Sie die Prüfziffern. Der anderen Satzung folgen? [j/n]
 connect-would = Das Netz „{ $network }“ wurde gefunden; nichts wurde gespeichert
 
 counts-duplicate = nein: eine andere gilt diesem AGS
@@ -383,7 +383,7 @@ layout-names = 11
 layout-see = Siehe: { $command }
 
 leave-done = Sie sind ausgetreten, die Schlüssel sind vernichtet. Schalten Sie den Dienst ab und bewahren Sie das Wiederherstellungsblatt auf: Mit { $kreisnetz } recover machen Sie den Austritt rückgängig.
-leave-go-on = Dies ist Ihre letzte Veröffentlichung. Sie wird an etwaige weitere Mitglieder übergeben; danach werden die Schlüssel auf diesem Rechner vernichtet. Austreten? [j/N]
+leave-go-on = Dies ist Ihre letzte Veröffentlichung. Sie wird an etwaige weitere Mitglieder übergeben; danach werden die Schlüssel auf diesem Rechner vernichtet. Austreten? [j/n]
 leave-title = { $name } tritt aus dem Netz aus; Einträge und Bürgschaften bleiben erhalten
 
 licence-proprietary = proprietär
@@ -447,6 +447,7 @@ period-from = ab { $from }
 period-until = bis { $until }
 
 prompt = ? { $text }
+prompt-yes-or-no = Bitte antworten Sie mit j oder n.
 provider-not_admitted = kein Mitglied mehr
 quotation = „{ $text }“
 
@@ -620,6 +621,6 @@ view-until = bis { $value }
 view-upkeep = Wartung
 view-used-by = Genutzt von
 view-uses = Nutzt
-withdraw-go-on = Ein Vermerk mit Grund bleibt für alle sichtbar; Kopien bei anderen bleiben bestehen. Signieren? [j/N]
+withdraw-go-on = Ein Vermerk mit Grund bleibt für alle sichtbar; Kopien bei anderen bleiben bestehen. Signieren? [j/n]
 withdrawal-blocked = gesperrt
 yes = ja

@@ -23,27 +23,27 @@ publish-files-held =
        *[other] Die Dateien von { $slug } haben auch { $count } andere Knoten.
     }
 publish-files-more = … und { $count } weitere, alle mit: --dry-run --json
-publish-go-on = Diese Angaben werden im Namen Ihres Kreises signiert und veröffentlicht. Sie können sie später ändern, aber Kopien bei anderen nicht zurückholen. Signieren? [j/N]
+publish-go-on = Diese Angaben werden im Namen Ihres Kreises signiert und veröffentlicht. Sie können sie später ändern, aber Kopien bei anderen nicht zurückholen. Signieren? [j/n]
 publish-held =
     Bei { $count ->
         [one] 1 anderen Knoten
        *[other] { $count } anderen Knoten
     } vorhanden: { $names }
-publish-incomplete-go-on = Andere erhielten eine unvollständige Kopie. Veröffentlichen Sie besser ein Archiv, das alles enthält. Trotzdem fortfahren? [j/N]
+publish-incomplete-go-on = Andere erhielten eine unvollständige Kopie. Veröffentlichen Sie besser ein Archiv, das alles enthält. Trotzdem fortfahren? [j/n]
 publish-mirrors = { $count } Einträge aus öffentlichen Listen, jeweils mit ihrer Quelle
 publish-next-alone = Weiter: { $kreisnetz } web · { $kreisnetz } exportieren site ORDNER · { $kreisnetz } einladen
 publish-next-start = Der Knoten läuft noch nicht. So starten Sie ihn: { $command }
 publish-not-held = Noch hat kein anderer Knoten den Empfang bestätigt. Lassen Sie den Knoten laufen; er gibt die Änderung weiter.
 publish-nothing = Nichts zu veröffentlichen; der Katalog von { $name } bleibt auf Stand { $before }.
 publish-nothing-ever = Nichts zu veröffentlichen; der Katalog von { $name } hat noch keine Einträge.
-publish-older-go-on = Die neuere Version ersetzen? [j/N]
+publish-older-go-on = Die neuere Version ersetzen? [j/n]
 publish-profile-contact = Öffentlicher Kontakt (aus Ihrem Profil): { $contact }
 publish-reason = Grund: { $reason }
 publish-secrets = Diese Dateien enthalten möglicherweise Kennwörter, Schlüssel oder Zugangstoken:
-publish-secrets-go-on = Haben Sie jede geprüft, und dürfen alle öffentlich werden? [j/N]
+publish-secrets-go-on = Haben Sie jede geprüft, und dürfen alle öffentlich werden? [j/n]
 publish-shared = Für jede dieser Lösungen gilt:
 publish-spreadsheet = Von { $names } werden alle Zeilen und Blätter öffentlich, auch ausgeblendete.
-publish-spreadsheet-go-on = Fortfahren? [j/N]
+publish-spreadsheet-go-on = Fortfahren? [j/n]
 publish-what = Nennen Sie, was veröffentlicht werden soll, etwa: { $kreisnetz } veröffentlichen konzept.pdf. Einen Eintrag schreiben: { $kreisnetz } neu ART
 publish-whole-folder = der ganze Ordner
 publish-withdraw = zurückgezogen

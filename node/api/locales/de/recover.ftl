@@ -12,7 +12,7 @@ recover-entries =
        *[other] { $count } Einträge werden veröffentlicht:
     }
 recover-foreign = Diese Änderungen wurden in Ihrem Namen signiert, aber nicht auf diesem Rechner. Nach dem Einspielen einer Sicherung sind es in der Regel Ihre eigenen aus der Zeit danach:
-recover-go-on = Dieser Katalog wird mit einem neuen Schlüssel signiert; alle bisherigen Schlüssel werden ungültig. Signieren? [j/N]
+recover-go-on = Dieser Katalog wird mit einem neuen Schlüssel signiert; alle bisherigen Schlüssel werden ungültig. Signieren? [j/n]
 recover-ignored = Ein neuerer Katalog enthält diese Änderungen. Sie werden rückgängig gemacht, sofern Sie sie nicht mit --keep NAME übernehmen:
 recover-key =
     { $number ->
@@ -33,7 +33,7 @@ recover-source-home = von diesem Rechner, signiert am { $day }
 recover-source-network = von anderen Knoten, signiert am { $day }
 recover-source-none = nicht gefunden; er beginnt leer
 recover-source-trusted = von diesem Rechner, ohne die anderswo signierten Änderungen
-recover-stolen = Stammt etwas davon von Unbefugten mit einem entwendeten Schlüssel? Dann werden Sie zu jeder Fassung und jedem Rückruf einzeln gefragt. [j/N]
+recover-stolen = Stammt etwas davon von Unbefugten mit einem entwendeten Schlüssel? Dann werden Sie zu jeder Fassung und jedem Rückruf einzeln gefragt. [j/n]
 recover-title = Wiederherstellung für { $name }
 recover-unconfirmed = Diese Änderungen bleiben bestehen, weil das für andere Kreise sicherer ist. Mit --keep führen Sie eine Fassung wieder auf, mit --drop verwerfen Sie einen Rückruf:
 recover-vouches = Ihre Bürgschaften für diese Herausgeber enden: { $names }

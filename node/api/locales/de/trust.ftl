@@ -1,7 +1,7 @@
 trust-entry-hidden = { $ref } ist auf Ihren Seiten ausgeblendet. An andere Knoten wird der Eintrag weiterhin weitergegeben.
 trust-entry-shown = { $ref } ist durch keine lokale Regel ausgeblendet.
 trust-ignored = wird nicht mehr gezeigt
-trust-lapse-go-on = Regel trotzdem eintragen? Sie gilt nur auf diesem Knoten. [j/N]
+trust-lapse-go-on = Regel trotzdem eintragen? Sie gilt nur auf diesem Knoten. [j/n]
 trust-local = Lokale Regel
 trust-local-blocked = gesperrt
 trust-local-none = keine; es gelten die Regeln des Netzes

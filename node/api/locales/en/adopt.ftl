@@ -10,14 +10,14 @@ adopt-files-local =
         [one] 1 file
        *[other] { $count } files
     }, { $size } verified and stored on this machine
-adopt-go-on = This adoption will be published on behalf of your county. Sign it? [y/N]
+adopt-go-on = This adoption will be published on behalf of your county. Sign it? [y/n]
 adopt-is-gone = You also had { $version }. Have you already removed it everywhere? [y/N]
 adopt-licence = Licence
 adopt-needs = Needs
 adopt-next = Next: { $kreisnetz } adoptions
 adopt-not-saved = No folder was written. To get one: { $kreisnetz } download { QUOTE($ref) }
 adopt-published = Your catalog now lists { $name }: { $stage }
-adopt-record-go-on = Record this version on this machine? [y/N]
+adopt-record-go-on = Record this version on this machine? [y/n]
 adopt-recorded = Recorded on this machine: { $version }. Nothing was published
 adopt-resolve = After installing the new version: { $kreisnetz } resolve { QUOTE($release) } --gone
 adopt-saved = Saved in { $to }

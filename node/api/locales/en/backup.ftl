@@ -9,7 +9,7 @@ backup-done =
        *[other] { $members } files
     }
 backup-files-restored = The files of the backup of { $day } are in place. Start the node again.
-backup-go-on = Restore this backup? [y/N]
+backup-go-on = Restore this backup? [y/n]
 backup-holds =
     { $file } is whole: { $county }, { $day }, catalog revision { $seq } with { $records ->
         [one] 1 record

@@ -294,7 +294,7 @@ edit-start = What would you like to contribute?
 
 edit-strategy = Strategy
 
-edit-take-files = The entry lists these files. Take them from this folder? [y/N]
+edit-take-files = The entry lists these files. Take them from this folder? [y/n]
 edit-task-add = Name another task
 edit-task-number = Task { $value }
 edit-task-suggested = Please check this suggestion:

@@ -3,7 +3,7 @@
 according-to = { $text } (according to { $name })
 
 acknowledge-done = Acknowledged.
-acknowledge-go-on = Acknowledge them? [y/N]
+acknowledge-go-on = Acknowledge them? [y/n]
 acknowledge-nothing = There is nothing to acknowledge.
 acknowledge-plan = Acknowledge these heads only if somebody restored or cloned this machine. The foreign changes then stay published, and the catalog from before them is no longer kept. If nobody did, the signing key is stolen: run `{ $kreisnetz } recover --stolen` instead.
 
@@ -119,7 +119,7 @@ connect-next = Next: { $kreisnetz } search WORD · { $kreisnetz } list · { $kre
 connect-next-init = Next, unless you are a member there already, ask for vouches: { $kreisnetz } init
 connect-other-charter = This folder follows the charter of "{ $own }" (version { $own_version }, digits { $own_digits }). What you entered leads to another one: "{ $new }" (version { $new_version }, digits { $new_digits }).
 connect-private = The invitation names internal addresses, which Kreisnetz does not normally connect to. These are now allowed: { $ranges } (setting network.private_ranges)
-connect-replace = Your identity and your entries stay. If in doubt, call a trustee and compare the digits. Follow the other charter? [y/N]
+connect-replace = Your identity and your entries stay. If in doubt, call a trustee and compare the digits. Follow the other charter? [y/n]
 connect-would = Found the network "{ $network }"; nothing was stored
 
 counts-duplicate = no: another has this AGS
@@ -362,7 +362,7 @@ layout-names = 10
 layout-see = See: { $command }
 
 leave-done = You have left, and the keys are destroyed. Disable the service, and keep the recovery sheet: { $kreisnetz } recover undoes this.
-leave-go-on = This is your last publication. It is handed over to the other members, if there are any, and then the keys on this machine are destroyed. Leave? [y/N]
+leave-go-on = This is your last publication. It is handed over to the other members, if there are any, and then the keys on this machine are destroyed. Leave? [y/n]
 leave-title = { $name } leaves the network; its entries and vouches stay
 
 licence-proprietary = proprietary
@@ -426,6 +426,7 @@ period-from = from { $from }
 period-until = until { $until }
 
 prompt = ? { $text }
+prompt-yes-or-no = Please answer y or n.
 provider-not_admitted = no longer a member
 quotation = “{ $text }”
 
@@ -596,6 +597,6 @@ view-until = until { $value }
 view-upkeep = Upkeep
 view-used-by = Used by
 view-uses = Uses
-withdraw-go-on = The withdrawal will be public, and others keep their copies. Sign it? [y/N]
+withdraw-go-on = The withdrawal will be public, and others keep their copies. Sign it? [y/n]
 withdrawal-blocked = blocked
 yes = yes

@@ -23,27 +23,27 @@ publish-files-held =
        *[other] { $count } other nodes have the files of { $slug }, too.
     }
 publish-files-more = … and { $count } more, all of them with: --dry-run --json
-publish-go-on = This will be signed and published on behalf of your county. You can change it later, but others may keep the copies they have made. Sign it? [y/N]
+publish-go-on = This will be signed and published on behalf of your county. You can change it later, but others may keep the copies they have made. Sign it? [y/n]
 publish-held =
     Held by { $count ->
         [one] 1 other node
        *[other] { $count } other nodes
     }: { $names }
-publish-incomplete-go-on = Others would get an incomplete copy. It is better to publish an archive that has everything. Go on anyway? [y/N]
+publish-incomplete-go-on = Others would get an incomplete copy. It is better to publish an archive that has everything. Go on anyway? [y/n]
 publish-mirrors = { $count } entries from public lists, each with its source
 publish-next-alone = Next: { $kreisnetz } web · { $kreisnetz } export site FOLDER · { $kreisnetz } invite
 publish-next-start = The node is not running yet. Start it: { $command }
 publish-not-held = No other node is known to hold this yet. Keep the node running; it passes the change on.
 publish-nothing = Nothing to publish; the catalog of { $name } stays at revision { $before }.
 publish-nothing-ever = Nothing to publish; the catalog of { $name } has no entries yet.
-publish-older-go-on = Replace the newer version? [y/N]
+publish-older-go-on = Replace the newer version? [y/n]
 publish-profile-contact = Public contact (from your profile): { $contact }
 publish-reason = Reason: { $reason }
 publish-secrets = These files look as if they hold passwords, keys or access tokens:
-publish-secrets-go-on = Have you checked each one, and may all of them become public? [y/N]
+publish-secrets-go-on = Have you checked each one, and may all of them become public? [y/n]
 publish-shared = For each of these assets:
 publish-spreadsheet = Every row and every sheet of { $names } will be public, also hidden ones.
-publish-spreadsheet-go-on = Go on? [y/N]
+publish-spreadsheet-go-on = Go on? [y/n]
 publish-what = Name what to publish, such as: { $kreisnetz } publish konzept.pdf. To write an entry: { $kreisnetz } new KIND
 publish-whole-folder = the whole folder
 publish-withdraw = withdrawn

@@ -12,7 +12,7 @@ recover-entries =
        *[other] { $count } entries to publish:
     }
 recover-foreign = These changes were signed in your name, but not on this machine. After a restore, they are usually your own work since the backup:
-recover-go-on = This catalog will be signed with a new key, and all earlier keys will stop counting. Sign it? [y/N]
+recover-go-on = This catalog will be signed with a new key, and all earlier keys will stop counting. Sign it? [y/n]
 recover-ignored = A newer catalog has these changes. They are undone, unless you name them with --keep SLUG:
 recover-key =
     { $number ->
@@ -33,7 +33,7 @@ recover-source-home = from this machine, signed { $day }
 recover-source-network = from other nodes, signed { $day }
 recover-source-none = none was found; it starts empty
 recover-source-trusted = from this machine, without the changes that it did not sign
-recover-stolen = Did somebody else make any of them, with a stolen key? You are then asked about each release and recall. [y/N]
+recover-stolen = Did somebody else make any of them, with a stolen key? You are then asked about each release and recall. [y/n]
 recover-title = Recovery of { $name }
 recover-unconfirmed = These changes stay, because that is safer for other counties. To list a release again, name it with --keep; to discard a recall, with --drop:
 recover-vouches = Your vouches for these publishers end: { $names }

@@ -1,7 +1,7 @@
 trust-entry-hidden = { $ref } is hidden on your pages. The node still passes it on to other nodes.
 trust-entry-shown = { $ref } is not hidden by a local rule.
 trust-ignored = is not shown any more
-trust-lapse-go-on = Write the rule anyway? It applies to this node only. [y/N]
+trust-lapse-go-on = Write the rule anyway? It applies to this node only. [y/n]
 trust-local = Local policy
 trust-local-blocked = blocked
 trust-local-none = none; the rules of the network apply
