@@ -195,6 +195,20 @@ pub(crate) fn find_command(words: &[String]) -> Option<&'static str> {
         .map(clap::Command::get_name)
 }
 
+/// Returns the help topic of the subcommand in `words`.
+pub(crate) fn find_subcommand(words: &[String]) -> Option<String> {
+    let [first, second, ..] = positionals(words)[..] else {
+        return None;
+    };
+    let command = GRAMMAR.find_subcommand(slugify(&words[first]))?;
+    let subcommand = command.find_subcommand(slugify(&words[second]))?;
+    Some(subcommand_topic(command, subcommand))
+}
+
+fn subcommand_topic(command: &clap::Command, subcommand: &clap::Command) -> String {
+    format!("{}-{}", command.get_name(), subcommand.get_name())
+}
+
 /// Returns the indices of the positional arguments before `--`.
 pub(crate) fn positionals(words: &[String]) -> Vec<usize> {
     let mut found = Vec::new();

@@ -125,8 +125,9 @@ fn run(process: &mut Process<'_>) -> Result<u8, Failure> {
     let wants_help = process.has_arg(&["-h", "--help", "--hilfe", "-help", "-?", "/?"]);
     let command = commands::find_command(&process.args);
     if wants_help {
+        let subcommand = commands::find_subcommand(&process.args);
         return pager::run(process, Some("help"), |process| {
-            commands::help::print(process, command)
+            commands::help::print(process, subcommand.as_deref().or(command))
         });
     }
     match commands::parse(&process.args) {

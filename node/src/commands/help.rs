@@ -8,7 +8,7 @@ use kreisnetz_api::health::CheckId;
 use kreisnetz_api::i18n::{Family, Installation, Language, Message, msg};
 use kreisnetz_entries::task;
 
-use super::{command_names, find_command};
+use super::{command_names, find_command, find_subcommand};
 use crate::invocation::{Invocation, try_drop_root};
 use crate::output::Output;
 use crate::process::Process;
@@ -39,13 +39,17 @@ pub(super) struct HelpArgs {
 }
 
 pub(super) fn main(invocation: Invocation<'_, '_>, args: HelpArgs) -> Result<u8, Failure> {
+    let subcommand = find_subcommand(&args.topic);
     let topic = args.topic.first().map(|topic| match topic.as_str() {
         "alle" | "alles" => "all",
         "glossar" | "begriffe" => "glossary",
         "aufgaben" => "tasks",
         topic => topic,
     });
-    let topic = topic.or(args.all.then_some("all"));
+    let topic = subcommand
+        .as_deref()
+        .or(topic)
+        .or(args.all.then_some("all"));
     print(invocation.process, topic)
 }
 
@@ -113,6 +117,9 @@ impl Help {
             return Ok(self.say(msg!("help-top")));
         };
 
+        if let Some(page) = Family::SubcommandHelp.lookup(topic) {
+            return Ok(format!("{}\n\n{}", self.say(page), self.say(footer)));
+        }
         if let Some(command) = find_command(&[topic.to_owned()]) {
             return self
                 .command(command, footer)
@@ -210,6 +217,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     use super::*;
+    use crate::commands::subcommand_topic;
 
     #[test]
     fn help_messages_are_exactly_those_of_the_commands_and_topics() {
@@ -230,29 +238,43 @@ mod tests {
         let mut grammar = crate::commands::GRAMMAR.clone();
         grammar.build();
         for language in Language::ALL {
-            for name in command_names() {
-                let text = help_text(Some(name), language).unwrap();
-                let command = grammar.find_subcommand(name).unwrap();
-                let arguments = command.get_arguments().chain(
-                    command
-                        .get_subcommands()
-                        .flat_map(clap::Command::get_arguments),
-                );
-                for long in arguments.filter_map(clap::Arg::get_long) {
+            let check = |topic: &str, command: &clap::Command| {
+                let text = help_text(Some(topic), language).unwrap();
+                let longs = command.get_arguments().filter_map(clap::Arg::get_long);
+                let subcommands = command
+                    .get_subcommands()
+                    .map(|one| one.get_name().to_owned());
+                for word in longs.map(|long| format!("--{long}")).chain(subcommands) {
                     assert!(
-                        text.contains(&format!("--{long}")),
-                        "{name} --{long} in {language:?}:\n{text}"
+                        text.contains(&word),
+                        "{topic} {word} in {language:?}:\n{text}"
                     );
                 }
-                for action in command.get_subcommands() {
-                    assert!(
-                        text.contains(action.get_name()),
-                        "{name} {} in {language:?}",
-                        action.get_name()
-                    );
+            };
+            for command in grammar.get_subcommands() {
+                check(command.get_name(), command);
+                for subcommand in command.get_subcommands() {
+                    check(&subcommand_topic(command, subcommand), subcommand);
                 }
             }
         }
+    }
+
+    #[test]
+    fn each_subcommand_has_a_page() {
+        let mut expected = BTreeSet::new();
+        for command in crate::commands::GRAMMAR.get_subcommands() {
+            expected.extend(
+                command
+                    .get_subcommands()
+                    .map(|one| subcommand_topic(command, one)),
+            );
+        }
+        let found = Family::SubcommandHelp.names().map(str::to_owned);
+        assert_eq!(found.collect::<BTreeSet<_>>(), expected);
+
+        let words = ["satzung", "--lang", "de", "vorschlagen", "--help"].map(str::to_owned);
+        assert_eq!(find_subcommand(&words).as_deref(), Some("charter-propose"));
     }
 
     #[test]
@@ -293,14 +315,15 @@ mod tests {
     }
 
     #[test]
-    fn full_help_includes_every_command() {
+    fn full_help_describes_every_command() {
         for language in Language::ALL {
             let all = help_text(Some("all"), language).unwrap();
             for name in command_names() {
-                assert!(
-                    all.split_whitespace().any(|word| word == name),
-                    "{name} in {language:?}"
-                );
+                let describes = |line: &str| {
+                    let row = line.trim().split_once("  ");
+                    row.is_some_and(|(names, _)| names.split(", ").any(|word| word == name))
+                };
+                assert!(all.lines().any(describes), "{name} in {language:?}");
             }
         }
     }

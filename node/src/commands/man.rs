@@ -6,7 +6,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Family, Language, msg};
 use kreisnetz_home::{PLAIN_MODE, create_folder, replace};
 
-use super::{GRAMMAR, command_names, help};
+use super::{GRAMMAR, command_names, help, subcommand_topic};
 use crate::invocation::Invocation;
 
 #[derive(clap::Parser, Debug)]
@@ -61,7 +61,11 @@ fn pages(language: Language) -> Result<Vec<(String, String)>, Failure> {
     grammar.build();
     for command in grammar.get_subcommands_mut() {
         let name = format!("kreisnetz-{}", command.get_name());
-        let text = help::help_text(Some(command.get_name()), language)?;
+        let mut text = help::help_text(Some(command.get_name()), language)?;
+        for subcommand in command.get_subcommands() {
+            let page = Family::SubcommandHelp.lookup(&subcommand_topic(command, subcommand));
+            text.extend(page.map(|page| format!("\n\n{}", language.say(page))));
+        }
         let page = [
             title(&name, &summary(&text), language),
             section(&language.say(msg!("man-synopsis")), &synopsis(command)),

@@ -83,38 +83,26 @@ help-command-adoptions =
       --newer              nur solche mit einer neueren Version
       --stage STUFE        nur auf dieser Stufe
 help-command-backup =
-    kreisnetz backup: sichert Katalog, Identität, Einstellungen und Vorschläge in
-    einer tar-Datei. Schlüssel werden nicht gesichert.
+    kreisnetz backup: sichert Katalog, Identität, Einstellungen und Vorschläge
 
-      backup list [ORDNER]     Sicherungen eines Ordners, die neueste zuerst
-      backup create [ORDNER]   schreiben; der Knoten darf laufen. Ohne ORDNER:
-                               backup.dir, davon bleiben backup.keep erhalten
-      backup verify [DATEI]    prüfen; ohne DATEI die neueste in backup.dir
-      backup restore DATEI     in einen leeren Ordner, bei angehaltenem Knoten
-          --replace            in einen belegten; sein Inhalt wird verschoben
-          --files-only         nur beschädigte oder verlorene Dateien ersetzen
+    Eine Sicherung ist eine tar-Datei. Schlüssel enthält sie nicht.
 
-    restore zeigt die Einstellungen und Regeln der Sicherung und fragt nach.
-    Nach dem Zurückspielen erzeugt { $kreisnetz } recover neue Schlüssel.
+      backup list [ORDNER]     die Sicherungen auflisten
+      backup create [ORDNER]   eine schreiben; der Knoten darf laufen
+      backup verify [DATEI]    eine prüfen
+      backup restore DATEI     eine zurückspielen
+
+    Einzelheiten zu jedem, etwa: kreisnetz hilfe backup restore
 help-command-charter =
-    kreisnetz satzung [zeigen [DATEI]]: Treuhänder und Sperren des Netzes
+    kreisnetz satzung: Treuhänder und Sperren des Netzes
 
-      charter show -o DATEI      speichert die geltende Satzung
+      charter show [DATEI]       zeigt die geltende Satzung oder die einer Datei
       charter propose -o DATEI   entwirft die nächste Fassung
-        --trustee KREIS|DATEI    neuer Treuhänder; DATEI ist seine identity.cbor
-        --remove-trustee KREIS   er bleibt Mitglied ohne Bürgschaften
-        --drop KREIS             dieses Mitglied braucht Bürgschaften
-        --address KREIS=HOST     ersetzt die Adressen eines Treuhänders; mehrfach
-        --block KREIS|EINTRAG    sperrt einen Herausgeber oder einen Eintrag
-        --unblock KREIS|EINTRAG  hebt diese Sperre auf
-        --name NAME              der Name des Netzes
       charter sign DATEI         zeigt die Änderungen und unterzeichnet sie
-        --sheet DATEI            das Wiederherstellungsblatt; sonst eintippen
       charter take DATEI         setzt sie in Kraft; die Knoten geben sie weiter
-        --without-majority       obwohl Unterschriften fehlen
 
-    Mehr als die Hälfte der Treuhänder unterzeichnet. Ein Kreis kann ein Netz allein
-    gründen und ist dann einziger Treuhänder. Anleitung: docs/de/handbuch.md
+    Mehr als die Hälfte der Treuhänder unterzeichnet. Einzelheiten zu jedem Schritt,
+    etwa: kreisnetz hilfe charter propose
 help-command-compare =
     kreisnetz vergleiche EINTRAG EINTRAG…: 2 bis 6 Einträge nebeneinander
 
@@ -134,11 +122,13 @@ help-command-completions =
 help-command-config =
     kreisnetz config: Einstellungen; config/node.toml erklärt jede
 
-      config show          alle; --origin: jeweils mit Datei und Zeile
-      config get NAME      ein Wert
-      config set NAME WERT einen Wert ändern; --system: für den ganzen Rechner
-      config unset NAME    einen Wert entfernen; --system wie oben
-      config check         alle Einstellungen prüfen
+      config show            alle anzeigen
+      config get NAME        einen Wert ausgeben
+      config set NAME WERT   einen Wert ändern
+      config unset NAME      einen Wert entfernen
+      config check           alle Einstellungen prüfen
+
+    Einzelheiten zu jedem, etwa: kreisnetz hilfe config set
 help-command-connect =
     kreisnetz verbinden EINLADUNG: ruft alle Kataloge zum Suchen und Lesen ab
 
@@ -188,13 +178,10 @@ help-command-edit =
 help-command-export =
     kreisnetz export: gibt Kataloge als Website oder als Datei aus
 
-      export site ORDNER   die öffentliche Seite samt signierten Katalogen, für
-                           jeden Webserver; ersetzt einen früheren Export
+      export site ORDNER       die öffentliche Seite, für jeden Webserver
+      export bundle -o DATEI   alle signierten Kataloge in einer Datei
 
-      export bundle        alle signierten Kataloge in einer Datei, für einen
-                           Kreis ohne Netz und für das Archiv
-      --publisher KREIS    nur von diesem Kreis; mehrfach möglich
-      -o DATEI             Zieldatei; überschreiben mit --yes
+    Einzelheiten zu jedem, etwa: kreisnetz hilfe export bundle
 help-command-help =
     kreisnetz hilfe [THEMA]: Hilfe zu einem Befehl, Thema oder Fehler
 
@@ -625,6 +612,112 @@ help-slug-usage = Eine Option oder Angabe fehlt, ist unbekannt oder ungültig. E
 help-slug-vouch_limit = Zum Schutz vor Missbrauch bürgt ein Kreis für höchstens 24 Kreise und Partner (als Treuhänder für 400).
 help-slug-withdrawn = Der Herausgeber hat den Eintrag zurückgezogen. Ein Hinweis mit dem Grund bleibt 180 Tage sichtbar. Wenn Sie eine Nachnutzung beenden, führen Sie `{ $kreisnetz } adopt EINTRAG --stage ended` aus. Geht es um personenbezogene Daten oder rechtliche Gründe, blendet der Knoten die nachgenutzten Dateien aus und löscht sie mit dem Ende der Nachnutzung. Löschen Sie auch selbst gespeicherte Kopien, etwa Ordner aus adopt --to.
 
+help-subcommand-backup-create =
+    kreisnetz backup create [ORDNER]: schreibt eine Sicherung
+
+    Der Knoten darf dabei laufen. Ohne ORDNER liegt die Datei in backup.dir; dort
+    bleiben die neuesten backup.keep Dateien. Kopieren Sie sie in ein anderes Gebäude.
+help-subcommand-backup-list =
+    kreisnetz backup list [ORDNER]: nennt die Sicherungen, die neueste zuerst
+
+    Ohne ORDNER gilt backup.dir.
+help-subcommand-backup-restore =
+    kreisnetz backup restore DATEI: spielt eine Sicherung in einen leeren Ordner ein
+
+    Halten Sie zuerst den Knoten an. Der Befehl zeigt die Einstellungen und Regeln der
+    Sicherung und fragt nach. Da sie keine Schlüssel enthält, folgt danach:
+    { $kreisnetz } recover
+
+      --replace            in einen belegten Ordner; sein Inhalt wird verschoben
+      --files-only         nur beschädigte oder verlorene Dateien ersetzen
+help-subcommand-backup-verify =
+    kreisnetz backup verify [DATEI]: prüft, ob eine Sicherung unversehrt ist
+
+    Ohne DATEI wird die neueste in backup.dir geprüft.
+help-subcommand-charter-propose =
+    kreisnetz charter propose -o DATEI: entwirft die nächste Fassung der Satzung
+
+    Sie gilt erst, wenn mehr als die Hälfte der Treuhänder unterzeichnet hat. Ein
+    Treuhänder ohne Adresse erhält die Adressen, die sein Knoten veröffentlicht hat.
+
+      -o DATEI                  die Datei für den Entwurf
+      --trustee KREIS|DATEI     neuer Treuhänder; DATEI ist seine identity.cbor
+      --remove-trustee KREIS    er bleibt Mitglied ohne Bürgschaften
+      --drop KREIS              dieses Mitglied braucht Bürgschaften
+      --address KREIS=HOST      ersetzt die Adressen eines Treuhänders; mehrfach
+      --block KREIS|EINTRAG     sperrt einen Herausgeber oder einen Eintrag
+      --unblock KREIS|EINTRAG   hebt diese Sperre auf
+      --name NAME               der Name des Netzes
+help-subcommand-charter-show =
+    kreisnetz charter show [DATEI]: zeigt Treuhänder und Sperren
+
+    Ohne DATEI wird die geltende Satzung gezeigt.
+
+      -o DATEI             speichert die geltende Satzung
+help-subcommand-charter-sign =
+    kreisnetz charter sign DATEI: zeigt einen Entwurf und unterzeichnet ihn
+
+    Treuhänder unterzeichnen mit ihrem Wiederherstellungsblatt, auch auf einem Rechner
+    ohne Knoten. Geben Sie die Datei weiter, bis die Mehrheit unterzeichnet hat.
+
+      --sheet DATEI        das Wiederherstellungsblatt; sonst eintippen
+help-subcommand-charter-take =
+    kreisnetz charter take DATEI: setzt eine unterzeichnete Fassung in Kraft
+
+    Das genügt auf einem Knoten; die Knoten geben die Fassung untereinander weiter.
+
+      --without-majority   auf diesem Knoten übernehmen, obwohl Unterschriften fehlen
+help-subcommand-config-check =
+    kreisnetz config check: prüft alle Einstellungen
+
+    Unbekannte und ungültige Einstellungen werden mit Datei und Zeile genannt.
+help-subcommand-config-get =
+    kreisnetz config get NAME: gibt den Wert einer Einstellung aus
+
+    NAME besteht aus Abschnitt und Schlüssel, etwa proxy.url.
+help-subcommand-config-set =
+    kreisnetz config set NAME WERT: prüft und speichert eine Einstellung
+
+    Der Wert steht danach in config.toml im Datenordner; das geht auch vor „init“. Er
+    gilt ab dem nächsten Start des Knotens. Eine Liste schreiben Sie als '["a", "b"]'.
+
+      --system             stattdessen in /etc/kreisnetz speichern
+help-subcommand-config-show =
+    kreisnetz config show: zeigt alle Einstellungen
+
+      --origin             jeweils mit Datei und Zeile
+help-subcommand-config-unset =
+    kreisnetz config unset NAME: entfernt eine Einstellung, auch eine unbekannte
+
+    Danach gilt der Wert aus /etc/kreisnetz oder die Voreinstellung.
+
+      --system             stattdessen aus /etc/kreisnetz entfernen
+help-subcommand-export-bundle =
+    kreisnetz export bundle -o DATEI: schreibt alle Kataloge in eine Datei
+
+    Die Datei ist für einen Kreis ohne Netz und für das Archiv gedacht. Jeder Katalog
+    ist signiert und wird beim Schreiben geprüft.
+
+      -o DATEI             Zieldatei; überschreiben mit --yes
+      --publisher KREIS    nur von diesem Kreis; mehrfach möglich
+help-subcommand-export-site =
+    kreisnetz export site ORDNER: schreibt die öffentliche Seite als Dateien
+
+    Jeder Webserver kann den Ordner ausliefern. Er enthält die signierten Kataloge und
+    ersetzt einen früheren Export.
+help-subcommand-inbox-clear =
+    kreisnetz inbox clear: markiert alle Nachrichten als gelesen
+
+    Die Warnung vor einer Version bleibt stehen, bis Sie sie mit „erledigen“ beenden.
+help-subcommand-inbox-read =
+    kreisnetz inbox read ID: markiert eine Nachricht als gelesen
+
+    Im Terminal genügt als ID die Nummer aus der letzten Liste.
+help-subcommand-pending-ignore =
+    kreisnetz pending ignore KREIS: blendet eine Bitte um Bürgschaft aus
+
+    Das gilt nur für diesen Knoten. So erscheint sie wieder:
+    { $kreisnetz } trust KREIS --forget
 help-top =
     Aufruf: kreisnetz BEFEHL [Angaben] [Optionen]
 
@@ -695,7 +788,8 @@ help-topic-all =
     Veröffentlichen
       einrichten, init               mit Ihrem Kreis beitreten
       veröffentlichen, publish       Dateien veröffentlichen
-      neu, new · bearbeiten, edit    einen Eintrag anlegen · ändern
+      neu, new                       einen Eintrag anlegen
+      bearbeiten, edit               einen Eintrag ändern
       zurückziehen, withdraw         Einträge zurückziehen
       rückgängig, undo               die letzte Veröffentlichung zurücknehmen
       rückruf, recall                vor Versionen eines Eintrags warnen
@@ -706,8 +800,21 @@ help-topic-all =
       vertrauen, trust               Prüfziffern und lokale Regeln
       satzung, charter               Treuhänder und Sperren des Netzes
     Für die IT
-      run · status · doctor · peers · config · backup · recover · leave
-      acknowledge · export · import · version · completions · man · help
+      run                            den Knoten im Vordergrund betreiben
+      status                         prüfen, ob alles in Ordnung ist
+      doctor                         Verbindungsprobleme untersuchen
+      peers                          die Verbindungen zu anderen Knoten
+      config                         Einstellungen anzeigen und ändern
+      backup                         sichern, prüfen und zurückspielen
+      recover                        verlorene oder gestohlene Schlüssel ersetzen
+      acknowledge                    anderswo signierte Änderungen anerkennen
+      leave                          aus dem Netz austreten
+      export                         Kataloge als Website oder Bündel ausgeben
+      import                         die Kataloge eines Bündels übernehmen
+      version                        Version von Programm und Formaten
+      completions                    Befehlsvervollständigung für die Shell
+      man                            die Handbuchseite ausgeben
+      help                           Befehle, Themen und Fehler erklären
 
     Mehr: kreisnetz hilfe BEFEHL, auch zu Fehlern, glossar, flags, environment,
     tasks, exit-codes, formats, accessibility, admission, reachability, recovery

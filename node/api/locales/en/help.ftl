@@ -84,35 +84,22 @@ help-command-backup =
 
     A backup is one tar file. It contains no keys.
 
-      backup list [DIR]        list backups, newest first
-      backup create [DIR]      create one, even while the node runs. DIR defaults
-                               to backup.dir, which keeps backup.keep backups
-      backup verify [FILE]     check it; default: the newest in backup.dir
-      backup restore FILE      restore into an empty data folder; stop the node
-          --replace            move an existing folder's contents aside
-          --files-only         only replace damaged or lost files of entries
+      backup list [DIR]        list backups
+      backup create [DIR]      write one, even while the node runs
+      backup verify [FILE]     check one
+      backup restore FILE      restore one
 
-    A restore shows the settings and the policy in the backup, and asks first.
-    After a restore, run { $kreisnetz } recover to create new keys.
+    Each has its own page, such as: kreisnetz help backup restore
 help-command-charter =
-    kreisnetz charter [show [FILE]]: show or change trustees and blocks
+    kreisnetz charter: show or change trustees and blocks
 
-      charter show -o FILE        save the charter in force
-      charter propose -o FILE     draft the next version
-        --trustee COUNTY|FILE     add a trustee; FILE is its identity.cbor
-        --remove-trustee COUNTY   remove a trustee; it stays a member
-        --drop COUNTY             require vouches from this member
-        --address COUNTY=HOST     replace a trustee's addresses; repeatable
-        --block COUNTY|REF        block a publisher or an entry
-        --unblock COUNTY|REF      end that block
-        --name NAME               set the network's name
-      charter sign FILE           review the changes and add your signature
-        --sheet FILE              recovery sheet (default: prompt for the key)
-      charter take FILE           apply it; nodes pass it on
-        --without-majority        apply it even if signatures are missing
+      charter show [FILE]       show the charter in force, or that in a file
+      charter propose -o FILE   draft the next version
+      charter sign FILE         review the changes and add your signature
+      charter take FILE         apply it; nodes pass it on
 
-    A majority of the trustees must sign. To found a network, with you as its
-    only trustee, see docs/manual.md.
+    A majority of the trustees must sign. Each step has its own page, such as:
+    kreisnetz help charter propose
 help-command-compare =
     kreisnetz compare REF REF…: compare 2 to 6 entries side by side
 
@@ -132,11 +119,13 @@ help-command-completions =
 help-command-config =
     kreisnetz config: show and change settings; config/node.toml describes them
 
-      config show          show all; --origin adds each value's file and line
-      config get KEY       print one value
-      config set KEY VALUE validate and save a value; --system for the machine
-      config unset KEY     remove a value, also an unknown one; --system as above
-      config check         validate all settings
+      config show            show all
+      config get KEY         print one value
+      config set KEY VALUE   validate and save a value
+      config unset KEY       remove a value
+      config check           validate all settings
+
+    Each has its own page, such as: kreisnetz help config set
 help-command-connect =
     kreisnetz connect INVITATION: fetch all catalogs, to search and read them
 
@@ -183,14 +172,10 @@ help-command-edit =
 help-command-export =
     kreisnetz export: export catalogs
 
-      export site FOLDER   the public page as plain files for any web server, with
-                           the signed catalogs; replaces an earlier export
+      export site FOLDER      the public page, as plain files for any web server
+      export bundle -o FILE   all searchable catalogs, as one file
 
-      export bundle -o FILE   all searchable catalogs, for offline transfer or
-                           archiving. Each catalog is signed, and verified while
-                           the file is written
-      --publisher COUNTY   only this county; repeatable
-      -o FILE              output file; use --yes to overwrite
+    Each has its own page, such as: kreisnetz help export bundle
 help-command-help =
     kreisnetz help [TOPIC]: show help for a command, topic or error code
 
@@ -613,6 +598,112 @@ help-slug-usage = A flag or argument is unknown, missing or has an invalid value
 help-slug-vouch_limit = To limit abuse, a county vouches for at most 24 counties and partners (a trustee for 400).
 help-slug-withdrawn = The publisher withdrew the entry. A note with the reason stays visible for 180 days. If you stop using an adopted entry, run `{ $kreisnetz } adopt REF --stage ended`. If the reason is personal data or legal, the node hides the files that you adopted, and deletes them when you end the adoption. Delete the copies that you saved too, such as folders written by adopt --to.
 
+help-subcommand-backup-create =
+    kreisnetz backup create [DIR]: write a backup
+
+    The node may keep running. Without DIR, the file goes to backup.dir, where the
+    newest backup.keep files stay. Copy it to another building.
+help-subcommand-backup-list =
+    kreisnetz backup list [DIR]: list backups, the newest first
+
+    Without DIR, it lists those in backup.dir.
+help-subcommand-backup-restore =
+    kreisnetz backup restore FILE: restore a backup into an empty data folder
+
+    Stop the node first. The command shows the settings and the policy in the backup,
+    and asks before it writes. A backup has no keys, so afterwards run:
+    { $kreisnetz } recover
+
+      --replace            move the contents of an existing folder aside
+      --files-only         only replace damaged or lost files of entries
+help-subcommand-backup-verify =
+    kreisnetz backup verify [FILE]: check that a backup is complete and undamaged
+
+    Without FILE, it checks the newest in backup.dir.
+help-subcommand-charter-propose =
+    kreisnetz charter propose -o FILE: draft the next version of the charter
+
+    Nothing changes until a majority of the trustees has signed the file. A trustee
+    without an address gets those that its node has published.
+
+      -o FILE                   where to write the draft
+      --trustee COUNTY|FILE     add a trustee; FILE is its identity.cbor
+      --remove-trustee COUNTY   remove a trustee; it stays a member
+      --drop COUNTY             require vouches from this member
+      --address COUNTY=HOST     replace a trustee's addresses; repeatable
+      --block COUNTY|REF        block a publisher or an entry
+      --unblock COUNTY|REF      end that block
+      --name NAME               set the network's name
+help-subcommand-charter-show =
+    kreisnetz charter show [FILE]: show the trustees and blocks
+
+    Without FILE, it shows the charter in force.
+
+      -o FILE              save the charter in force
+help-subcommand-charter-sign =
+    kreisnetz charter sign FILE: review a draft, and add your signature to the file
+
+    A trustee signs with its recovery sheet. This also works on a machine without a
+    node. Pass the file on until a majority has signed.
+
+      --sheet FILE         recovery sheet; by default you type its key
+help-subcommand-charter-take =
+    kreisnetz charter take FILE: put a signed version of the charter in force
+
+    Run it on one node. The nodes pass the version on to each other.
+
+      --without-majority   take it on this node although signatures are missing
+help-subcommand-config-check =
+    kreisnetz config check: validate all settings
+
+    It names each unknown or invalid setting with its file and line.
+help-subcommand-config-get =
+    kreisnetz config get KEY: print the value of one setting
+
+    KEY is the section and the name, such as proxy.url.
+help-subcommand-config-set =
+    kreisnetz config set KEY VALUE: validate and save a setting
+
+    The value goes into config.toml in the data folder, also before "init". The node
+    reads its settings when it starts, so restart it. Write a list as '["a", "b"]'.
+
+      --system             write it to /etc/kreisnetz instead
+help-subcommand-config-show =
+    kreisnetz config show: show all settings
+
+      --origin             add the file and line of each value
+help-subcommand-config-unset =
+    kreisnetz config unset KEY: remove a setting, also an unknown one
+
+    The value from /etc/kreisnetz, or else the default, then applies.
+
+      --system             remove it from /etc/kreisnetz instead
+help-subcommand-export-bundle =
+    kreisnetz export bundle -o FILE: write all searchable catalogs into one file
+
+    The file is for a county without a connection, or for the archive. Each catalog
+    is signed, and is verified while the file is written.
+
+      -o FILE              output file; use --yes to overwrite
+      --publisher COUNTY   only this county; repeatable
+help-subcommand-export-site =
+    kreisnetz export site FOLDER: write the public page as plain files
+
+    Any web server can serve the folder. It includes the signed catalogs, and
+    replaces an earlier export.
+help-subcommand-inbox-clear =
+    kreisnetz inbox clear: mark all messages as read
+
+    A warning about a version that you have stays until you end it with "resolve".
+help-subcommand-inbox-read =
+    kreisnetz inbox read ID: mark a message as read
+
+    At a terminal, ID can be the number of its row in the last list.
+help-subcommand-pending-ignore =
+    kreisnetz pending ignore COUNTY: hide a request for a vouch
+
+    Only this node is affected. To show the request again:
+    { $kreisnetz } trust COUNTY --forget
 help-top =
     Usage: kreisnetz COMMAND [arguments] [flags]
 
@@ -666,26 +757,50 @@ help-topic-all =
     All commands
 
     Find
-      connect · sync            get the catalogs · refresh them
-      list · search · show      browse · search · show an entry or a county
-      compare                   compare entries
-      download · web            save an entry's files · open the pages
+      connect       get the catalogs of all counties
+      sync          refresh them
+      list          browse by topic, county, date or use
+      search        search all entries
+      show          show an entry or a county
+      compare       put entries side by side
+      download      save the files of an entry
+      web           open the pages in a browser
     Reuse
-      adopt                     declare that your county uses an entry
-      adoptions                 list your adoptions
-      inbox · resolve           read news for your county · end a warning
+      adopt         declare that your county uses an entry
+      adoptions     list your adoptions
+      inbox         read news for your county
+      resolve       end the warning about a version
     Publish
-      init · publish            join with your county · publish files
-      new · edit                write an entry · change one
-      withdraw · undo           withdraw entries · revert the last publication
-      recall                    warn against versions of an entry
+      init          found or join a network with your county
+      publish       publish documents, software or drafts
+      new           write an entry
+      edit          change an entry
+      withdraw      withdraw entries
+      undo          revert the last publication
+      recall        warn against versions of an entry
     Members
-      invite · pending · vouch  invite · list applicants · vouch for one
-      trust                     show check digits and set local policy
-      charter                   manage trustees and blocks
+      invite        print an invitation
+      pending       list who waits for admission
+      vouch         confirm the identity of a county
+      trust         show check digits and set local policy
+      charter       manage trustees and blocks
     Run a node
-      run · status · doctor · peers · config · backup · recover · leave
-      acknowledge · export · import · version · completions · man · help
+      run           run the node in the foreground
+      status        see whether all is well
+      doctor        find the cause of connection problems
+      peers         show the connections to other nodes
+      config        show and change settings
+      backup        write, check and restore backups
+      recover       replace lost or stolen keys
+      acknowledge   accept changes that another of your machines has signed
+      leave         leave the network
+      export        write the catalogs as a site or a bundle
+      import        read the catalogs of a bundle
+    The program
+      version       show the versions of the program and its formats
+      completions   print a completion script for your shell
+      man           print the manual page
+      help          explain a command, a topic or an error
 
     More: kreisnetz help COMMAND, an error code, or glossary, flags, environment,
     tasks, exit-codes, formats, accessibility, admission, reachability, recovery

@@ -38,6 +38,8 @@ families! {
     FormChoice "edit-choice-";
     /// The description of each command, by its English name.
     CommandHelp "help-command-";
+    /// The page of each subcommand, by `COMMAND-SUBCOMMAND`.
+    SubcommandHelp "help-subcommand-";
     /// The examples of each command, by its English name.
     CommandExamples "help-examples-";
     /// The text of each help topic.
