@@ -28,6 +28,7 @@ const CLEANUP_TIMEOUT: Duration = Duration::from_secs(1);
 const STOP_TIMEOUT: Duration = Duration::from_secs(5);
 
 static IS_INTERRUPTED: AtomicBool = AtomicBool::new(false);
+static HAS_HANDLER: AtomicBool = AtomicBool::new(false);
 static IS_HOME_NEW: AtomicBool = AtomicBool::new(false);
 static SECRET_VISIBLE: AtomicBool = AtomicBool::new(false);
 static LEFT_TO_CHILD: AtomicBool = AtomicBool::new(false);
@@ -41,13 +42,13 @@ pub(crate) fn raise() -> Failure {
     ErrorCode::Declined.into()
 }
 
-/// Spawns a thread that handles Ctrl-C.
+/// Spawns a thread that handles Ctrl-C, unless there is one.
 pub(crate) fn install_handler(
     process: &Process<'_>,
     global: &Global,
     language: Language,
 ) -> io::Result<()> {
-    if !process.owns_signals || is_ignored() {
+    if !process.owns_signals || is_ignored() || HAS_HANDLER.swap(true, Ordering::SeqCst) {
         return Ok(());
     }
 
@@ -140,7 +141,7 @@ pub(crate) fn while_left_to_child<T>(work: impl FnOnce() -> T) -> T {
     result
 }
 
-/// Ignores Ctrl-C from now on, so that a pager can handle it.
+/// Ignores Ctrl-C from now on, so that a child process can handle it.
 pub(crate) fn leave_to_child() {
     LEFT_TO_CHILD.store(true, Ordering::SeqCst);
     // Replaces the default action if no handler is installed. Unlike `SIG_IGN`, a handler is not

@@ -61,7 +61,7 @@ impl Invocation<'_, '_> {
     pub(crate) fn drop_root(&self) -> Result<(), Failure> {
         let home = self.home();
         home.chown_to_service_user()?;
-        home.become_owner(&[])
+        home.become_owner()
     }
 
     /// Like [`Self::drop_root`], but keeps the user's rights for the files that she names.
@@ -161,7 +161,7 @@ pub(crate) fn block_on<T>(command: impl Future<Output = Result<T, Failure>>) -> 
 /// This lets messages use the configured language, because the settings are not read as root.
 pub(crate) fn try_drop_root(process: &Process<'_>) {
     let sources = process.sources(style::flag_value("--home", process).map(Path::new));
-    let _ = Home::new(sources.location.home).become_owner(&[]);
+    let _ = Home::new(sources.location.home).become_owner();
 }
 
 /// Replaces the built-in county list with the home's list, if it has one.

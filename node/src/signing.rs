@@ -135,12 +135,24 @@ impl Outcome {
     }
 }
 
-/// Connects, previews the request that `prepare` builds, and signs exactly what the user has confirmed.
-/// Then copies the change to peers if no node keeps running, and prints the result.
+/// Runs [`preview_and_sign`], and prints the result.
 pub(crate) async fn sign<R: SigningRequest, D: Dialogue<R>>(
     session: &mut Session<'_>,
     prepare: impl AsyncFnOnce(&mut Session<'_>, &Node) -> Result<(R, D), Failure>,
 ) -> Result<Outcome, Failure> {
+    let (response, dialogue, outcome) = preview_and_sign(session, prepare).await?;
+    session.print(&response, |response, screen| {
+        dialogue.render(&response.data, &outcome, screen)
+    })?;
+    Ok(outcome)
+}
+
+/// Connects, previews the request that `prepare` builds, and signs exactly what the user has confirmed.
+/// Then copies the change to peers if no node keeps running.
+pub(crate) async fn preview_and_sign<R: SigningRequest, D: Dialogue<R>>(
+    session: &mut Session<'_>,
+    prepare: impl AsyncFnOnce(&mut Session<'_>, &Node) -> Result<(R, D), Failure>,
+) -> Result<(ApiResponse<R::Data>, D, Outcome), Failure> {
     let node = handover::connect(session).await?;
     let (mut request, mut dialogue) = prepare(session, &node).await?;
 
@@ -169,11 +181,7 @@ pub(crate) async fn sign<R: SigningRequest, D: Dialogue<R>>(
         response.data.record(handover);
         handover.warn(session, &mut response);
     }
-
-    session.print(&response, |response, screen| {
-        dialogue.render(&response.data, &outcome, screen)
-    })?;
-    Ok(outcome)
+    Ok((response, dialogue, outcome))
 }
 
 /// Shows a plan that changes something, and asks `question`.

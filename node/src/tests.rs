@@ -412,13 +412,11 @@ fn error_for_missing_input_includes_the_flag_name() {
 fn init_command_prompts_for_missing_input() {
     let media = tempfile::tempdir().unwrap();
     let sheet = media.path().join("sheet.html").display().to_string();
-    let answered = |consent: &str| {
-        let input = format!("Uelzen\ndigital@x.example\n\n\n{consent}\n");
-        invoke(&["init", "--found", "--sheet", &sheet], &[], &input, true)
-    };
-    assert_eq!(answered("n").exit, 6);
-    let done = answered("y");
+    let answers = "Uelzen\ndigital@x.example\n\n\nn\nn\n";
+    let done = invoke(&["init", "--found", "--sheet", &sheet], &[], answers, true);
+    // A user who declines the profile still needs the result, and a way to go on.
     assert!(done.exit == 0 && done.out.contains(&sheet), "{done:?}");
+    assert!(done.out.trim_end().ends_with(" init"), "{done:?}");
 }
 
 #[test]

@@ -36,9 +36,9 @@ def start():
     play(sh("ls kreisnetz_*.deb"))
     for name in COUNTIES:
         sh(f"kreisnetz --home @{name} --yes connect {invitation()}")
-        sh(f"kreisnetz --home @{name} --yes init --county {name} --contact it@{name}.example --sheet /run/sheet-{name}/sheet.txt")
+        sh(f"kreisnetz --home @{name} --yes init --county {name} --contact it@{name}.example --sheet /root/sheet-{name}.txt")
     sh("kreisnetz config set --system metrics.enabled true")
-    sh(f"systemctl start {' '.join(UNITS)}")
+    sh(f"systemctl restart {' '.join(UNITS)}")
     all_have_the_catalogs()
     expect("Aurich", "curl --silent http://127.0.0.1:8500/")
     expect("kreisnetz_ready", "curl --silent http://127.0.0.1:8501/metrics")

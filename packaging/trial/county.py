@@ -4,6 +4,10 @@ from manual import REPOSITORY
 from shell import ADMIN, expect, sh
 
 HOST = "kreisnetz.kreis.example"
+INTRANET = "kreisnetz.intern.example"
+# A name and an address that nodes take for public. The container has no network, so nothing leaves it.
+PUBLIC = "kreisnetz.landkreis-uelzen.de"
+OUTSIDE = "84.200.69.80"
 FOUNDERS = {"coesfeld": 5001, "celle": 5002, "goslar": 5003}
 
 def founder(name):
@@ -16,16 +20,17 @@ def prepare():
     sh(f"""
         useradd --create-home {ADMIN}; chown {ADMIN} .
         echo '{ADMIN} ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/admin
-        openssl req -x509 -newkey rsa:2048 -nodes -subj /CN={HOST} -addext subjectAltName=DNS:{HOST} -addext basicConstraints=CA:FALSE \
+        openssl req -x509 -newkey rsa:2048 -nodes -subj /CN={HOST} -addext subjectAltName=DNS:{HOST},DNS:{INTRANET},DNS:{PUBLIC} -addext basicConstraints=CA:FALSE \
             -keyout /etc/ssl/private/kreisnetz.key -out /etc/ssl/certs/kreisnetz.pem
         cp /etc/ssl/certs/kreisnetz.pem /usr/local/share/ca-certificates/county.crt; update-ca-certificates
+        ip address add {OUTSIDE}/32 dev lo
         dpkg-deb --extract kreisnetz_*.deb /srv/unpacked
     """)
     addresses = ""
     for name, port in FOUNDERS.items():
         sh(f"""
             mkdir -p /srv/{name}
-            {founder(name)} init --found --county {name} --contact it@{name}.example --sheet /srv/{name}/sheet.txt
+            {founder(name).removesuffix(" --yes")} init --found --county {name} --contact it@{name}.example --sheet /srv/{name}/sheet.txt
             {founder(name)} config set network.listen '["/ip4/127.0.0.1/tcp/{port}"]'
             {founder(name)} config set network.private_ranges '["127.0.0.0/8"]'
             cp -r {REPOSITORY}/testnet/content/uelzen/heidehelfer{{,.toml}} /srv/{name}

@@ -5,6 +5,7 @@ import traceback
 from functools import partial
 
 import county
+import first_hour
 import manual
 import service
 from sections import BY_HEADING, HOME
@@ -30,6 +31,7 @@ sections = [section for section in manual.sections() if section.commands or sect
 sections.sort(key=lambda section: section.heading not in INSTALLATION)
 steps = [(section.heading, partial(follow, section)) for section in sections]
 steps[len(INSTALLATION):len(INSTALLATION)] = [(check.__name__.replace("_", " "), check) for check in service.CHECKS]
+steps.insert(0, ("two counties from nothing", first_hour.two_counties_from_nothing))
 if unknown := {*BY_HEADING, *sys.argv[1:]} - {name for name, _ in steps}:
     sys.exit(f"No such sections: {unknown}")
 

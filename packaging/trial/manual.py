@@ -29,7 +29,6 @@ class Section:
     commands: list = field(default_factory=list)
     # Lines with the prompt of a county, without that prompt. The process tests in testnet/e2e run them.
     recipe: list = field(default_factory=list)
-    nginx: str = ""
 
     def run(self, until=None, **placeholders):
         """Types the remaining commands, up to and including the first that contains `until`."""
@@ -60,8 +59,6 @@ def sections():
         inline = " ".join((part["inline"] or "").split())
         if part["heading"]:
             found.append(Section(part["heading"]))
-        elif part["language"] == "nginx":
-            found[-1].nginx += part["block"]
         elif part["language"] == "console":
             found[-1].recipe += re.findall(r"\$ (.*)", part["block"])
         elif part["language"] == "":

@@ -9,7 +9,7 @@ from unittest.mock import patch
 from urllib.parse import urljoin
 
 import centre
-from county import FOUNDERS, HOST, founder, invitation
+from county import FOUNDERS, HOST, INTRANET, OUTSIDE, founder, invitation
 from manual import REPOSITORY
 from service import pid, restart
 from shell import ADMIN, ANSWERS, ASKS_COUNTY, expect, sh, sheet, type_in
@@ -48,6 +48,15 @@ def nginx(locations):
     finally:
         sh("systemctl stop nginx; rm /etc/nginx/conf.d/public.conf")
 
+@contextmanager
+def shipped_nginx(enabled_line):
+    """Runs the shipped configuration, with one of its optional lines."""
+    sh(f"sed '/#location.*{enabled_line}/s/#//' /usr/share/kreisnetz/nginx.conf >/etc/nginx/conf.d/public.conf; systemctl start nginx")
+    try:
+        yield f"https://{HOST}"
+    finally:
+        sh("systemctl stop nginx; rm /etc/nginx/conf.d/public.conf")
+
 def write_document():
     sh(f"echo %PDF-1.4 >konzept.pdf; chmod 600 konzept.pdf; chown {ADMIN} konzept.pdf")
 
@@ -59,15 +68,14 @@ def sharing(text):
 
 @section("The first ten minutes")
 def alone(text):
-    assert len(text.commands) <= 5
+    assert len(text.commands) <= 4
     write_document()
     start = time.monotonic()
     output = text.run(until="apt install")
     assert "[Y/n]" not in output and all(command in output for command in text.commands), output
     # As at a reboot before `init`.
     sh("systemctl is-enabled kreisnetz; systemctl start kreisnetz; ! systemctl is-active kreisnetz kreisnetz-backup.timer")
-    output = text.run()
-    assert "Start it: sudo systemctl start kreisnetz" in output, output
+    text.run()
     print(f"  {time.monotonic() - start:.1f} s from apt to the exported site")
     expect("Uelzen", f"{CURL} --fail http://127.0.0.1:8480/", seconds=0)
     assert json.loads(sh("kreisnetz search Ehrenamt --json"))["data"]["items"]
@@ -102,10 +110,10 @@ def settings(text):
 
 @section("Being reachable")
 def reachable(text):
-    with settings_put_back(), nginx(text.nginx) as address:
+    with settings_put_back():
         text.run()
         restart()
-        expect("12D3", f"{CURL} {address}/kreisnetz/1")
+        expect("12D3", f"{CURL} http://127.0.0.1:4481/kreisnetz/1")
 
 @section("Mail")
 def mail(text):
@@ -161,8 +169,8 @@ def upgrade(text):
 @section("Several counties on one machine")
 def several_counties(text):
     with patch.dict(ANSWERS, {ASKS_COUNTY: "Harburg"}), patch.dict(sheet):
-        assert "Next: sudo kreisnetz --home @harburg publish" in text.run(until=" init", INVITATION=invitation())
-    text.run(until="systemctl start")
+        assert "Next: sudo kreisnetz --home @harburg status" in text.run(until=" init", INVITATION=invitation())
+    sh("systemctl is-active kreisnetz@harburg")
     assert "harburg" in text.run(until="status").lower()
     text.run()
     centre.run()
@@ -201,16 +209,21 @@ def questions(text):
 
 @section("nginx", "Apache")
 def web_server(text):
-    edit = f"https://{HOST}/edit/ -H 'Remote-User: landrat'"
+    edit = f"https://{INTRANET}/edit/ -H 'Remote-User: landrat'"
     try:
+        sh("kreisnetz config set network.https_listen 127.0.0.1:4481; systemctl restart kreisnetz")
         text.run()
-        expect("heidehelfer", f"{CURL} --fail --location 'https://{HOST}/entries?q=ehrenamt'")
+        expect("12D3", f"{CURL} --fail --interface {OUTSIDE} https://{HOST}/kreisnetz/1")
+        for url in f"{HOST}/", f"{HOST}/edit/", f"{HOST}/kreisnetz/../entries", f"{INTRANET}/":
+            expect("HTTP/1.1 403", f"{CURL} --path-as-is --interface {OUTSIDE} https://{url}", seconds=0)
+        expect("HTTP/1.1 403", f"{CURL} https://{HOST}/", seconds=0)
+        expect("heidehelfer", f"{CURL} --fail --location 'https://{INTRANET}/entries?q=ehrenamt'")
         expect("HTTP/1.1 401", f"{CURL} {edit}")
         expect("m.muster", f"{CURL} --fail {edit} --user m.muster:geheim", seconds=0)
         sh("systemctl stop kreisnetz")
-        expect(Path("/usr/share/kreisnetz/stopped.html").read_text().strip(), f"{CURL} https://{HOST}/")
+        expect(Path("/usr/share/kreisnetz/stopped.html").read_text().strip(), f"{CURL} https://{INTRANET}/")
     finally:
-        sh("systemctl stop nginx apache2; rm -f /etc/nginx/conf.d/kreisnetz.conf; systemctl start kreisnetz")
+        sh("systemctl stop nginx apache2; rm -f /etc/nginx/conf.d/kreisnetz.conf; kreisnetz config unset network.https_listen; systemctl restart kreisnetz")
 
 @section("Editing in the browser")
 def editing(text):
@@ -223,7 +236,7 @@ def editing(text):
 def static_site(text):
     sh(f"mkdir -p {SITE}; echo kept >{SITE}/other.txt")
     text.run()
-    with nginx(text.nginx) as address:
+    with shipped_nginx("alias") as address:
         expect("https://www.kreis.example/impressum", f"{CURL} {address}/katalog/", seconds=0)
         expect("kept", f"{CURL} {address}/katalog/other.txt", seconds=0)
         reader = "kreisnetz --home /srv/reader"
@@ -232,7 +245,7 @@ def static_site(text):
 
 @section("A live page")
 def public_page(text):
-    with settings_put_back(), nginx(text.nginx) as address:
+    with settings_put_back(), shipped_nginx("proxy_pass") as address:
         text.run()
         for path, status in ("", 200), ("join", 200), ("sitemap.xml", 200), ("status", 404):
             expect(f"HTTP/1.1 {status}", f"{CURL} {address}/katalog/{path}")
@@ -251,11 +264,12 @@ def sheet_in_a_file(text):
     """Creates a second Uelzen for a moment."""
     sh(f"systemctl stop kreisnetz; mv {HOME} {HOME}.aside; systemd-tmpfiles --create kreisnetz.conf")
     try:
-        type_in("sudo kreisnetz init --found --sheet /run/recovery/sheet.html")
+        type_in("sudo kreisnetz init --found --sheet blatt.html")
+        assert sh("systemctl stop kreisnetz; stat -c '%U %a' blatt.html") == f"{ADMIN} 600"
         assert sh(f"find {HOME} ! -user kreisnetz") == ""
-        expect("Uelzen", "kreisnetz recover --sheet /run/recovery/sheet.html --offline --dry-run", seconds=0)
+        expect("Uelzen", "kreisnetz recover --sheet blatt.html --offline --dry-run", seconds=0)
     finally:
-        sh(f"rm -rf {HOME} /run/recovery; mv {HOME}.aside {HOME}")
+        sh(f"systemctl stop kreisnetz; rm -rf {HOME} blatt.html; mv {HOME}.aside {HOME}")
         restart()
 
 @section("The machine is lost")
@@ -310,8 +324,8 @@ def leaving(text):
 def removing(text):
     sh("""
         systemctl start kreisnetz-backup; kreisnetz-instance add leer
-        kreisnetz --home @leer --yes init --found --county leer --contact it@leer.example --sheet /run/sheet-leer/sheet.txt
-        systemctl start kreisnetz@leer; pgrep --uid kreisnetz-leer
+        kreisnetz --home @leer --yes init --found --county leer --contact it@leer.example --sheet /root/sheet-leer.txt
+        pgrep --uid kreisnetz-leer
     """)
     text.run(until="remove")
     sh("pgrep --uid kreisnetz-leer", exits=(1,))

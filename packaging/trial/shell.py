@@ -8,11 +8,13 @@ import pexpect
 
 ADMIN = "anna"
 ASKS_COUNTY = r"County \(name or AGS\):"
+ASKS_HOST = r"if others cannot reach it\):"
 ANSWERS = {
     ASKS_COUNTY: "Uelzen",
     r"(Title|Version|for none) \[[^]]*\]:|Enter for none:|Your choice \[1\]:": "",
+    r"Your choice \(required\):": "1",
     r"Role mailbox:": "it@kreis.example",
-    r"if they cannot\):": "",
+    ASKS_HOST: "",
     r"none: no proxy\):": "",
     r"\[[yY]/[nN][^]]*\]": "y",
     r"[Nn]ew password:": "geheim",
@@ -22,6 +24,8 @@ ASKS_KEY = r"\(8 groups\):"
 
 # What the administrator wrote down.
 sheet = {}
+# The questions that she has answered.
+prompts = []
 
 
 def sh(script, exits=(0,)):
@@ -53,6 +57,7 @@ def type_in(command):
             sheet["key"] = child.match["key"]
         elif pattern == ASKS_KEY:
             answer = sheet["key"]
+        prompts.append(child.after)
         child.sendline(answer)
     output += child.before
     code = child.wait()

@@ -130,7 +130,7 @@ pub(crate) fn add(terminal: Terminal, county: &str) -> Result<(), Failure> {
     let slug = &newcomer.slug;
     let page = newcomer.page().unwrap_or_default();
     terminal.line(&format!(
-        "{slug} has run `connect`, `init` and `publish`. Its page: {page}"
+        "{slug} has its keys and its profile. Its page: {page}"
     ));
 
     terminal.line("The others see its catalog once three counties from two Länder vouch for it:");

@@ -7,8 +7,9 @@ use std::fs;
 use std::io;
 use std::os::unix::fs::{MetadataExt, lchown};
 use std::os::unix::process::CommandExt;
+use std::panic::resume_unwind;
 use std::path::Path;
-use std::process::{Child, Command};
+use std::process::{Child, Command, ExitStatus};
 
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::{Installation, SuggestedCommand, msg};
@@ -43,6 +44,35 @@ impl Owner {
             Some(user) if self.group == 0 => user.primary_group_id(),
             _ => self.group,
         }
+    }
+
+    /// Returns a command that runs this program as this owner.
+    fn command(self, arguments: impl IntoIterator<Item = OsString>) -> Command {
+        let mut command = own_program(arguments);
+        command.gid(self.unprivileged_group()).uid(self.user);
+        command
+    }
+
+    /// Like [`Self::command`], with the user of `sudo` as the real user. This changes the ids of the
+    /// calling thread, which must then start the command.
+    fn command_for_user(
+        self,
+        arguments: impl IntoIterator<Item = OsString>,
+    ) -> io::Result<Command> {
+        let id = std::env::var("SUDO_UID")
+            .ok()
+            .and_then(|id| id.parse().ok());
+        let Some(user) = uzers::get_user_by_uid(id.unwrap_or(0)) else {
+            return Ok(self.command(arguments));
+        };
+
+        let uid = Uid::from_raw(self.user);
+        let gid = Gid::from_raw(self.unprivileged_group());
+        // Her supplementary groups go, because they would also apply to the paths that the owner chooses.
+        set_thread_groups(&[])?;
+        set_thread_res_gid(Gid::from_raw(user.primary_group_id()), gid, gid)?;
+        set_thread_res_uid(Uid::from_raw(user.uid()), uid, uid)?;
+        Ok(own_program(arguments))
     }
 
     fn exec_failure(self, error: &std::io::Error) -> Failure {
@@ -125,6 +155,17 @@ impl Home {
         self.service_user().is_some() && Path::new(SYSTEMD).exists()
     }
 
+    /// Returns the systemd unit that runs the node of this home, if the package has installed one.
+    pub fn service_unit(&self) -> Option<String> {
+        if !self.is_systemd_service() {
+            return None;
+        }
+        Some(match Instance::of_home(self.root()) {
+            Some(instance) => format!("kreisnetz@{}.service", instance.name()),
+            None => "kreisnetz.service".to_owned(),
+        })
+    }
+
     /// Returns the command that starts the node of this home.
     pub fn start_command(&self) -> SuggestedCommand {
         if self.is_systemd_service() {
@@ -161,34 +202,6 @@ impl Home {
                 user.chown_folder(
                     &fs::canonicalize(self.root()).unwrap_or_else(|_| self.root().into()),
                 )
-            }
-            _ => Ok(()),
-        }
-    }
-
-    /// Creates a directory for the home's owner in a root-only location such as `/run`.
-    ///
-    /// Does nothing if the directory exists or the process does not run as root.
-    pub fn create_for_owner(&self, folder: &Path) -> Result<(), Failure> {
-        let Some(owner) = self.owner_for_root() else {
-            return Ok(());
-        };
-        let folder = std::path::absolute(folder).map_err(|error| io_failure(folder, &error))?;
-
-        // Parent directories must be traversable, and only root may be able to write to them.
-        // Otherwise another user could swap in a symlink.
-        let is_root_only = |path: &Path| {
-            fs::metadata(path)
-                .is_ok_and(|metadata| metadata.uid() == 0 && metadata.mode() & 0o023 == 0o001)
-        };
-
-        let first_missing = folder
-            .ancestors()
-            .take_while(|path| path.symlink_metadata().is_err())
-            .last();
-        match first_missing {
-            Some(missing) if missing.ancestors().skip(1).all(is_root_only) => {
-                owner.chown_folder(missing)
             }
             _ => Ok(()),
         }
@@ -250,38 +263,16 @@ impl Home {
         }
     }
 
-    /// If running as root, re-executes the program as the home's owner. Appends `extra_args` to the
-    /// arguments.
+    /// If running as root, re-executes the program as the home's owner.
     ///
     /// # Errors
     ///
     /// `internal` if `exec` fails.
-    pub fn become_owner(&self, extra_args: &[String]) -> Result<(), Failure> {
-        self.become_owner_with(
-            std::env::args_os()
-                .skip(1)
-                .chain(extra_args.iter().map(Into::into)),
-        )
-    }
-
-    /// Like [`Self::become_owner`], but replaces the arguments.
-    ///
-    /// # Errors
-    ///
-    /// `internal` if `exec` fails.
-    fn become_owner_with(
-        &self,
-        arguments: impl IntoIterator<Item = OsString>,
-    ) -> Result<(), Failure> {
+    pub fn become_owner(&self) -> Result<(), Failure> {
         let Some(owner) = self.owner_for_root() else {
             return Ok(());
         };
-        let mut program = Command::new(SELF_EXE);
-        program.args(arguments).arg0("kreisnetz");
-        let error = program
-            .gid(owner.unprivileged_group())
-            .uid(owner.user)
-            .exec();
+        let error = owner.command(std::env::args_os().skip(1)).exec();
         Err(owner.exec_failure(&error))
     }
 
@@ -294,29 +285,38 @@ impl Home {
         let Some(owner) = self.owner_for_root() else {
             return Ok(());
         };
-        let id = std::env::var("SUDO_UID")
-            .ok()
-            .and_then(|id| id.parse().ok());
-        let Some(user) = uzers::get_user_by_uid(id.unwrap_or(0)) else {
-            return self.become_owner_with(arguments);
-        };
-
-        let uid = Uid::from_raw(owner.user);
-        let gid = Gid::from_raw(owner.unprivileged_group());
-
-        // These calls affect only this thread, but `exec` ends all others. Her supplementary groups
-        // go, because they would also apply to the paths that the owner chooses.
-        let switched = set_thread_groups(&[])
-            .and_then(|()| set_thread_res_gid(Gid::from_raw(user.primary_group_id()), gid, gid))
-            .and_then(|()| set_thread_res_uid(Uid::from_raw(user.uid()), uid, uid));
-        let error = match switched {
-            Ok(()) => Command::new(SELF_EXE)
-                .args(arguments)
-                .arg0("kreisnetz")
-                .exec(),
-            Err(errno) => errno.into(),
+        // `exec` ends all threads that are still root's.
+        let error = match owner.command_for_user(arguments) {
+            Ok(mut command) => command.exec(),
+            Err(error) => error,
         };
         Err(owner.exec_failure(&error))
+    }
+
+    /// Runs this program again as [`Self::become_owner_for_user`] would, but in a child process, and waits
+    /// for it. The caller stays root.
+    ///
+    /// # Panics
+    ///
+    /// Unless the home [is used by root](Self::is_used_by_root).
+    pub fn run_as_owner_for_user(&self) -> Result<ExitStatus, Failure> {
+        let owner = self
+            .owner_for_root()
+            .expect("only root can switch to the owner");
+        let run = move || {
+            owner
+                .command_for_user(std::env::args_os().skip(1))?
+                .status()
+        };
+        let thread = std::thread::Builder::new().spawn(run);
+        let status =
+            thread.and_then(|thread| thread.join().unwrap_or_else(|panic| resume_unwind(panic)));
+        status.map_err(|error| owner.exec_failure(&error))
+    }
+
+    /// Whether root has started this process for a user, with the owner's rights.
+    pub fn acts_for_user(&self) -> bool {
+        self.is_own() && getuid() != geteuid()
     }
 
     /// Runs `work`, which accesses a `path` that the user has named, with her rights. What the home's
@@ -381,9 +381,8 @@ impl Home {
         let is_about_file = failure.code() == ErrorCode::PermissionDenied
             && failure.cause() == Some(&Cause::LocalFile);
         if is_about_file && failure.has_general_hint() && self.is_own() {
-            let acts_for_user = getuid() != geteuid();
             let runs_as = user_name(geteuid().as_raw());
-            failure.hint(if acts_for_user {
+            failure.hint(if self.acts_for_user() {
                 msg!("hint-permission_denied-sudo", runs_as)
             } else {
                 msg!("hint-permission_denied-runs_as", runs_as)
@@ -392,6 +391,12 @@ impl Home {
             failure
         }
     }
+}
+
+fn own_program(arguments: impl IntoIterator<Item = OsString>) -> Command {
+    let mut command = Command::new(SELF_EXE);
+    command.args(arguments).arg0("kreisnetz");
+    command
 }
 
 /// Returns the user's name, or the uid if there is no name.

@@ -46,7 +46,11 @@ impl Founder {
         let mut founder = Self::default();
         let mut to_bind = BTreeSet::new();
         for host in hosts {
-            let found = lookup(host, default_port)?;
+            let mut found = lookup(host, default_port)?;
+            // Some counties can connect only over HTTPS, so a name without a port stands for both.
+            if !host.contains([':', '/']) && named_address(host, HTTPS_PORT).is_some() {
+                found.addresses.extend(https_address(host));
+            }
             founder.add_host(&found);
             // The node cannot bind 443, so a firewall forwards that port.
             let bindable = found
@@ -62,14 +66,20 @@ impl Founder {
         if needs_new_port {
             founder.listen = to_bind.into_iter().map(multiaddress).collect();
         }
-        let is_web = founder
-            .addresses
-            .iter()
-            .any(|address| address.ends_with("/https"));
-        if is_web && config.network.https_listen.is_empty() {
+        if founder.web_host().is_some() && config.network.https_listen.is_empty() {
             founder.https_listen = Some(HTTPS_LISTEN);
         }
         Ok(founder)
+    }
+
+    /// Returns the name of the web server through which others reach the node.
+    pub fn web_host(&self) -> Option<&str> {
+        let mut addresses = self.addresses.iter();
+        addresses.find_map(|address| {
+            address
+                .strip_prefix("/dns/")?
+                .strip_suffix("/tcp/443/https")
+        })
     }
 
     /// Records the addresses and the private IPs of `host`.

@@ -2,7 +2,7 @@
 //!
 //! Everything is prepared in memory first. A journal lists the files until all are durable, so an
 //! interrupted `init` can be run again. A reader keeps its charter, store, index and settings. No
-//! head is signed; the first publication does that.
+//! head is signed here; the command publishes the county's profile afterwards.
 
 mod holder;
 mod journal;
@@ -29,6 +29,7 @@ use kreisnetz_catalog::Chain;
 use kreisnetz_identity::{
     FIRST_EPOCH, Identity, KeyRole, PublisherId, RecoveryKey, SecretKey, Signer,
 };
+use rustix::fs::{Access, AtFlags, CWD, accessat};
 
 use crate::recovery_sheet::NewSheet;
 use kreisnetz_home::clock::Clock;
@@ -141,7 +142,7 @@ fn roll_back_interrupted(home: &Home, request: &InitRequest) -> Result<(), Failu
         return Ok(());
     }
     let _lock = HomeLock::acquire(home)?;
-    Journal::roll_back(home)
+    Journal::roll_back(home, &sheet_files(request))
 }
 
 /// Checks `plan` against the home, and returns the outcome of a dry run.
@@ -150,7 +151,7 @@ fn check(plan: &Plan, home: &Home, request: &InitRequest) -> Result<InitOutcome,
         return check_existing(plan, home, request);
     }
     if let Some(sheet) = &request.sheet {
-        require_outside(home, sheet)?;
+        check_sheet(home, sheet)?;
     }
     Ok(InitOutcome {
         data: dry_run_data(plan, home, request),
@@ -194,11 +195,11 @@ fn create(
     let sheet_files = sheet_files(request);
     Journal::begin(home, &new_paths(home, &files, &sheet_files))?;
 
-    let written = hand_out_sheets(sheets, &sheet_files, presenter)
+    let written = hand_out_sheets(home, sheets, &sheet_files, presenter)
         .and_then(|()| write_home(plan, home, request, &signer, &transport));
     if let Err(failure) = written {
         // If this fails too, the journal stays for the next run.
-        let _ = Journal::roll_back(home);
+        let _ = Journal::roll_back(home, &sheet_files);
         return Err(failure);
     }
 
@@ -227,13 +228,16 @@ fn new_paths(home: &Home, files: &[(PathBuf, &str)], sheet_files: &[PathBuf]) ->
 
 /// Writes each sheet to its file, or shows it if there is none.
 fn hand_out_sheets<'a>(
+    home: &Home,
     sheets: impl Iterator<Item = NewSheet<'a>>,
     paths: &[PathBuf],
     presenter: &mut dyn SheetPresenter,
 ) -> Result<(), Failure> {
     for (index, sheet) in sheets.enumerate() {
         match paths.get(index) {
-            Some(path) => write_new(path, SECRET_MODE, sheet.for_file(path).as_bytes())?,
+            Some(path) => home.as_user(path, || {
+                write_new(path, SECRET_MODE, sheet.for_file(path).as_bytes())
+            })?,
             None => presenter.show(&sheet)?,
         }
     }
@@ -340,6 +344,17 @@ fn sheet_files(request: &InitRequest) -> Vec<PathBuf> {
         (Some(path), 1) => vec![path.clone()],
         (Some(path), count) => (1..=count).map(|number| numbered(path, number)).collect(),
     }
+}
+
+/// Checks that the user can write the recovery sheet to `path`, and that this is outside the home.
+pub fn check_sheet(home: &Home, path: &Path) -> Result<(), Failure> {
+    home.as_user(path, || {
+        require_outside(home, path)?;
+        let folder = path.parent().filter(|folder| *folder != Path::new(""));
+        let folder = folder.unwrap_or(Path::new("."));
+        accessat(CWD, folder, Access::WRITE_OK, AtFlags::EACCESS)
+            .map_err(|errno| io_failure(folder, &errno.into()))
+    })
 }
 
 /// Fails if `sheet` is inside the home. It could be stolen there along with the signing key.
@@ -464,6 +479,7 @@ fn init_data(plan: &Plan, home: &Home, publisher: &PublisherId, peer_id: String)
         files: Vec::new(),
         sheets: Vec::new(),
         application: None,
+        invitation: None,
         undo: None,
         next: None,
     }

@@ -45,11 +45,11 @@ pub(super) enum Input {
 }
 
 impl Input {
-    pub(super) fn of(text: &str) -> Result<Self, Failure> {
+    pub(super) fn of(home: &Home, text: &str) -> Result<Self, Failure> {
         if is_url(text) {
             require_no_login(text)?;
             Ok(Self::Page(base_url(text).to_owned()))
-        } else if Path::new(text).exists() {
+        } else if home.as_user(text.as_ref(), || Path::new(text).exists()) {
             Ok(Self::Bundle(text.into()))
         } else if is_invitation(text) {
             parse_invitation(text)?;
@@ -115,7 +115,7 @@ struct Advice {
 }
 
 pub(super) fn main(mut invocation: Invocation<'_, '_>, args: ConnectArgs) -> Result<u8, Failure> {
-    invocation.drop_root()?;
+    invocation.drop_root_for_user()?;
     let loaded = invocation.load_with(|mut sources| {
         sources.location.prefer_writable(&sources.variables);
         load(sources)
@@ -149,8 +149,8 @@ async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
 
 /// Fetches and verifies the charter of the network that `text` names.
 pub(super) async fn find<'a>(settings: &'a LoadedConfig, text: &str) -> Result<Found<'a>, Failure> {
-    let mut input = Input::of(text)?;
     let home = Home::new(settings.home());
+    let mut input = Input::of(&home, text)?;
     home.require_owner()?;
     interrupt::set_home_new(!home.is_initialised());
     if let Input::Page(url) = &input {
@@ -254,7 +254,9 @@ async fn find_network(
 ) -> Result<(Network, Option<Download>), Failure> {
     let network = match input {
         Input::Invitation(text) => Network::from_invitation(loaded, text, Origin::Typed).await?,
-        Input::Bundle(path) => Network::from_bundle(path)?,
+        Input::Bundle(path) => {
+            Home::new(loaded.home()).as_user(path, || Network::from_bundle(path))?
+        }
         Input::Page(url) => match Network::from_page(loaded, url).await {
             Ok(network) => network,
             Err(failure) => {

@@ -65,7 +65,7 @@ pub(super) async fn send(
     node: &Node,
     path: &Path,
 ) -> Result<ApiResponse<ImportData>, Failure> {
-    let (file, bytes) = bundle_file::open(path)?;
+    let (file, bytes) = session.as_user(path, || bundle_file::open(path))?;
     let request = ImportRequest { check: false };
     let sent = Arc::new(AtomicU64::new(0));
     let importing = node.import(&request, file, Arc::clone(&sent));

@@ -1,4 +1,6 @@
-//! `init`: creates a county's identity and its node's home.
+//! `init`: creates a county's identity and its node's home, and signs its profile.
+
+mod service;
 
 use std::path::{Path, PathBuf};
 
@@ -6,9 +8,10 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{Admission, moment_of};
 use kreisnetz_api::{AnswerSource, ApiResponse, Application, InitData, terminal};
-use kreisnetz_api::{PublisherRequest, VouchersRequest, Warning};
+use kreisnetz_api::{
+    InvitationRequest, PublishRequest, PublisherRequest, VouchersRequest, Warning,
+};
 use kreisnetz_entries::county::{find_strict, parse_ags};
-use kreisnetz_home::config::{Sources, load};
 use kreisnetz_home::entropy::Entropy;
 use kreisnetz_home::{Home, identity_file};
 use kreisnetz_lifecycle::application;
@@ -17,7 +20,7 @@ use kreisnetz_lifecycle::init::{self, InitOutcome, InitRequest, RootKeys};
 use kreisnetz_wording::labels;
 
 use super::connect::{self, Connected, Input};
-use crate::connect::{open, open_store};
+use crate::connect::{Node, open, open_store};
 use crate::invocation::{Invocation, block_on};
 use crate::output::OutputFormat;
 use crate::render::layout::{Fact, command, facts, hanging, marked_line, message_line};
@@ -25,7 +28,10 @@ use crate::render::members::digit_rows;
 use crate::render::screen::{Mark, Screen};
 use crate::secret_screen::SecretScreen;
 use crate::session::Session;
-use crate::style;
+use crate::signing::{Ask, preview_and_sign};
+
+/// Where the package has its configuration for nginx.
+const NGINX_EXAMPLE: &str = "/usr/share/kreisnetz/nginx.conf";
 
 #[derive(clap::Parser, Clone, Debug)]
 #[command(name = "init", alias = "einrichten")]
@@ -88,75 +94,50 @@ impl InitArgs {
     }
 }
 
+/// What the first half of `init` has left for the second.
+struct Created {
+    request: InitRequest,
+    outcome: InitOutcome,
+    warnings: Vec<Warning>,
+    exit_code: u8,
+}
+
 pub(super) fn main(mut invocation: Invocation<'_, '_>, args: InitArgs) -> Result<u8, Failure> {
     let home = invocation.home();
-    // Root asks its questions before the session begins.
-    kreisnetz_home::store::require_current_format(&home)?;
     home.chown_to_service_user()?;
-    let mut flags = Vec::new();
-    if home.is_used_by_root() {
-        let loaded = load(invocation.sources())?;
-        let screen = style::screen(invocation.process, &invocation.global, &loaded);
-        flags = prepare_as_root(&mut invocation.session(&loaded, &screen), &args)?;
-    }
-    home.become_owner(&flags)?;
-    let sources = invocation.sources();
-    invocation.with_session(|session| run(session, &args, sources))
-}
-
-/// Runs the steps of `init` that may need root. Returns the user's answers as command-line flags.
-fn prepare_as_root(session: &mut Session<'_>, args: &InitArgs) -> Result<Vec<String>, Failure> {
-    let args = &args.completed(session);
-    let (request, host) = build_request(session, args)?;
-
-    let home = Home::new(session.home());
-    let sheet_folder = args.sheet.as_deref().and_then(Path::parent);
-    if let Some(folder) = sheet_folder.filter(|folder| !folder.as_os_str().is_empty())
-        && !session.global.dry_run
-        && (home.is_reader() || !home.is_initialised())
+    if home.is_used_by_root()
+        && let Some(unit) = home.service_unit()
     {
-        home.create_for_owner(folder)?;
+        // The node reads its charter and its addresses when it starts.
+        let needs_stop = args.invitation().is_some() && !invocation.global.dry_run;
+        return service::supervise(&home, &unit, needs_stop);
     }
-    Ok(answer_flags(args, &request, host))
+    invocation.drop_root_for_user()?;
+
+    let mut created = None;
+    let exit_code = invocation.with_session(|session| {
+        created = Some(set_up(session, &args)?);
+        Ok(0)
+    })?;
+    match created {
+        // A new session has the settings that were just written.
+        Some(created) => invocation.with_session(|session| finish(session, created)),
+        None => Ok(exit_code),
+    }
 }
 
-/// Returns a flag for each value that `args` lacks, so that the user is not asked twice.
-fn answer_flags(args: &InitArgs, request: &InitRequest, host: Option<String>) -> Vec<String> {
-    let mut flags = Vec::new();
-    if args.lacks_county() {
-        flags.push(format!("--county={}", request.county));
-    }
-    if args.contact.is_none() {
-        flags.push(format!("--contact={}", request.contact));
-    }
-    if args.address.is_empty()
-        && let Some(host) = host
-    {
-        flags.push(format!("--address={host}"));
-    }
-    if args.proxy.is_none() {
-        flags.push(format!("--proxy={}", request.proxy));
-    }
-    flags
-}
-
-fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u8, Failure> {
+/// Asks the questions, connects if there is an invitation, and creates the identity.
+fn set_up(session: &mut Session<'_>, args: &InitArgs) -> Result<Created, Failure> {
     let args = &args.completed(session);
-    let (mut request, host) = build_request(session, args)?;
-    if args.found {
-        let hosts: Vec<_> = args.address.iter().cloned().chain(host).collect();
-        request.found = Some(Founder::new(&hosts, session.config())?);
-    }
+    let request = build_request(session, args)?;
 
     let Some(invitation) = args.invitation() else {
-        let outcome = create(session, &request)?;
-        if outcome.unchanged {
-            session
-                .output
-                .note(&session.screen.say(msg!("init-unchanged")));
-        }
-        finish(session, &request, sources, outcome, Vec::new())?;
-        return Ok(0);
+        return Ok(Created {
+            outcome: create(session, &request)?,
+            request,
+            warnings: Vec::new(),
+            exit_code: 0,
+        });
     };
 
     // Keys come last, so that nobody copies a sheet for a network that cannot be reached.
@@ -172,8 +153,12 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
     if !request.dry_run {
         outcome = create(session, &request)?;
     }
-    finish(session, &request, sources, outcome, warnings)?;
-    Ok(connected.exit_code())
+    Ok(Created {
+        request,
+        outcome,
+        warnings,
+        exit_code: connected.exit_code(),
+    })
 }
 
 /// Does what `connect` does, through the proxy of `request`. Also returns what `init` would do.
@@ -207,55 +192,124 @@ fn create(session: &Session<'_>, request: &InitRequest) -> Result<InitOutcome, F
     init::init_with(request, clock, entropy, &mut SecretScreen::new(session))
 }
 
-/// Applies for membership if that is needed, and prints the result.
-fn finish(
-    session: &mut Session<'_>,
-    request: &InitRequest,
-    sources: Sources,
-    mut outcome: InitOutcome,
-    warnings: Vec<Warning>,
-) -> Result<(), Failure> {
-    if !request.dry_run {
-        outcome.data.next = Some(next_command(session, request, &outcome));
-    }
+/// The state of the county's first catalog at the end of `init`.
+#[derive(Clone, Copy, Eq, PartialEq)]
+enum Profile {
+    Unsigned,
+    SignedNow,
+    SignedBefore,
+}
 
+/// Signs the profile, invites or applies for membership, and prints the result.
+fn finish(session: &mut Session<'_>, created: Created) -> Result<u8, Failure> {
+    let Created {
+        request,
+        outcome,
+        warnings,
+        exit_code,
+    } = created;
     let now = moment_of(session.loaded.clock()?.now());
     let mut response = ApiResponse::new(outcome.data, now, AnswerSource::Node);
     response.warnings = warnings;
-    if let Some(founder) = &request.found {
-        for ip in &founder.private_ips {
-            response = response.warn(msg!("warning-founder_private", where = %ip));
+    for ip in request
+        .found
+        .iter()
+        .flat_map(|founder| &founder.private_ips)
+    {
+        response = response.warn(msg!("warning-founder_private", where = %ip));
+    }
+    if request.dry_run {
+        session.print(&response, |response, screen| {
+            render_plan(&response.data, screen) + &message_line(screen, msg!("nothing-written"))
+        })?;
+        return Ok(exit_code);
+    }
+
+    // The identity exists by now, and its check digits must be printed whatever else fails.
+    let mut profile = Profile::Unsigned;
+    if !outcome.needs_charter {
+        match sign_profile(session, request.found.is_some()) {
+            Ok(state) => profile = state,
+            Err(failure) if failure.code() == ErrorCode::Declined => {}
+            Err(failure) => {
+                response =
+                    response.warn(msg!("warning-profile_unsigned", where = failure.message()))
+            }
         }
-    } else if !request.dry_run && response.data.network.trustees > 0 {
-        // The identity exists by now and its check digits must be printed, whatever happens here.
-        match apply(session, sources, &response.data) {
+    }
+    if request.found.is_some() {
+        let invited = block_on(async { open(session).await?.call(&InvitationRequest {}).await });
+        response.data.invitation = invited.ok().map(|invited| invited.data.invitation);
+    } else if response.data.network.trustees > 0 {
+        match apply(session, &response.data) {
             Ok(application) => response.data.application = application,
             Err(failure) => {
-                let cause = failure.message();
-                response = response.warn(msg!("warning-application", where = cause));
+                response = response.warn(msg!("warning-application", where = failure.message()))
             }
         }
     }
 
-    print(session, &response, outcome.unchanged)
+    let home = Home::new(session.home());
+    let starts_service =
+        profile == Profile::SignedNow && exit_code == 0 && service::is_supervised(&home);
+    let needs_start =
+        !starts_service && (home.expects_service() || response.data.invitation.is_some());
+    let next = match profile {
+        _ if outcome.needs_charter => SuggestedCommand::new(["charter", "take", "FILE"]),
+        Profile::Unsigned if session.is_interactive() => SuggestedCommand::new(["init"]),
+        Profile::Unsigned => SuggestedCommand::new(["init", "--yes"]),
+        Profile::SignedNow if needs_start => home.start_command(),
+        Profile::SignedNow if request.found.is_some() => {
+            SuggestedCommand::new(["publish", "konzept.pdf"])
+        }
+        // It names whatever is still missing, such as vouches or a running node.
+        Profile::SignedNow | Profile::SignedBefore => SuggestedCommand::new(["status"]),
+    };
+    response.data.next = Some(next.clone());
+
+    session.print(&response, |response, screen| {
+        render(&response.data, outcome.unchanged, profile, screen)
+    })?;
+    if session.output.format == OutputFormat::Text {
+        print_for_others(session, &response.data, request.found.as_ref())?;
+        let mut end = String::new();
+        if starts_service {
+            end += &message_line(session.screen, msg!("init-starts"));
+        }
+        // The e-mail would scroll the next command away.
+        end += &command(session.screen, msg!("init-next", command = next));
+        session.output.text(&end)?;
+    }
+    Ok(if starts_service {
+        service::START
+    } else {
+        exit_code
+    })
 }
 
-/// Chooses the one command to run next.
-fn next_command(
-    session: &Session<'_>,
-    request: &InitRequest,
-    outcome: &InitOutcome,
-) -> SuggestedCommand {
-    if outcome.needs_charter {
-        SuggestedCommand::new(["charter", "take", "FILE"])
-    } else if outcome.unchanged && !lacks_catalog(session) {
-        // It names whatever is still missing, such as vouches or a running node.
-        SuggestedCommand::new(["status"])
-    } else if request.found.is_some() {
-        SuggestedCommand::new(["publish", "konzept.pdf", "--starter"])
-    } else {
-        SuggestedCommand::new(["publish"])
+/// Previews and signs the first catalog, which has the county's profile. A founder is also offered the
+/// starter content, because a new network is empty. A script has to consent with `--yes`.
+fn sign_profile(session: &mut Session<'_>, is_founder: bool) -> Result<Profile, Failure> {
+    if !lacks_catalog(session) {
+        return Ok(Profile::SignedBefore);
     }
+    if session.needs_confirmation() && !session.is_interactive() {
+        return Ok(Profile::Unsigned);
+    }
+
+    let mut request = PublishRequest::default();
+    if is_founder && session.needs_confirmation() {
+        request.starter = session.ask(Some(true), msg!("init-starter"))?;
+    }
+    let prepare = async |_: &mut Session<'_>, _: &Node| Ok((request, Ask(msg!("publish-go-on"))));
+    let (signed, ..) = block_on(preview_and_sign(session, prepare))?;
+
+    // The sync before the preview may have brought a catalog that another machine has signed.
+    Ok(if signed.data.seq_before == 0 {
+        Profile::SignedNow
+    } else {
+        Profile::SignedBefore
+    })
 }
 
 /// Whether this county is known to have published nothing yet.
@@ -267,44 +321,46 @@ fn lacks_catalog(session: &Session<'_>) -> bool {
     own.is_ok_and(|own| own.data.heads.is_empty())
 }
 
-/// Prints the outcome, the e-mail, and last the next command, which the e-mail would scroll away.
-fn print(
+/// Prints what the user passes on: a newcomer's e-mail, or a founder's invitation and what its web
+/// server needs. These lines are never wrapped.
+fn print_for_others(
     session: &mut Session<'_>,
-    response: &ApiResponse<InitData>,
-    is_unchanged: bool,
+    data: &InitData,
+    founder: Option<&Founder>,
 ) -> Result<(), Failure> {
-    let data = &response.data;
-    session.print(response, |_, screen| render(data, is_unchanged, screen))?;
-    if session.output.format != OutputFormat::Text {
-        return Ok(());
-    }
-
-    let mut end = String::new();
     if let Some(application) = &data.application
         && !application.members.is_empty()
     {
-        session.print_for_others(&format!("\n{}", application.mail))?;
-        end.push('\n');
+        session.print_for_others(&format!("\n{}\n", application.mail))?;
     }
+
     let screen = session.screen;
-    end += &match &data.next {
-        Some(next) => command(screen, msg!("init-next", command = next)),
-        None => message_line(screen, msg!("nothing-written")),
-    };
-    session.output.text(&end)
+    if let Some(invitation) = &data.invitation {
+        let heading = message_line(screen, msg!("init-invitation"));
+        session.print_for_others(&format!("\n{heading}{invitation}\n\n"))?;
+    }
+    if let Some(host) = founder.and_then(Founder::web_host) {
+        let listen = &session.config().network.https_listen;
+        let mut text = message_line(screen, msg!("init-web-server", host, listen));
+        if Path::new(NGINX_EXAMPLE).exists() {
+            text += &message_line(screen, msg!("init-nginx"));
+            text += &format!(
+                "  sed s/kreisnetz.kreis.example/{host}/ {NGINX_EXAMPLE} | sudo tee /etc/nginx/conf.d/kreisnetz.conf >/dev/null\n"
+            );
+            text += "  sudo systemctl reload-or-restart nginx\n";
+        }
+        session.print_for_others(&format!("{text}\n"))?;
+    }
+    Ok(())
 }
 
 /// Applies for membership, unless the county is a member.
-fn apply(
-    session: &Session<'_>,
-    sources: Sources,
-    data: &InitData,
-) -> Result<Option<Application>, Failure> {
+fn apply(session: &Session<'_>, data: &InitData) -> Result<Option<Application>, Failure> {
     let vouchers = block_on(async { open(session).await?.call(&VouchersRequest {}).await })?;
     let Some(members) = vouchers.data.members else {
         return Ok(None);
     };
-    application::prepare(&load(sources)?, data, members).map(Some)
+    application::prepare(session.loaded, data, members).map(Some)
 }
 
 /// Returns the path of the charter file to use: `--network`, or else the system-wide one. The
@@ -320,22 +376,23 @@ fn network_file(session: &Session<'_>, args: &InitArgs) -> Option<PathBuf> {
     }
 }
 
-/// Builds the `init` request, prompting for missing values. When founding a network, also returns
-/// the host name that the user entered.
-fn build_request(
-    session: &mut Session<'_>,
-    args: &InitArgs,
-) -> Result<(InitRequest, Option<String>), Failure> {
+/// Builds the `init` request, prompting for missing values.
+fn build_request(session: &mut Session<'_>, args: &InitArgs) -> Result<InitRequest, Failure> {
     let home = Home::new(session.home());
     let network = network_file(session, args);
     // Fail before asking any questions.
     if let Some(invitation) = args.invitation() {
-        Input::of(&invitation)?;
+        Input::of(&home, &invitation)?;
     } else if !args.found
         && network.is_none()
         && home.charter().try_exists().is_ok_and(|exists| !exists)
     {
         return Err(init::no_network());
+    }
+    if let Some(sheet) = &args.sheet
+        && (home.is_reader() || !home.is_initialised())
+    {
+        init::check_sheet(&home, sheet)?;
     }
 
     let is_prompting = session.is_interactive() && (args.lacks_county() || args.contact.is_none());
@@ -347,27 +404,31 @@ fn build_request(
     }
 
     let county = ask_county(session, args)?;
+    if is_prompting && let Ok(county) = find_strict(&county) {
+        session.explain(
+            msg!("init-for", name = county.full_name(), land = county.land(), ags = %county.ags()),
+        );
+    }
     // An invitation may lead to other members than those that the home knows now.
     if args.invitation().is_none() {
         require_no_member(session, args, &county)?;
     }
     let contact = ask_contact(session, args)?;
-    let host = if is_prompting && args.found && args.address.is_empty() {
-        ask_host(session)?
-    } else {
-        None
-    };
+    let mut found = None;
+    if args.found {
+        let mut hosts = args.address.clone();
+        if is_prompting && hosts.is_empty() {
+            hosts.extend(ask_host(session)?);
+        }
+        found = Some(Founder::new(&hosts, session.config())?);
+    }
     // The proxy has a default, so only prompt for it along with other values.
     let proxy = match &args.proxy {
         None if is_prompting => ask_proxy(session)?,
         proxy => proxy.clone(),
     };
 
-    if is_prompting && session.needs_confirmation() {
-        confirm(session, &county)?;
-    }
-
-    let request = InitRequest {
+    Ok(InitRequest {
         home: session.home().into(),
         county,
         partner: args.partner.clone(),
@@ -376,11 +437,10 @@ fn build_request(
         sheet: args.sheet.clone(),
         language: session.screen.language,
         network,
-        found: None,
+        found,
         proxy: proxy.unwrap_or_else(|| "env".to_owned()),
         dry_run: session.global.dry_run,
-    };
-    Ok((request, host))
+    })
 }
 
 /// Returns the county from its flag or a prompt. Empty for a partner.
@@ -425,16 +485,6 @@ fn ask_proxy(session: &mut Session<'_>) -> Result<Option<String>, Failure> {
     Ok((!url.is_empty()).then_some(url))
 }
 
-/// Shows which county was understood, and asks whether to go on.
-fn confirm(session: &mut Session<'_>, county: &str) -> Result<(), Failure> {
-    if let Ok(county) = find_strict(county) {
-        let summary =
-            msg!("init-for", name = county.full_name(), land = county.land(), ags = %county.ags());
-        session.explain(summary);
-    }
-    session.confirm_default_yes(msg!("init-plan"))
-}
-
 /// Adds a complete command line as a hint if `failure` is about a missing flag.
 fn with_example(failure: Failure, args: &InitArgs) -> Failure {
     let start = if args.found {
@@ -476,12 +526,7 @@ fn require_no_member(session: &Session<'_>, args: &InitArgs, county: &str) -> Re
 }
 
 /// Renders the identity, and whom to ask for a vouch.
-fn render(data: &InitData, is_unchanged: bool, screen: &Screen) -> String {
-    // A dry run generates no keys, and therefore no check digits.
-    if data.check_digits.is_empty() {
-        return render_plan(data, screen);
-    }
-
+fn render(data: &InitData, is_unchanged: bool, profile: Profile, screen: &Screen) -> String {
     let network = &data.network;
     let publisher = labels::publisher(&data.publisher);
     let message = if is_unchanged {
@@ -495,6 +540,9 @@ fn render(data: &InitData, is_unchanged: bool, screen: &Screen) -> String {
         &network.check_digits,
         screen,
     ));
+    if profile == Profile::SignedNow {
+        out.push_str(&marked_line(screen, Mark::Success, msg!("init-profile")));
+    }
     if network.trustees == 0 {
         out.push_str(&marked_line(screen, Mark::Warning, msg!("init-unfounded")));
     }

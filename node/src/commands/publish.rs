@@ -10,7 +10,6 @@ use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, ProblemLevel, PublishData, PublishRequest};
 use kreisnetz_authoring::share::Share;
 use kreisnetz_entries::path::{SafePath, SafePathError};
-use kreisnetz_home::Home;
 
 use self::input::Input;
 use self::questions::Answers;
@@ -18,7 +17,7 @@ use crate::args::parse_number;
 use crate::connect::Node;
 use crate::handover::{self};
 use crate::progress::waiting;
-use crate::render::layout::{message_line, next_hint};
+use crate::render::layout::message_line;
 use crate::render::screen::Screen;
 use crate::session::Session;
 use crate::signing::{Dialogue, Outcome, confirm_changes, sign};
@@ -120,18 +119,6 @@ fn closing_note(args: &PublishArgs, data: &PublishData, screen: &Screen) -> Stri
     }
 }
 
-/// Renders the last step of setting up a server. `init` leads only to the first publication.
-fn start_hint(session: &Session<'_>, node: &Node, data: &PublishData) -> String {
-    let home = Home::new(session.home());
-    let is_first = data.seq_before == 0 && !data.dry_run;
-    if is_first && home.expects_service() && handover::is_temporary(session, node) {
-        let command = home.start_command();
-        next_hint(session.screen, msg!("publish-next-start", command))
-    } else {
-        String::new()
-    }
-}
-
 /// The dialogue that publishes drafts.
 pub(super) struct Publication<'a> {
     input: Input,
@@ -226,7 +213,6 @@ impl Dialogue<PublishRequest> for Publication<'_> {
                 self.input.mark_published(session, node).await;
             }
             self.note = closing_note(args, &response.data, session.screen);
-            self.note += &start_hint(session, node, &response.data);
         }
         Ok(response)
     }

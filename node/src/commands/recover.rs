@@ -68,7 +68,7 @@ pub(super) fn drop_root_with_sheets(
     let home = invocation.home();
     home.chown_to_service_user()?;
     if !home.is_used_by_root() {
-        return home.become_owner(&[]);
+        return home.become_owner();
     }
 
     let mut copies = Vec::new();

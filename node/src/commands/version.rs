@@ -14,7 +14,7 @@ pub(super) struct VersionArgs {}
 
 pub(super) fn main(mut invocation: Invocation<'_, '_>, _: VersionArgs) -> Result<u8, Failure> {
     // Unlike `drop_root`, this never changes the home's ownership.
-    invocation.home().become_owner(&[])?;
+    invocation.home().become_owner()?;
     let loaded = invocation.load_in_any_format(load_lenient)?;
     invocation.with_settings(&loaded, |session| {
         let response = ApiResponse::new(

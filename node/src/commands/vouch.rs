@@ -137,14 +137,13 @@ fn render(data: &VouchData, screen: &Screen) -> String {
         return render_list(data, screen);
     };
     if data.dry_run {
-        return render_plan(data, screen)
-            + &message_line(screen, msg!("vouch-would", seq = %given.seq_after));
+        return render_plan(data, screen) + &message_line(screen, msg!("nothing-written"));
     }
 
     let name = labels::publisher(&given.publisher);
     let is_new = given.seq_after > given.seq_before;
     let message = if is_new {
-        msg!("vouch-done", name, seq = %given.seq_after)
+        msg!("vouch-done", name)
     } else {
         msg!("vouch-unchanged", name)
     };

@@ -82,8 +82,6 @@ fn remarks(data: &PublishData, screen: &Screen) -> String {
 /// Renders the line that says whether there are changes, and whether they are planned or signed.
 fn render_heading(data: &PublishData, screen: &Screen) -> String {
     let name = &data.publisher.name;
-    let before = data.seq_before;
-    let after = data.seq_after;
     let plain = |heading: Message| message_line(screen, heading);
     let success = |heading: Message| marked_line(screen, Mark::Success, heading);
 
@@ -92,18 +90,18 @@ fn render_heading(data: &PublishData, screen: &Screen) -> String {
         if is_first {
             plain(msg!("publish-nothing-ever", name))
         } else {
-            plain(msg!("publish-nothing", name, %before))
+            plain(msg!("publish-nothing", name))
         }
     } else if data.dry_run {
         if is_first {
-            plain(msg!("publish-would-first", name, %after))
+            plain(msg!("publish-would-first", name))
         } else {
-            plain(msg!("publish-would", name, %before, %after))
+            plain(msg!("publish-would", name))
         }
     } else if is_first {
-        success(msg!("publish-done-first", name, %after))
+        success(msg!("publish-done-first", name))
     } else {
-        success(msg!("publish-done", name, %before, %after))
+        success(msg!("publish-done", name))
     }
 }
 

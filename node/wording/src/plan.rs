@@ -94,6 +94,11 @@ fn shown_fields(change: &Change, language: Language) -> Vec<Difference> {
         if field.field == FieldName::Releases.as_str() || (is_path && change.op == Operation::Add) {
             continue;
         }
+        // The node fills these in by itself, and nobody can check them by reading.
+        let is_node_key = field.field.ends_with(".peer_id") || field.field.ends_with(".proof");
+        if is_node_key && change.op == Operation::Add {
+            continue;
+        }
         for value in field.before.iter_mut().chain(&mut field.after) {
             if field.field == FieldName::Stage.as_str()
                 && let Some(stage) = value.as_str().and_then(Stage::from_value)

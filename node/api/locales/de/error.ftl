@@ -245,6 +245,7 @@ error-not_initialised-reader = Dafür ist eine eigene Identität nötig; dieser 
 
 error-not_ready = Der Knoten ist nicht betriebsbereit
 
+error-not_ready-systemctl = „systemctl { $verb } { $unit }“ ist fehlgeschlagen: { $why }
 error-outcome_unknown = Die Verbindung zum Knoten ist abgebrochen. Ob er den Auftrag ausgeführt hat, ist unbekannt
 error-outcome_unknown-seconds = Der Knoten hat nach { $seconds } s nicht geantwortet. Ob er den Auftrag ausgeführt hat oder noch ausführt, ist unbekannt
 error-outcome_unknown-stuck = Der Knoten kommt nicht mehr voran. Ob er den Auftrag ausgeführt hat oder noch ausführt, ist unbekannt

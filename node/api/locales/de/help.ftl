@@ -207,10 +207,11 @@ help-command-inbox =
       inbox read ID        diese als gelesen markieren; als ID genügt die Nummer
       inbox clear          alle als gelesen markieren
 help-command-init =
-    kreisnetz init [EINLADUNG]: legt Identität, Schlüssel und config.toml an
+    kreisnetz init [EINLADUNG]: gründet ein Netz oder tritt einem bei
 
-    Fragt fehlende Angaben ab, nutzt die Einladung wie „verbinden“ und entwirft die
-    E-Mail an mögliche Bürgen. Ein zweiter Aufruf behält die Identität bei.
+    Fragt fehlende Angaben ab, erzeugt die Schlüssel, signiert Ihr Profil und entwirft
+    die E-Mail an mögliche Bürgen. Mit sudo startet danach der Dienst. Ein zweiter
+    Aufruf behält die Identität bei. Ein Skript signiert nur mit --yes.
 
       --county X           Name, Kurzname oder AGS des Kreises
       --partner NAME       ein Verband, ein Unternehmen: kein Kreis, kein AGS
@@ -221,7 +222,7 @@ help-command-init =
       --network DATEI      die Satzung, anstelle einer Einladung
       --new-identity       obwohl der Kreis Mitglied ist: das Blatt ist verloren
       --found              ein neues Netz gründen, statt einem beizutreten
-      --address HOST       mit --found: HOST, HOST:PORT oder https://HOST/kreisnetz
+      --address HOST       mit --found: HOST:PORT, https://HOST oder HOST (beides)
       --proxy ADRESSE      Proxy für den Internetzugang; none: ohne Proxy
 help-command-invite =
     kreisnetz einladen: erstellt eine Einladung zum Lesen der Kataloge

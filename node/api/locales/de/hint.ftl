@@ -254,6 +254,7 @@ hint-not_initialised-reader = mit dem eigenen Kreis teilnehmen: { $kreisnetz } i
 
 hint-not_ready = { $kreisnetz } status
 
+hint-not_ready-systemctl = den Grund nennt: sudo journalctl -u { $unit }
 hint-outcome_unknown = { $kreisnetz } status
 hint-outcome_unknown-check =
     zuerst prüfen: { $check }

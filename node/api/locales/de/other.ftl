@@ -246,7 +246,7 @@ finding-participants = Teilgenommen haben { $count } Personen.
 finding-period = Gilt für die Zeit { $period }.
 
 first-step = Veröffentlichen Sie ein erstes Dokument, samt Startbestand: { $kreisnetz } veröffentlichen konzept.pdf --starter
-found-address = Hostname, unter dem andere diesen Knoten erreichen (leer, wenn nicht erreichbar):
+found-address = Öffentlicher Hostname dieses Rechners, etwa kreisnetz.kreis.example (leer, wenn nicht erreichbar):
 
 freshness-current = aktuell
 freshness-expired = abgelaufen

@@ -1,7 +1,7 @@
 vouch-compare = Rufen Sie den Kreis an. Verwenden Sie nur die Rufnummer von seiner amtlichen Internetseite, keine aus einer E-Mail oder aus diesem Netz. Lassen Sie sich beide Ziffernreihen vorlesen; dort zeigt sie der Befehl „trust self“. Weicht nur die Satzung ab, ist womöglich eine Fassung veraltet: Führen Sie beide „abgleichen“ aus und vergleichen Sie erneut.
 vouch-digits-charter = Prüfziffern der Satzung
 vouch-digits-identity = Prüfziffern der Identität
-vouch-done = Für { $name } gebürgt; Katalogstand { $seq }. Die Bürgschaft gilt, bis Sie sie zurücknehmen.
+vouch-done = Für { $name } gebürgt. Die Bürgschaft gilt, bis Sie sie zurücknehmen.
 vouch-entry = Eintrag
 vouch-go-on = Wurden Ihnen genau diese beiden Ziffernreihen vorgelesen? Bürgen? [j/n]
 vouch-next = Weiter: { $kreisnetz } zeige { QUOTE($name) }/
@@ -11,4 +11,3 @@ vouch-title = Bürgschaft für { $name }
 vouch-unchanged = Sie bürgen bereits für { $name }; nichts wurde signiert.
 vouch-withdraw = Sie nehmen Ihre Bürgschaft für { $name } öffentlich zurück. Bleiben zu wenige Bürgen, erscheinen die Einträge dieses Herausgebers in keiner Suche mehr.
 vouch-withdraw-go-on = Bürgschaft zurücknehmen? [j/n]
-vouch-would = Vorschau: Die Bürgschaft wird mit Katalogstand { $seq } signiert. Es wurde nichts gespeichert.

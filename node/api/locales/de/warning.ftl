@@ -48,6 +48,7 @@ warning-other_offer = Der Herausgeber bietet { $release } an. So wechseln Sie: {
     .form = Ihr Kreis bleibt bei der übernommenen Fassung. Der Herausgeber bietet die { $release } an.
 warning-out_of_touch = Diesem Knoten liegt von keinem anderen Mitglied etwas Neueres als vom { $where } vor. Womöglich war er selbst nicht verbunden, und als inaktiv angezeigte Herausgeber sind aktiv; siehe { $kreisnetz } status
     .form = Diesem Knoten liegt von keinem anderen Mitglied etwas Neueres als vom { $where } vor. Womöglich war er selbst nicht verbunden, und als inaktiv angezeigte Herausgeber sind aktiv.
+warning-profile_unsigned = Ihr Profil wurde nicht signiert: { $where }
 warning-recall_covers = Zurückgerufen wird: { $releases }. Gewarnt werden auch Kreise, deren Fassung unbekannt oder nicht mehr aufgeführt ist
 warning-recall_no_offer = Danach lässt sich nichts mehr herunterladen, bis Sie eine berichtigte Fassung veröffentlichen
 warning-recall_offer = Danach wird die { $release } angeboten; bitte prüfen Sie, ob sie fehlerfrei ist

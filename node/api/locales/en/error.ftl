@@ -245,6 +245,7 @@ error-not_initialised-reader = this needs an identity, and this machine only rea
 
 error-not_ready = the node cannot do its work
 
+error-not_ready-systemctl = "systemctl { $verb } { $unit }" failed: { $why }
 error-outcome_unknown = the connection to the node was lost; it is unknown whether the request was carried out
 error-outcome_unknown-seconds = no response within { $seconds } s; it is unknown whether the request was carried out, or still will be
 error-outcome_unknown-stuck = the node has stopped making progress; it is unknown whether the request was carried out, or still will be

@@ -200,10 +200,11 @@ help-command-inbox =
       inbox read ID        mark a message as read; ID can be its row number
       inbox clear          mark all messages as read
 help-command-init =
-    kreisnetz init [INVITATION]: create an identity, keys and config.toml
+    kreisnetz init [INVITATION]: found or join a network with your county
 
-    Prompts for missing values, takes the invitation as "connect" does, and writes
-    the e-mail that asks for vouches. A second run keeps the identity.
+    Prompts for missing values, creates the keys, signs your profile, and writes the
+    e-mail that asks for vouches. Under sudo, it then starts the packaged service.
+    A second run keeps the identity. A script needs --yes to sign.
 
       --county X           name, slug or AGS of a county
       --partner NAME       join as an association or company, without an AGS
@@ -214,7 +215,7 @@ help-command-init =
       --network FILE       charter file, in place of an invitation
       --new-identity       although the county is a member: its sheet is lost
       --found              found a new network instead of joining one
-      --address HOST       with --found: HOST, HOST:PORT or https://HOST/kreisnetz
+      --address HOST       with --found: HOST:PORT, https://HOST, or HOST for both
       --proxy ADDRESS      proxy for outbound connections, or none
 help-command-invite =
     kreisnetz invite: print an invitation to read the network's catalogs

@@ -254,6 +254,7 @@ hint-not_initialised-reader = to take part with your county: { $kreisnetz } init
 
 hint-not_ready = { $kreisnetz } status
 
+hint-not_ready-systemctl = for the reason: sudo journalctl -u { $unit }
 hint-outcome_unknown = { $kreisnetz } status
 hint-outcome_unknown-check =
     check first: { $check }

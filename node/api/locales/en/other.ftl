@@ -224,7 +224,7 @@ finding-participants = { $count } people took part.
 finding-period = Covers the time { $period }.
 
 first-step = Share a first document, with the starter content: { $kreisnetz } publish konzept.pdf --starter
-found-address = Host name at which others reach this node (empty if they cannot):
+found-address = Public host name of this machine, such as kreisnetz.kreis.example (empty if others cannot reach it):
 
 freshness-current = current
 freshness-expired = expired

@@ -1,7 +1,7 @@
 vouch-compare = Call the county on a number from its official website, never on one from an e-mail or this network. Have them read out both rows, which their command "trust self" shows. If only the charter differs, one of you may have an old version: both run "sync", and compare again.
 vouch-digits-charter = Check digits of the charter
 vouch-digits-identity = Check digits of the identity
-vouch-done = Vouched for { $name }; catalog revision { $seq }. The vouch holds until you withdraw it.
+vouch-done = Vouched for { $name }. The vouch holds until you withdraw it.
 vouch-entry = Entry
 vouch-go-on = Did they read out exactly these two rows? Vouch for them? [y/n]
 vouch-next = Next: { $kreisnetz } show { QUOTE($name) }/
@@ -11,4 +11,3 @@ vouch-title = Vouch for { $name }
 vouch-unchanged = You already vouch for { $name }; nothing was signed.
 vouch-withdraw = You will publicly withdraw your confirmation that the identity of { $name } is genuine. If too few others vouch for it, it disappears from all searches.
 vouch-withdraw-go-on = Take the vouch back? [y/n]
-vouch-would = Would sign it with catalog revision { $seq }. Nothing was written.

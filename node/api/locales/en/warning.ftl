@@ -48,6 +48,7 @@ warning-other_offer = the publisher offers { $release }. To change to it: { $kre
     .form = Your county keeps the version that it adopted. The publisher offers { $release }.
 warning-out_of_touch = this node has nothing newer than { $where } from any other member. It may have been offline itself, so publishers shown as silent may be active; see { $kreisnetz } status
     .form = this node has nothing newer than { $where } from any other member. It may have been offline itself, so publishers shown as silent may be active.
+warning-profile_unsigned = your profile was not signed: { $where }
 warning-recall_covers = this recall covers { $releases }. It also warns those whose version is unknown or no longer listed
 warning-recall_no_offer = afterwards, nothing can be downloaded until you publish a fix
 warning-recall_offer = afterwards, { $release } is on offer; please check that it is not affected

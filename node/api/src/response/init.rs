@@ -25,6 +25,8 @@ pub struct InitData {
     pub sheets: Vec<String>,
     /// The application for membership, if one is needed.
     pub application: Option<Application>,
+    /// The invitation to a network that was founded with an address.
+    pub invitation: Option<String>,
     /// Always `null`, because no command undoes `init`.
     pub undo: Option<SuggestedCommand>,
     /// The command to run next; `null` after a dry run.

@@ -13,7 +13,7 @@ use std::io::ErrorKind;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
-use kreisnetz_api::failure::Failure;
+use kreisnetz_api::failure::{ErrorCode, Failure};
 
 use kreisnetz_home::{
     Home, SECRET_MODE, io_failure, read_file, require_absent, sync_parent, write_new,
@@ -31,7 +31,7 @@ impl Journal {
     pub(super) fn begin(home: &Home, files: &[PathBuf]) -> Result<(), Failure> {
         let mut list = Vec::new();
         for path in files {
-            require_absent(path)?;
+            home.as_user(path, || require_absent(path))?;
             let path = std::path::absolute(path).map_err(|error| io_failure(path, &error))?;
             list.extend_from_slice(path.as_os_str().as_bytes());
             list.push(SEPARATOR);
@@ -45,7 +45,10 @@ impl Journal {
     }
 
     /// Removes the files left by an interrupted run. The caller must hold the home lock.
-    pub(super) fn roll_back(home: &Home) -> Result<(), Failure> {
+    ///
+    /// The node's user can write the journal. So only the `sheets` that the user has named in this run
+    /// are removed with her rights.
+    pub(super) fn roll_back(home: &Home, sheets: &[PathBuf]) -> Result<(), Failure> {
         let journal = path(home);
         let list = match read_file(&journal, JOURNAL_BYTES_MAX) {
             Ok(list) => list,
@@ -57,7 +60,15 @@ impl Journal {
             .split_inclusive(|byte| *byte == SEPARATOR)
             .filter_map(|path| path.strip_suffix(&[SEPARATOR]))
         {
-            remove(Path::new(OsStr::from_bytes(path)))?;
+            let path = Path::new(OsStr::from_bytes(path));
+            let is_named = |sheet| std::path::absolute(sheet).is_ok_and(|sheet| sheet == path);
+            if sheets.iter().any(is_named) {
+                home.as_user(path, || remove(path))?;
+            } else if let Err(failure) = remove(path)
+                && !(failure.code() == ErrorCode::PermissionDenied && home.acts_for_user())
+            {
+                return Err(failure);
+            }
         }
         remove(&journal)
     }

@@ -30,7 +30,9 @@ pub(super) struct Plan {
 
 impl Plan {
     pub(super) fn from_request(request: &InitRequest) -> Result<Self, Failure> {
-        let given = request.network.as_deref().map(read_network_file);
+        let home = Home::new(&request.home);
+        let read = |path| home.as_user(path, || read_network_file(path));
+        let given = request.network.as_deref().map(read);
         Self::new(request, given.transpose()?)
     }
 

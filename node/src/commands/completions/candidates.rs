@@ -216,7 +216,7 @@ fn stored(process: &mut Process<'_>, what: Stored, typed: &str) -> Vec<String> {
     let mut invocation = Invocation { process, global };
     let mut found = Vec::new();
     // Unlike `drop_root`, this never changes the home's ownership.
-    if invocation.home().become_owner(&[]).is_ok() {
+    if invocation.home().become_owner().is_ok() {
         let _ = invocation.with_session(|session| {
             block_on(async {
                 found = read(session, what, typed).await?;

@@ -54,7 +54,8 @@ fn start_nginx(folder: &Path, nodes: &[Node], ports: [u16; 2]) -> Running {
     let logins = folder.join("logins");
     fs::write(&logins, LOGINS).unwrap();
     let servers = nodes.iter().zip(ports).map(|(node, port)| {
-        let lines: Vec<_> = SAMPLE
+        let (_, intranet) = SAMPLE.split_at(SAMPLE.find("# For the intranet").unwrap());
+        let lines: Vec<_> = intranet
             .lines()
             .filter(|line| !line.contains("ssl_certificate"))
             .collect();

@@ -30,7 +30,7 @@ fn vouch(members: &[Node], mail: &str) {
 }
 
 #[test]
-fn new_county_can_join_with_two_commands() {
+fn new_county_can_join_without_a_server() {
     let mut town = Town::started(3);
     for node in &town.nodes {
         node.publish();
@@ -53,56 +53,41 @@ fn new_county_can_join_with_two_commands() {
         "{unconnected:?}"
     );
 
-    let mut commands = 0;
-    let mut digits = String::new();
+    let mut results = Vec::new();
     let recipe = Recipe::load("docs/manual.md", "Joining a network");
     recipe.replace("INVITATION", &invitation).run(|_, words| {
-        commands += 1;
-        let mut words: Vec<_> = words.iter().map(String::as_str).collect();
-        let sheet = newcomer.sheet();
-        match words[0] {
-            "init" => words.extend([
-                "--county",
-                "loerrach",
-                "--contact",
-                "it@loerrach.example",
-                "--sheet",
-                &sheet,
-                "--json",
-            ]),
-            "publish" => {
-                let mail = fs::read_to_string(newcomer.home.join("buergschaft.txt")).unwrap();
-                assert!(
-                    mail.contains(&digits) && mail.contains("digital@coesfeld.example"),
-                    "{mail}"
-                );
-                wait_for("the request", || {
-                    let inbox = town.nodes[0].run(&["inbox", "--json"]).ok().json();
-                    let item = &inbox["data"]["items"][0];
-                    item["what"] == "vouch_request" && item["check_digits"] == digits.as_str()
-                });
-                town.nodes[2].start();
-                town.nodes[2].wait_ready();
-                town.nodes.rotate_right(1);
-                vouch(&town.nodes, &mail);
-                // Without a timeout, the command goes on offline if its peers are slow.
-                words.extend(["--yes", "--timeout", "400s"]);
-            }
-            _ => {}
-        }
-        let ran = newcomer.run(&words).ok();
-        if words[0] == "init" {
-            let data = &ran.json()["data"];
-            data["check_digits"]
-                .as_str()
-                .unwrap()
-                .clone_into(&mut digits);
-            let members = data["application"]["members"].as_array().unwrap().iter();
-            let notified: Vec<_> = members.map(|member| member["notified"] == true).collect();
-            assert_eq!(notified, [false, true, true], "{data}");
-        }
+        let arguments = words[1..].iter().map(String::as_str);
+        let arguments: Vec<_> = arguments.chain(["--yes", "--json"]).collect();
+        results.push(init(newcomer, &arguments).ok().json());
     });
-    assert_eq!(commands, 2);
+    let [result] = &results[..] else {
+        panic!("joining takes one command");
+    };
+    let members = result["data"]["application"]["members"].as_array().unwrap();
+    let notified: Vec<_> = members
+        .iter()
+        .map(|member| member["notified"] == true)
+        .collect();
+    assert_eq!(notified, [false, true, true], "{result}");
+
+    let digits = result["data"]["check_digits"].as_str().unwrap();
+    let mail = fs::read_to_string(newcomer.home.join("buergschaft.txt")).unwrap();
+    assert!(
+        mail.contains(digits) && mail.contains("digital@coesfeld.example"),
+        "{mail}"
+    );
+    wait_for("the request", || {
+        let inbox = town.nodes[0].run(&["inbox", "--json"]).ok().json();
+        let item = &inbox["data"]["items"][0];
+        item["what"] == "vouch_request" && item["check_digits"] == digits
+    });
+    town.nodes[2].start();
+    town.nodes[2].wait_ready();
+    town.nodes.rotate_right(1);
+    vouch(&town.nodes, &mail);
+
+    // Without a timeout, the command gives up if its peers are slow.
+    newcomer.run(&["sync", "--timeout", "400s"]).ok();
     for member in &town.nodes {
         member.wait_title("loerrach/county", "Landkreis Lörrach");
     }
@@ -164,17 +149,78 @@ fn assert_next(output: CommandOutput, command: &str) {
 fn init_ends_with_one_next_command() {
     let town = Town::started(1);
     let founder = town.visitor("stade");
-    assert_next(
-        init(&founder, &["--found"]),
-        "publish konzept.pdf --starter",
-    );
+    assert_next(init(&founder, &["--found", "--yes"]), "publish konzept.pdf");
 
     let celle = town.visitor("celle");
     celle.run(&["connect", &invitation(&town.nodes[0])]).ok();
-    assert_next(init(&celle, &[]), "publish");
-    assert_next(celle.run(&["init"]), "publish");
-    celle.run(&["publish", "--yes"]).ok();
+    assert_next(init(&celle, &[]), "init --yes");
+    assert_eq!(celle.title("celle/county"), None);
+    assert_next(celle.run(&["init", "--yes"]), "status");
+    assert_eq!(celle.title("celle/county").unwrap(), "Landkreis Celle");
     assert_next(celle.run(&["init"]), "status");
+}
+
+#[test]
+fn founder_answers_with_enter_and_gets_an_invitation() {
+    let town = Town::unfounded(0);
+    let stade = town.visitor("stade");
+    let host = format!("localhost:{}", stade.port);
+    // Enter takes the starter content, but neither signs nor discards it.
+    let answers = format!("Stade\nit@stade.example\n{host}\n\n\n\ny\n");
+    let founded = stade
+        .converse(&["init", "--found", "--sheet", &stade.sheet()], &answers)
+        .ok();
+
+    assert!(founded.stdout.contains(&invitation(&stade)), "{founded:?}");
+    assert!(founded.stderr.contains("from public lists"), "{founded:?}");
+    assert_eq!(stade.title("stade/county").unwrap(), "Landkreis Stade");
+    for word in ["12D3", "revision", "signature", " head"] {
+        assert!(!founded.stderr.contains(word), "{founded:?}");
+    }
+}
+
+#[test]
+fn unwritable_sheet_is_refused_before_any_question() {
+    let town = Town::unfounded(0);
+    let words = ["init", "--found", "--sheet", "/no/such/folder/blatt.html"];
+    let refused = town.visitor("stade").converse(&words, "");
+    assert!(refused.stderr.starts_with("error: "), "{refused:?}");
+    assert!(refused.stderr.contains("/no/such/folder"), "{refused:?}");
+}
+
+#[test]
+fn setting_from_before_init_is_kept() {
+    let town = Town::unfounded(0);
+    let stade = town.visitor("stade");
+    let proxy = "http://proxy.intern:3128";
+    stade.run(&["config", "set", "proxy.url", proxy]).ok();
+    init(&stade, &["--found"]).ok();
+    assert_eq!(
+        stade
+            .run(&["config", "get", "proxy.url"])
+            .ok()
+            .stdout
+            .trim(),
+        proxy
+    );
+}
+
+#[test]
+fn doctor_tests_an_invitation_before_init() {
+    let town = Town::started(1);
+    let celle = town.visitor("celle");
+    let words = [
+        "doctor",
+        "--pre",
+        &invitation(&town.nodes[0]),
+        "--proxy",
+        "none",
+    ];
+    let checked = celle.run(&words).ok().stdout;
+    assert!(
+        checked.contains(&town.nodes[0].port.to_string()),
+        "{checked}"
+    );
 }
 
 #[test]
@@ -185,7 +231,10 @@ fn init_stores_nothing_until_the_network_answers() {
     init(&celle, &[&invitation, "--dry-run"]).ok();
     town.nodes[0].stop();
     let refused = init(&celle, &[&invitation, "--json"]).fails(32, "timeout");
-    assert!(refused.to_string().contains("--proxy"), "{refused}");
+    assert!(
+        refused.to_string().contains("config set proxy.url"),
+        "{refused}"
+    );
     assert!(!celle.home.exists() && !fs::exists(celle.sheet()).unwrap());
 
     town.nodes[0].start();
