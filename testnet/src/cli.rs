@@ -31,8 +31,10 @@ pub(crate) enum Command {
     /// Watch a county find and adopt what another has built. The solution and the network outlive
     /// their founder.
     Demo(Demo),
-    /// Show the status of each node and the address of its web page.
+    /// Show each node with its state and its neighbours, and which catalogs it lacks.
     Status(Status),
+    /// Wait until some nodes, or all running ones, have the same catalogs.
+    Wait(Wait),
     /// Print the log of one node, or of all nodes in chronological order, with counties in place of
     /// their ids.
     Logs(Logs),
@@ -113,6 +115,19 @@ pub(crate) struct Status {
     /// Print one JSON document.
     #[arg(long)]
     pub(crate) json: bool,
+    /// Redraw the tables whenever they change, until Ctrl-C.
+    #[arg(long, conflicts_with = "json")]
+    pub(crate) watch: bool,
+}
+
+/// Arguments of the `wait` command.
+#[derive(Args, Debug)]
+pub(crate) struct Wait {
+    /// Slugs, AGS or names of the counties.
+    pub(crate) nodes: Vec<String>,
+    /// Fail if nothing changes for this long.
+    #[arg(long, default_value_t = 120, value_name = "SECONDS")]
+    pub(crate) timeout: u32,
 }
 
 /// Arguments of the `logs` command.
@@ -208,6 +223,9 @@ mod tests {
             "up --nodes 400 --seed 7",
             "demo --exit",
             "status --json",
+            "status --watch",
+            "wait",
+            "wait uelzen celle --timeout 5",
             "logs",
             "logs uelzen --follow",
             "add heidekreis",
@@ -241,7 +259,7 @@ mod tests {
             "",
             "upp",
             "up --latency 80ms",
-            "status --watch",
+            "status --watch --json",
             "partition",
             "time 400",
             "time -3d",

@@ -1,8 +1,8 @@
 //! The commands that start, inspect, disturb and stop a network.
 
-use std::io;
 use std::os::unix::process::CommandExt;
 use std::time::{Duration, Instant};
+use std::{io, thread};
 
 use rustix::process::Signal;
 
@@ -10,10 +10,13 @@ use crate::failure::Failure;
 use crate::network::Network;
 use crate::state::Folder;
 use crate::terminal::Terminal;
-use crate::{cli, counties, join, logs, status, up};
+use crate::wait::retry;
+use crate::{cli, counties, interrupt, join, logs, status, up};
 
 /// How long to wait for a process to exit after a terminating signal.
 const EXIT_TIMEOUT: Duration = Duration::from_secs(5);
+/// Pause between two queries of `status --watch`.
+const WATCH_INTERVAL: Duration = Duration::from_millis(500);
 
 /// Starts a network, publishes the example content and prints the status table.
 ///
@@ -98,13 +101,73 @@ pub(crate) fn restart(terminal: Terminal, node: Option<&str>) -> Result<(), Fail
 }
 
 /// Prints the status of each node.
-pub(crate) fn status(terminal: Terminal, json: bool) -> Result<(), Failure> {
+pub(crate) fn status(terminal: Terminal, options: &cli::Status) -> Result<(), Failure> {
+    if options.watch {
+        return watch(terminal);
+    }
     let network = Network::load()?;
-    if json {
+    if options.json {
         terminal.line(&format!("{:#}", status::document(&network)?));
         return Ok(());
     }
     status::print_table(terminal, &network)
+}
+
+fn watch(terminal: Terminal) -> Result<(), Failure> {
+    let mut shown = String::new();
+    loop {
+        // Another command may have restarted or added nodes.
+        let text = status::render(terminal, &Network::load()?);
+        if interrupt::is_pending() {
+            return Ok(());
+        }
+        let text = text?;
+        if text != shown {
+            terminal.redraw(&text);
+            shown = text;
+        }
+        thread::sleep(WATCH_INTERVAL);
+    }
+}
+
+/// Waits until the named nodes have the same catalogs.
+///
+/// # Errors
+///
+/// [`Failure::NodesDiffer`] with their table, if that does not change for the given time.
+pub(crate) fn wait(terminal: Terminal, options: &cli::Wait) -> Result<(), Failure> {
+    let network = Network::load()?;
+    let indices = options.nodes.iter().map(|node| network.find(node));
+    let mut indices = indices.collect::<Result<Vec<_>, _>>()?;
+    if indices.is_empty() {
+        indices = network.running();
+    }
+    if indices.is_empty() {
+        // It then fails, because stopped nodes do not answer.
+        indices = network.all();
+    }
+
+    let compare = || {
+        let nodes = status::query(&network, &indices)?;
+        let catalogs = status::Catalogs::of(&nodes);
+        if catalogs.agree() {
+            Ok(())
+        } else {
+            Err(Failure::NodesDiffer(catalogs.to_string()))
+        }
+    };
+    let timeout = Duration::from_secs(options.timeout.into());
+    let result = retry(
+        timeout,
+        |failure| matches!(failure, Failure::NodesDiffer(_)),
+        compare,
+    );
+    if interrupt::is_pending() {
+        return Err(Failure::Interrupted);
+    }
+    result?;
+    terminal.line(&format!("{} nodes have the same catalogs", indices.len()));
+    Ok(())
 }
 
 /// Prints the log of one node, or of all nodes.

@@ -47,6 +47,8 @@ pub enum Failure {
     },
     #[error("{0} failed")]
     StepsFailed(String),
+    #[error("the nodes do not have the same catalogs:\n{0}")]
+    NodesDiffer(String),
     #[error("limits violated under attack: {0}")]
     AttackSucceeded(String),
     #[error("unknown attack {0:?}")]
@@ -132,7 +134,7 @@ impl Failure {
             | Self::NotRoot
             | Self::MissingPrograms { .. }
             | Self::ScenarioRunning => 5,
-            Self::StepsFailed(_) | Self::AttackSucceeded(_) => 50,
+            Self::StepsFailed(_) | Self::NodesDiffer(_) | Self::AttackSucceeded(_) => 50,
             Self::AtNode { failure, .. } => failure.exit_code(),
             Self::Interrupted
             | Self::Build(BuildError::Interrupted)

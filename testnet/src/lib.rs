@@ -67,7 +67,8 @@ fn run(cli: &Cli, terminal: Terminal) -> Result<(), Failure> {
     match &cli.command {
         Command::Up(up) => commands::up(terminal, up),
         Command::Demo(demo) => demo::run(terminal.localised(), demo),
-        Command::Status(status) => commands::status(terminal, status.json),
+        Command::Status(status) => commands::status(terminal, status),
+        Command::Wait(wait) => commands::wait(terminal, wait),
         Command::Logs(logs) => commands::logs(logs),
         Command::Add(add) => commands::add(terminal, &add.county),
         Command::Partition(partition) => commands::partition(terminal, &partition.nodes),

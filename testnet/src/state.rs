@@ -22,7 +22,7 @@ const FILE: &str = "state.json";
 const SCHEMA: &str = "kreisnetz-testnet.state/1";
 /// Path of the control socket, relative to a home directory. It is the longest socket path that a
 /// node uses.
-const SOCKET: &str = "run/control.sock";
+pub(crate) const SOCKET: &str = "run/control.sock";
 
 /// Persistent state of a local network.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
@@ -153,16 +153,11 @@ impl Member {
 }
 
 impl Folder {
-    /// Determines the directory from `KREISNETZ_TESTNET_DIR`, falling back to `XDG_RUNTIME_DIR` and
-    /// then the temporary directory.
+    /// Determines the directory from `KREISNETZ_TESTNET_DIR`, or else uses the temporary directory.
+    /// `XDG_RUNTIME_DIR` would vanish at a logout, while the nodes keep running.
     pub(crate) fn locate() -> Self {
         if let Some(folder) = std::env::var_os(FOLDER_VARIABLE) {
             return Self(folder.into());
-        }
-        if let Some(runtime) =
-            std::env::var_os("XDG_RUNTIME_DIR").filter(|runtime| !runtime.is_empty())
-        {
-            return Self(PathBuf::from(runtime).join(FOLDER));
         }
         let user = rustix::process::getuid().as_raw();
         Self(std::env::temp_dir().join(format!("{FOLDER}-{user}")))

@@ -110,13 +110,20 @@ impl Terminal {
         let _ = writeln!(stdout, "{text}").and_then(|()| stdout.flush());
     }
 
-    /// Prints an aligned table on a terminal, or tab-separated rows without a heading otherwise.
+    /// Prints [`Self::render_table`].
     pub(crate) fn table<const N: usize>(self, heading: &[&str; N], rows: &[[String; N]]) {
+        self.line(&self.render_table(heading, rows));
+    }
+
+    /// Renders an aligned table for a terminal, or tab-separated rows without a heading otherwise.
+    pub(crate) fn render_table<const N: usize>(
+        self,
+        heading: &[&str; N],
+        rows: &[[String; N]],
+    ) -> String {
         if !self.tables {
-            for row in rows {
-                self.line(&row.join("\t"));
-            }
-            return;
+            let lines: Vec<_> = rows.iter().map(|row| row.join("\t")).collect();
+            return lines.join("\n");
         }
 
         let mut table = Table::new();
@@ -125,9 +132,14 @@ impl Terminal {
             .set_content_arrangement(ContentArrangement::Disabled)
             .set_header(heading)
             .add_rows(rows);
-        for line in table.lines() {
-            self.line(line.trim_end());
-        }
+        table.trim_fmt()
+    }
+
+    /// Replaces what is on the screen by `text`. Elsewhere, it follows the earlier output.
+    pub(crate) fn redraw(self, text: &str) {
+        // Cursor position and erase in page (ECMA-48 §8.3.21 and §8.3.39).
+        let start = if self.tables { "\x1b[H\x1b[J" } else { "\n" };
+        self.line(&format!("{start}{text}"));
     }
 
     /// Prints a line to stderr.

@@ -145,8 +145,11 @@ pub struct CatalogStatus {
 }
 
 /// Statistics over all stored catalogs.
-#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct Replica {
+    /// The revision of each stored catalog, by the id of its publisher.
+    #[serde(default)]
+    pub revisions: std::collections::BTreeMap<String, CatalogRevision>,
     /// Number of publishers with a verified catalog.
     pub publishers: u64,
     /// Number of entries, as a list without filters shows them. A product counts once.
@@ -159,6 +162,15 @@ pub struct Replica {
     pub reconciled_at: Option<Moment>,
     /// Seconds since `reconciled_at`.
     pub lag_s: Option<u64>,
+}
+
+/// A version of a catalog. The higher epoch is the later one, and then the higher sequence number.
+#[derive(
+    Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Ord, PartialEq, PartialOrd, Serialize,
+)]
+pub struct CatalogRevision {
+    pub epoch: u64,
+    pub seq: u64,
 }
 
 /// Membership statistics, and the vouches for the local publisher.

@@ -141,7 +141,18 @@ impl QueryView {
     fn replica(&self, node: Option<&RuntimeStatus>, home: &Home) -> Result<Replica, Failure> {
         let figures = self.db.stats().map_err(read_failure)?;
         let reconciled = node.and_then(|node| node.network.reconciled_at);
+        let revisions = self.derived.publishers.iter().filter_map(|(id, known)| {
+            let head = known.head.as_ref()?;
+            Some((
+                id.to_string(),
+                kreisnetz_api::CatalogRevision {
+                    epoch: head.epoch,
+                    seq: head.seq,
+                },
+            ))
+        });
         Ok(Replica {
+            revisions: revisions.collect(),
             publishers: figures.catalogs,
             entries: self.listed_entries(),
             records: figures.entries,
