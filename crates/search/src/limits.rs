@@ -34,6 +34,10 @@ pub const WRITER_BUFFER_BYTES: usize = 32_000_000;
 
 pub const WRITER_THREADS: usize = 2;
 
+/// Number of segments of a similar size from which they are merged. The catalogs of all counties
+/// fill about eight, and a first search should not wait while those are written a second time.
+pub const MERGE_SEGMENTS_MIN: usize = 16;
+
 /// Number of blocks of the document store to cache per segment. A block is 16 KiB.
 pub const STORE_CACHE_BLOCKS: usize = 2;
 

@@ -6,14 +6,14 @@ use std::time::{Duration, Instant};
 
 use tantivy::directory::error::LockError;
 use tantivy::index::{SegmentId, SegmentMeta};
-use tantivy::indexer::IndexWriterOptions;
+use tantivy::indexer::{IndexWriterOptions, LogMergePolicy};
 use tantivy::query::TermSetQuery;
 use tantivy::{IndexWriter, TantivyError};
 
 use crate::DocumentId;
 use crate::document::Document;
 use crate::entry;
-use crate::limits::{WRITER_BUFFER_BYTES, WRITER_THREADS};
+use crate::limits::{MERGE_SEGMENTS_MIN, WRITER_BUFFER_BYTES, WRITER_THREADS};
 use crate::schema::{self, Fields, INDEX_VERSION};
 use crate::searcher::Searcher;
 use crate::tokenizer::{self, Caches};
@@ -73,6 +73,10 @@ impl Writer {
                 opened => break opened?,
             }
         };
+        let mut merge_policy = LogMergePolicy::default();
+        merge_policy.set_min_num_segments(MERGE_SEGMENTS_MIN);
+        inner.set_merge_policy(Box::new(merge_policy));
+
         // Remove the files that an interrupted commit left behind. Their names would collide with
         // the files of the next commit.
         inner.garbage_collect_files().wait()?;
