@@ -353,7 +353,7 @@ pub fn check_sheet(home: &Home, path: &Path) -> Result<(), Failure> {
         let folder = path.parent().filter(|folder| *folder != Path::new(""));
         let folder = folder.unwrap_or(Path::new("."));
         accessat(CWD, folder, Access::WRITE_OK, AtFlags::EACCESS)
-            .map_err(|errno| io_failure(folder, &errno.into()))
+            .map_err(|errno| io_failure(path, &errno.into()))
     })
 }
 

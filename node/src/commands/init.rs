@@ -272,7 +272,7 @@ fn finish(session: &mut Session<'_>, created: Created) -> Result<u8, Failure> {
     })?;
     if session.output.format == OutputFormat::Text {
         print_for_others(session, &response.data, request.found.as_ref())?;
-        let mut end = String::new();
+        let mut end = "\n".to_owned();
         if starts_service {
             end += &message_line(session.screen, msg!("init-starts"));
         }
@@ -331,13 +331,13 @@ fn print_for_others(
     if let Some(application) = &data.application
         && !application.members.is_empty()
     {
-        session.print_for_others(&format!("\n{}\n", application.mail))?;
+        session.print_for_others(&format!("\n{}", application.mail))?;
     }
 
     let screen = session.screen;
     if let Some(invitation) = &data.invitation {
         let heading = message_line(screen, msg!("init-invitation"));
-        session.print_for_others(&format!("\n{heading}{invitation}\n\n"))?;
+        session.print_for_others(&format!("\n{heading}{invitation}"))?;
     }
     if let Some(host) = founder.and_then(Founder::web_host) {
         let listen = &session.config().network.https_listen;
@@ -349,7 +349,7 @@ fn print_for_others(
             );
             text += "  sudo systemctl reload-or-restart nginx\n";
         }
-        session.print_for_others(&format!("{text}\n"))?;
+        session.print_for_others(&format!("\n{text}"))?;
     }
     Ok(())
 }

@@ -73,7 +73,7 @@ impl World {
             .set_own_publisher(&publishers[own].publisher())
             .unwrap();
         std::fs::create_dir_all(home.keys()).unwrap();
-        home.write_signer(&publishers[own]).unwrap();
+        write_keys(&home, &publishers[own]);
         std::fs::write(home.charter(), charter.encode()).unwrap();
         std::fs::create_dir_all(home.run_dir()).unwrap();
         std::fs::write(home.service_marker(), "").unwrap();
@@ -320,7 +320,7 @@ impl World {
         std::fs::create_dir_all(home.keys()).unwrap();
         kreisnetz_home::store::mark_format(&home).unwrap();
         std::fs::copy(self.home().store(), home.store()).unwrap();
-        home.write_signer(&self.publishers[self.own]).unwrap();
+        write_keys(&home, &self.publishers[self.own]);
         std::fs::write(home.charter(), self.charter.encode()).unwrap();
         std::fs::create_dir_all(home.run_dir()).unwrap();
         std::fs::write(home.service_marker(), "").unwrap();
@@ -366,4 +366,10 @@ pub fn signer(ags: &str) -> Signer {
     };
     let identity = identity(network(), ags, &name, &root);
     kreisnetz_testkit::signer(&identity, &root, key, FIRST_EPOCH)
+}
+
+fn write_keys(home: &Home, signer: &kreisnetz_identity::Signer) {
+    home.write_signer(signer).unwrap();
+    let role = kreisnetz_identity::KeyRole::Transport;
+    kreisnetz_home::write_key(&home.transport_key(), role, &kreisnetz_testkit::key(1)).unwrap();
 }

@@ -76,7 +76,7 @@ hint-expectation_failed-shown = rufen Sie den Befehl noch einmal auf und sehen S
 hint-files_incomplete = später wiederholen, wenn mehr Knoten erreichbar sind
 hint-files_incomplete-adoption =
     später wiederholen, wenn mehr Knoten erreichbar sind
-    { $kreisnetz } nachnutzen { $ref } --no-files
+    { $kreisnetz } nachnutzen { QUOTE($ref) } --no-files
 hint-files_incomplete-not_held = den Befehl wiederholen; dabei wird das Fehlende erneut abgerufen
 
 hint-hash_mismatch = später wiederholen, wenn mehr Knoten erreichbar sind

@@ -76,7 +76,7 @@ hint-expectation_failed-shown = run the command again and look at the changes
 hint-files_incomplete = run it again when more nodes are online
 hint-files_incomplete-adoption =
     run it again when more nodes are online
-    { $kreisnetz } adopt { $ref } --no-files
+    { $kreisnetz } adopt { QUOTE($ref) } --no-files
 hint-files_incomplete-not_held = run the command again; it then fetches what is missing
 
 hint-hash_mismatch = run it again when more nodes are online

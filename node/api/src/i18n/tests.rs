@@ -452,7 +452,11 @@ fn received_arguments_and_texts_are_cleaned() {
             "args": { "ref": argument },
         }));
         let text = Language::English.say(message);
-        assert!(text.ends_with(" uelzen/[2Jkuubu"), "{text:?}");
+        // A command has it in quotes.
+        assert!(
+            text.replace('\'', "").ends_with(" uelzen/[2Jkuubu"),
+            "{text:?}"
+        );
     }
 }
 

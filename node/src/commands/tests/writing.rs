@@ -169,7 +169,7 @@ fn renders_the_result_of_publishing() {
             None,
             &screen(Language::German)
         ),
-        "Nichts zu veröffentlichen; der Katalog von Uelzen bleibt auf Stand 21.\n"
+        "Nichts zu veröffentlichen; der Katalog von Uelzen bleibt unverändert.\n"
     );
 }
 

@@ -293,6 +293,11 @@ fn proposal_takes_the_addresses_that_a_trustee_has_published() {
     let init = "init --found --county stade --contact it@stade.example --sheet";
     run_line(&stade, &format!("{init} {}", stade.sheet())).ok();
     stade.listen();
+    run_line(
+        &stade,
+        &format!("config set network.external 127.0.0.1:{}", stade.port),
+    )
+    .ok();
     stade.start();
     stade.wait_ready();
     stade.publish_service("bus", "Rufbus");

@@ -204,7 +204,7 @@ fn suggests_fixes_for_network_problems() {
             &right,
             "proxy",
             "error",
-            "name both in HTTPS_PROXY",
+            "config set proxy.password_file",
         ),
         (
             through(ProxyBehaviour::RejectConnect(negotiate)),
