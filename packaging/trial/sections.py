@@ -66,6 +66,14 @@ def sharing(text):
     text.run()
     expect("Konzept", f"{founder('celle')} show uelzen/konzept")
 
+@section("Sharing software")
+def software(text):
+    sh(f"mkdir -p programm/target; cd programm; echo 'print(1)' >main.py; echo Paket >target/heidehelfer.jar; chown -R {ADMIN} .")
+    answers = "--type software --title Programm --summary 'Zählt bis eins.' --licence MIT --yes --no-input"
+    text.commands[:] = [f"cd programm; {command} {answers}" for command in text.commands]
+    text.run()
+    expect("heidehelfer.jar", f"{founder('celle')} show uelzen/programm")
+
 @section("The first ten minutes")
 def alone(text):
     assert len(text.commands) <= 4

@@ -151,14 +151,10 @@ pub(super) fn value(language: Language, name: &str, shape: &Shape, raw: &Value) 
             items.iter().map(|item| value(language, name, of, item)),
             if may_contain_commas(of) { "; " } else { ", " },
         ),
-        (Shape::LangLine { .. } | Shape::LangText { .. }, Value::Object(_)) => {
-            let text =
-                terminal::line(best_translation(language, raw).map_or("", |(_, text)| text.trim()));
-            if name == FieldName::ReleaseNotes.as_str() {
-                return unescape_markup(&text);
-            }
-            text
-        }
+        (Shape::LangLine { .. } | Shape::LangText { .. }, Value::Object(_)) => line_of(
+            name,
+            best_translation(language, raw).map_or("", |(_, text)| text.trim()),
+        ),
         (Shape::Term(vocabulary), Value::String(word)) => {
             labels::inline(vocabulary, language, word)
         }
@@ -182,9 +178,23 @@ pub(super) fn value(language: Language, name: &str, shape: &Shape, raw: &Value) 
             .map_or_else(|| number.to_string(), |number| integer(language, number)),
         (Shape::Ref(_), Value::Object(_)) => reference(raw),
         (Shape::Table(fields), Value::Object(map)) => table(language, name, fields, map),
-        (_, Value::String(words)) => terminal::line(words),
+        (_, Value::String(words)) => line_of(name, words),
         (_, other) => terminal::line(&other.to_string()),
     }
+}
+
+/// Puts the text of the field `name` on one line. Release notes lose the marks of their headings.
+fn line_of(name: &str, text: &str) -> String {
+    if name != FieldName::ReleaseNotes.as_str() {
+        return terminal::line(text);
+    }
+    let lines = text.lines().map(|line| match line.split_once(' ') {
+        Some((marks, heading)) if !marks.is_empty() && marks.chars().all(|mark| mark == '#') => {
+            format!("{heading}:")
+        }
+        _ => line.to_owned(),
+    });
+    unescape_markup(&terminal::line(&join_nonempty(lines, " ")))
 }
 
 fn table(language: Language, name: &str, fields: &[Field], map: &Map<String, Value>) -> String {

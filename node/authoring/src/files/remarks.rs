@@ -97,6 +97,16 @@ impl Remarks {
         self.0.entry((level, remark)).or_default().push(name.into());
     }
 
+    /// Takes back that git leaves the file `name` out, because it is published in another way.
+    pub(crate) fn include(&mut self, name: &str) {
+        for ((_, remark), names) in &mut self.0 {
+            if matches!(remark, Remark::FilesUncommitted | Remark::FilesIgnored) {
+                names.retain(|other| other != name);
+            }
+        }
+        self.0.retain(|_, names| !names.is_empty());
+    }
+
     pub(crate) fn into_problems(self, file: &str) -> Vec<Problem> {
         let problems = self.0.into_iter().map(|((level, remark), mut names)| {
             names.sort();

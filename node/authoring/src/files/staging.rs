@@ -89,9 +89,12 @@ pub(crate) fn stage_only(
             staging.name_ignored(file, folder, &folder.join(path))?;
         }
     }
-    for (folder, name) in packages {
+    for (parent, name) in packages {
         if let Some(file) = listed(name) {
-            staging.add_documents(file, folder)?;
+            staging.add_documents(file, parent)?;
+            if let Ok(inside) = parent.join(name).strip_prefix(folder.join(path)) {
+                staging.remarks.include(&inside.to_string_lossy());
+            }
         }
     }
     staging.finish()

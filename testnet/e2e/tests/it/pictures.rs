@@ -119,6 +119,11 @@ fn readme_comes_and_goes_with_the_pictures() {
         "{text}"
     );
     assert!(page(staff, &help).contains("Entpacken"));
+    let by_itself = page(staff, &format!("{ENTRY}/read/README.md"));
+    assert!(
+        by_itself.contains(&format!("<a href=\"{help}\">Hilfe</a>")),
+        "{by_itself}"
+    );
 
     uelzen.withdraw("kuubu", "personal-data");
     wait_for("the erasure", || count_files(reader, "pictures") == 0);
