@@ -7,6 +7,7 @@ cd "$(dirname "$0")/../.."
 work=$(mktemp -d)
 export KREISNETZ_TESTNET_DIR=$work/net
 trap 'cargo testnet down; rm -r "$work"' EXIT
+# The file's name becomes the entry's slug.
 printf 'kind = "offer"\ntitle = "Beratung"\n' >"$work/beratung.toml"
 
 cargo testnet up --nodes 4

@@ -134,17 +134,23 @@ fn watch(terminal: Terminal) -> Result<(), Failure> {
 ///
 /// # Errors
 ///
-/// [`Failure::NodesDiffer`] with their table, if that does not change for the given time.
+/// [`Failure::NotRunning`] for a named node, and [`Failure::NodesDiffer`] with their table, if that does not change for the given time.
 pub(crate) fn wait(terminal: Terminal, options: &cli::Wait) -> Result<(), Failure> {
     let network = Network::load()?;
     let indices = options.nodes.iter().map(|node| network.find(node));
     let mut indices = indices.collect::<Result<Vec<_>, _>>()?;
+    let running = network.running();
     if indices.is_empty() {
-        indices = network.running();
+        indices.clone_from(&running);
     }
-    if indices.is_empty() {
-        // It then fails, because stopped nodes do not answer.
-        indices = network.all();
+    for (index, member) in network.testnet.nodes.iter().enumerate() {
+        if running.contains(&index) {
+            continue;
+        }
+        if indices.is_empty() || indices.contains(&index) {
+            return Err(Failure::NotRunning(member.slug.clone()));
+        }
+        terminal.stderr_line(&format!("note: {} is not running", member.slug));
     }
 
     let compare = || {

@@ -493,8 +493,10 @@ pub struct PublishRequest {
 pub struct DraftText {
     /// The name under which problems are reported.
     pub path: String,
-    /// Slug of the entry. If absent, the entry is new and its slug is derived from its title.
+    /// Slug of the entry. If absent, the entry is new, and the node chooses a slug. The response names
+    /// it in `changes`.
     pub slug: Option<String>,
+    /// The fields that `docs/entries.md` lists. `kind` is required.
     pub text: String,
     /// Digests of the entry that the author has seen. Unless the list is empty, the draft is refused
     /// if it changes any other version.

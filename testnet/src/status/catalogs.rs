@@ -12,7 +12,7 @@ use super::NodeStatus;
 /// Maximum number of publishers in the table. Beyond it, those that differ come first.
 const COLUMNS_MAX: usize = 10;
 /// Number of characters of a slug that head a column.
-const HEADING_CHARS: usize = 7;
+const HEADING_CHARS: usize = 8;
 
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
 pub(super) struct Revision {
@@ -72,6 +72,7 @@ impl fmt::Display for Catalogs<'_> {
     /// Writes a table with a row for each node and a column for each publisher.
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut publishers: Vec<&str> = self.newest.keys().copied().collect();
+        publishers.sort_by_key(|slug| self.nodes.iter().position(|node| node.slug == *slug));
         if publishers.len() > COLUMNS_MAX {
             publishers.sort_by_cached_key(|publisher| !self.differs(publisher));
         }

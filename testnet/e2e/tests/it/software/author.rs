@@ -35,6 +35,21 @@ fn script_has_to_name_new_software() {
 }
 
 #[test]
+fn untracked_package_is_not_said_to_stay_out() {
+    let town = Town::founded(1);
+    let source = checkout(&town);
+    sh(
+        &source,
+        "echo gebaut >deichwart.jar; echo offen >notizen.txt",
+    );
+    let line = FIRST_RELEASE.replace("publish .", "publish . deichwart.jar");
+    assert_says(
+        &run(&town.nodes[0], &source, &line).ok(),
+        &["stay out: notizen.txt"],
+    );
+}
+
+#[test]
 fn package_belongs_to_its_release_only() {
     let town = Town::started(2);
     let node = &town.nodes[0];
