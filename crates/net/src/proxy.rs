@@ -62,7 +62,7 @@ impl Proxy {
     /// No proxy: all connections are direct.
     pub fn none() -> Self {
         Self {
-            matcher: Arc::new(Matcher::builder().build()),
+            matcher: Arc::new(Matcher::builder().build_lossy()),
             address: None,
         }
     }
@@ -80,7 +80,7 @@ impl Proxy {
             Some(password) => format!("http://{}@{host}", userinfo(password)),
             None => format!("http://{authority}"),
         };
-        let matcher = Matcher::builder().https(url).no(except).build();
+        let matcher = Matcher::builder().https(url).no(except).build_lossy();
         Self {
             matcher: Arc::new(matcher),
             address: Some(host.into()),

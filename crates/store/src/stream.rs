@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use kreisnetz_catalog::{Head, Leaf};
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Digest, Verified};
-use redb::{Range, ReadOnlyTable, ReadTransaction};
+use redb::{OwnedRange, ReadOnlyTable, ReadTransaction, ReadableTable};
 
 use crate::database::DatabaseHandle;
 use crate::rows::verify_entry;
@@ -32,7 +32,7 @@ pub struct DeltaStream {
 /// A sequential scan over the entries table, which avoids one lookup per entry.
 #[derive(Default)]
 struct Scan {
-    rest: Option<Range<'static, u64, &'static [u8]>>,
+    rest: Option<OwnedRange<u64, &'static [u8]>>,
     /// The next entry, if already read ahead.
     lookahead: Option<(Digest, Vec<u8>)>,
     /// Number of consecutive lookups for which the scan's next entry was not the requested one.
@@ -49,7 +49,7 @@ impl Scan {
         position: u64,
     ) -> Result<Self, StorageError> {
         Ok(Self {
-            rest: Some(entries.range(position..)?),
+            rest: Some(entries.range_owned(position..)?),
             ..Self::default()
         })
     }

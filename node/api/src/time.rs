@@ -50,7 +50,7 @@ impl Moment {
 
     /// Returns the day in UTC.
     pub fn day(self) -> Day {
-        Day(self.0.to_zoned(TimeZone::UTC).date())
+        Day(self.0.to_zoned_datetime(TimeZone::UTC).date())
     }
 
     pub const fn timestamp(self) -> Timestamp {
@@ -146,7 +146,7 @@ pub fn moment_of(moment: kreisnetz_identity::Timestamp) -> Moment {
 /// Returns the start of `day` in UTC, or the Unix epoch for earlier dates.
 pub fn midnight(day: Date) -> Moment {
     let seconds = day
-        .to_zoned(TimeZone::UTC)
+        .to_zoned_datetime(TimeZone::UTC)
         .ok()
         .and_then(|day| u64::try_from(day.timestamp().as_second()).ok());
     moment_of(kreisnetz_identity::Timestamp::from_seconds(

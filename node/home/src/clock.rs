@@ -118,13 +118,13 @@ fn instant_of(moment: Timestamp) -> jiff::Timestamp {
 
 /// Returns the UTC date of a timestamp, saturating at the last representable date.
 pub fn day_of(moment: Timestamp) -> Date {
-    instant_of(moment).to_zoned(TimeZone::UTC).date()
+    instant_of(moment).to_zoned_datetime(TimeZone::UTC).date()
 }
 
 /// Formats a timestamp in the local time zone, such as `2026-11-23 13:05`.
 pub fn local_time(moment: Timestamp) -> String {
     instant_of(moment)
-        .to_zoned(TimeZone::system())
+        .to_zoned_datetime(TimeZone::system())
         .strftime("%Y-%m-%d %H:%M")
         .to_string()
 }

@@ -9,7 +9,7 @@ use std::sync::{Arc, Mutex};
 
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::Rng;
-use redb::StorageBackend;
+use redb::{BackendError, StorageBackend};
 
 /// Page size of the simulated disk. In a crash, each unflushed page is kept, lost or partially
 /// written.
@@ -141,34 +141,42 @@ impl State {
 }
 
 impl StorageBackend for Disk {
-    fn len(&self) -> io::Result<u64> {
+    fn len(&self) -> Result<u64, BackendError> {
         Ok(self.machine.0.lock().unwrap().file.len() as u64)
     }
 
-    fn read(&self, offset: u64, out: &mut [u8]) -> io::Result<()> {
+    fn read(&self, offset: u64, out: &mut [u8]) -> Result<(), BackendError> {
         let state = self.machine.0.lock().unwrap();
         let start = usize::try_from(offset).unwrap();
         let bytes = state
             .file
             .get(start..start + out.len())
-            .ok_or(ErrorKind::UnexpectedEof)?;
+            .ok_or(io::Error::from(ErrorKind::UnexpectedEof))?;
         out.copy_from_slice(bytes);
         Ok(())
     }
 
-    fn set_len(&self, length: u64) -> io::Result<()> {
-        self.machine.0.lock().unwrap().step(Step::Length { length })
+    fn set_len(&self, length: u64) -> Result<(), BackendError> {
+        Ok(self
+            .machine
+            .0
+            .lock()
+            .unwrap()
+            .step(Step::Length { length })?)
     }
 
-    fn sync_data(&self) -> io::Result<()> {
-        self.machine.0.lock().unwrap().step(Step::Sync)
+    fn sync_data(&self) -> Result<(), BackendError> {
+        Ok(self.machine.0.lock().unwrap().step(Step::Sync)?)
     }
 
-    fn write(&self, offset: u64, data: &[u8]) -> io::Result<()> {
-        self.machine.0.lock().unwrap().step(Step::Write {
-            offset,
-            data: data.to_vec(),
-        })
+    fn write(&self, offset: u64, data: &[u8]) -> Result<(), BackendError> {
+        let data = data.to_vec();
+        Ok(self
+            .machine
+            .0
+            .lock()
+            .unwrap()
+            .step(Step::Write { offset, data })?)
     }
 }
 

@@ -20,14 +20,20 @@ pub fn day(language: Language, day: Day) -> String {
 
 /// Formats the UTC date of `moment`.
 pub fn utc_day(language: Language, moment: Moment) -> String {
-    format_date(language, moment.timestamp().to_zoned(TimeZone::UTC).date())
+    format_date(
+        language,
+        moment.timestamp().to_zoned_datetime(TimeZone::UTC).date(),
+    )
 }
 
 /// Describes `moment` in the system time zone, using "today" or "yesterday" where possible.
 pub fn instant(moment: Moment, now: Moment) -> Message {
     let zone = TimeZone::system();
-    let local = moment.timestamp().to_zoned(zone.clone()).datetime();
-    let today = now.timestamp().to_zoned(zone).date();
+    let local = moment
+        .timestamp()
+        .to_zoned_datetime(zone.clone())
+        .datetime();
+    let today = now.timestamp().to_zoned_datetime(zone).date();
     let time = format!("{:02}:{:02}", local.hour(), local.minute());
     match today.since(local.date()).map(|span| span.get_days()) {
         Ok(0) => msg!("instant-today", time),

@@ -6,17 +6,18 @@ use std::io::Cursor;
 use exif::Tag;
 use file_format::{FileFormat, Kind};
 use kreisnetz_entries::text::{clean_line, shorten};
+use quick_xml::escape::unescape;
 use quick_xml::events::Event;
 
 const VALUE_CHARS_MAX: usize = 80;
 /// Local names of the elements and attributes that name a person or a position in XMP and SVG.
-const PERSONS: [&[u8]; 6] = [
-    b"creator",
-    b"author",
-    b"Artist",
-    b"GPSLatitude",
-    b"GPSLongitude",
-    b"export-filename",
+const PERSONS: [&str; 6] = [
+    "creator",
+    "author",
+    "Artist",
+    "GPSLatitude",
+    "GPSLongitude",
+    "export-filename",
 ];
 
 pub(super) fn may_occur(format: FileFormat) -> bool {
@@ -66,11 +67,15 @@ fn xmp(bytes: &[u8]) -> Vec<String> {
 }
 
 fn persons(xml: &[u8]) -> Vec<String> {
-    let mut reader = quick_xml::Reader::from_reader(xml);
+    let xml = String::from_utf8_lossy(xml);
+    let mut reader = quick_xml::Reader::from_str(&xml);
     reader.config_mut().expand_empty_elements = true;
+    reader.config_mut().allow_dangling_amp = true;
 
     let mut found = Vec::new();
     let mut is_person = false;
+    // The reader splits a text at each reference, such as `&amp;`.
+    let mut text = String::new();
     loop {
         match reader.read_event() {
             Ok(Event::Start(element)) => {
@@ -79,16 +84,33 @@ fn persons(xml: &[u8]) -> Vec<String> {
                 let attributes = attributes.with_checks(false).map_while(Result::ok);
                 let named = attributes
                     .filter(|attribute| PERSONS.contains(&attribute.key.local_name().as_ref()));
-                found.extend(
-                    named.map(|attribute| String::from_utf8_lossy(&attribute.value).into_owned()),
-                );
+                found.extend(named.map(|attribute| attribute.value.into_owned()));
             }
-            Ok(Event::End(element)) => {
-                is_person &= !PERSONS.contains(&element.local_name().as_ref())
+            Ok(Event::End(element)) if is_person => {
+                is_person = !PERSONS.contains(&element.local_name().as_ref());
+                found.push(unescape(&text).map_or_else(|_| text.clone(), String::from));
+                text.clear();
             }
-            Ok(Event::Text(text)) if is_person => found.extend(text.unescape().map(String::from)),
+            Ok(Event::Text(part)) if is_person => text += &part,
+            Ok(Event::GeneralRef(name)) if is_person => text += &format!("&{};", &*name),
             Ok(Event::Eof) | Err(_) => return found,
             Ok(_) => {}
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::persons;
+
+    #[test]
+    fn finds_whole_names_in_elements_and_attributes() {
+        let xml = [
+            b"<svg><title>Stra\xdfe</title><g author='Erika Muster'/>".as_slice(),
+            b"<dc:creator><li>M&#252;ller &amp; Sohn</li></dc:creator></svg>",
+        ];
+        let mut found = persons(&xml.concat());
+        found.retain(|name| !name.is_empty());
+        assert_eq!(found, ["Erika Muster", "Müller & Sohn"]);
     }
 }

@@ -231,7 +231,7 @@ impl KnownPublisher {
     /// `checked` is the day on which a mirror was last compared with its directory.
     fn change_time(&self, rev: u64, modified: Option<Date>, checked: Option<Date>) -> Timestamp {
         let start_of = |day: Date| {
-            let midnight = day.to_zoned(TimeZone::UTC).ok()?.timestamp();
+            let midnight = day.to_zoned_datetime(TimeZone::UTC).ok()?.timestamp();
             let seconds = u64::try_from(midnight.as_second()).ok()?;
             Some(Timestamp::from_seconds(seconds))
         };

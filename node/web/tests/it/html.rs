@@ -34,6 +34,10 @@ impl Element {
                     open.last_mut().unwrap().text += &decoded(&text);
                     continue;
                 }
+                Event::GeneralRef(name) => {
+                    open.last_mut().unwrap().text += &decoded(&format!("&{};", &*name));
+                    continue;
+                }
                 Event::DocType(_) | Event::Decl(_) => continue,
                 Event::Eof => break,
                 other => panic!("unexpected {other:?}"),
@@ -102,8 +106,8 @@ impl Element {
     }
 }
 
-fn decoded(bytes: &[u8]) -> String {
-    unescape(&str::from_utf8(bytes).unwrap().replace("&nbsp;", "\u{a0}"))
+fn decoded(text: &str) -> String {
+    unescape(&text.replace("&nbsp;", "\u{a0}"))
         .unwrap()
         .into_owned()
 }

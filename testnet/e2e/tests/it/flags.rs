@@ -130,7 +130,7 @@ fn flags_affect_the_output() {
     let alone = uelzen.publish_with(&["--yes", "--wait", "2", "--timeout", "2s", "--json"]);
     alone.fails(33, "outcome_unknown");
 
-    let soon = jiff::Zoned::now().date() + jiff::Span::new().days(5);
+    let soon = jiff::ZonedDateTime::now().date() + jiff::Span::new().days(5);
     uelzen.write_draft("beratung", &format!("{OFFER}valid_until = {soon}\n"));
     uelzen.publish();
     neighbour.wait_title("uelzen/beratung", "Beratung");

@@ -106,7 +106,7 @@ fn evaluation(about: &Value) -> Value {
 /// Returns an adoption entry with the given yearly and one-off costs.
 pub(crate) fn adoption(key: &str, subject: &Value, year: u64, once: u64) -> Value {
     let today = jiff::Timestamp::now()
-        .to_zoned(jiff::tz::TimeZone::UTC)
+        .to_zoned_datetime(jiff::tz::TimeZone::UTC)
         .date();
     json!({
         "modified": today.to_string(),
