@@ -83,13 +83,14 @@ pub(super) struct Connected {
 }
 
 impl Connected {
-    /// Leaves out the charter's check digits, which `init` shows beside those of the identity.
     pub(super) fn render(&self, screen: &Screen) -> String {
         let flaws = self
             .flawed
             .as_ref()
             .map(|report| import::render(report, screen));
-        flaws.unwrap_or_default() + &render(&self.response.data, self.advice, screen)
+        let data = &self.response.data;
+        let digits = message_line(screen, msg!("connect-digits", digits = data.check_digits));
+        flaws.unwrap_or_default() + &render(data, self.advice, screen) + &digits
     }
 
     pub(super) fn exit_code(&self) -> u8 {
@@ -135,10 +136,6 @@ async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
     };
     session.print(&connected.response, |response, screen| {
         let mut out = connected.render(screen);
-        out += &message_line(
-            screen,
-            msg!("connect-digits", digits = response.data.check_digits),
-        );
         if !response.data.dry_run {
             out += &next_hint(screen, next);
         }

@@ -348,6 +348,7 @@ fn print_for_others(
                 "  sed s/kreisnetz.kreis.example/{host}/ {NGINX_EXAMPLE} | sudo tee /etc/nginx/conf.d/kreisnetz.conf >/dev/null\n"
             );
             text += "  sudo systemctl reload-or-restart nginx\n";
+            text += &message_line(screen, msg!("init-nginx-intranet"));
         }
         session.print_for_others(&format!("\n{text}"))?;
     }

@@ -49,7 +49,7 @@ pub fn of_other_releases(language: Language, data: &ShowData) -> impl Iterator<I
     others.map(move |recall| {
         let is_spared = is_fine && recall.all_clear.is_none();
         let spared = is_spared.then(|| language.say(msg!("recall-offer-spared")));
-        join_nonempty([Some(text(language, recall)), spared], " ")
+        join_nonempty([Some(text(language, recall)), spared], " · ")
     })
 }
 

@@ -72,7 +72,11 @@ impl fmt::Display for Catalogs<'_> {
     /// Writes a table with a row for each node and a column for each publisher.
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut publishers: Vec<&str> = self.newest.keys().copied().collect();
-        publishers.sort_by_key(|slug| self.nodes.iter().position(|node| node.slug == *slug));
+        // The columns have the order of the rows. Publishers without a row come last.
+        publishers.sort_by_key(|slug| {
+            let row = self.nodes.iter().position(|node| node.slug == *slug);
+            row.unwrap_or(self.nodes.len())
+        });
         if publishers.len() > COLUMNS_MAX {
             publishers.sort_by_cached_key(|publisher| !self.differs(publisher));
         }

@@ -39,7 +39,7 @@ hint-config_invalid-socket_folder = den Ordner mit Schreibrecht für den Knoten 
 hint-config_invalid-syntax = die Datei ist kein gültiges TOML. Berichtigen Sie sie in einem Editor; die Zeile nennt { $kreisnetz } config check
 hint-config_invalid-web_off =
     { $kreisnetz } config set web.enabled true
-    danach den Knoten neu starten: sudo systemctl restart { $service_unit }
+    danach den Knoten neu starten; als Dienst: sudo systemctl restart { $service_unit }
 
 hint-config_unknown_key = den Namen berichtigen oder die Einstellung entfernen: { $kreisnetz } config unset NAME
 hint-config_unknown_key-nearest = meinten Sie „{ $nearest }“?
@@ -187,7 +187,7 @@ hint-node_not_running-peers =
     wer teilnimmt: { $kreisnetz } liste kreise
     für die Verbindungen den Knoten starten: { $kreisnetz } run
     oder als Dienst: sudo systemctl start { $service_unit }
-hint-node_not_running-web = neu starten, damit die Einstellungen gelten: sudo systemctl restart { $service_unit }
+hint-node_not_running-web = neu starten, damit die Einstellungen gelten; als Dienst: sudo systemctl restart { $service_unit }
 
 hint-node_starting = { $kreisnetz } status --wait
 

@@ -117,7 +117,7 @@ config-no-backups = Hinweis: Der Ordner { $folder } fehlt oder ist nicht zugäng
 config-ok = Die Einstellungen sind in Ordnung.
 config-set = { $key } ist jetzt { $value }. Rückgängig: { $kreisnetz } config { $undo }
 config-set-but = Hinweis: Mit diesen Einstellungen startet der Knoten nicht: { $why }
-config-set-restart = Ein laufender Knoten übernimmt das erst nach einem Neustart: sudo systemctl restart { $service_unit }
+config-set-restart = Ein laufender Knoten übernimmt das erst nach einem Neustart; als Dienst: sudo systemctl restart { $service_unit }
 config-unpublishable = Hinweis: { $address } wird nicht veröffentlicht. network.external erfordert einen öffentlichen Hostnamen, eine öffentliche oder in network.private_ranges genannte IP-Adresse sowie Port 443 oder einen Port ab 1024. Nach https:// muss ein Hostname stehen.
 config-unset = { $key } wurde aus { $file } entfernt.
 config-unset-absent = { $key } ist in { $file } nicht gesetzt. Es wurde nichts geändert.
@@ -158,6 +158,7 @@ course-since = { $stage } seit { $day }
 
 document-date = Datum des Dokuments, etwa 31.01.2026 (mit der Eingabetaste überspringen):
 document-description = Beschreibung, oder - für keine [wie oben]:
+document-description-suggested = Vorschlag für die Beschreibung, aus den Überschriften der Unterlage:
 document-licence = Was dürfen andere damit tun? Wählen Sie, oder nennen Sie das SPDX-Kürzel einer Lizenz.
 document-licence-again = Die Lizenzangaben in den Dateien wurden geändert, fehlen oder ließen sich nicht vergleichen. Bisherige Lizenz: { $before }
 document-new = Einige Fragen zu { $name }. Die Eingabetaste übernimmt den Vorschlag.

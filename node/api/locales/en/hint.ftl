@@ -39,7 +39,7 @@ hint-config_invalid-socket_folder = create its folder and let the node write the
 hint-config_invalid-syntax = the file is not valid TOML. Correct it in an editor; { $kreisnetz } config check names the line
 hint-config_invalid-web_off =
     { $kreisnetz } config set web.enabled true
-    then restart the node: sudo systemctl restart { $service_unit }
+    then restart the node; as a service: sudo systemctl restart { $service_unit }
 
 hint-config_unknown_key = correct the name, or remove the setting: { $kreisnetz } config unset KEY
 hint-config_unknown_key-nearest = did you mean "{ $nearest }"?
@@ -187,7 +187,7 @@ hint-node_not_running-peers =
     to see who takes part: { $kreisnetz } list counties
     to see connections, start the node: { $kreisnetz } run
     or as a service: sudo systemctl start { $service_unit }
-hint-node_not_running-web = restart it to apply the settings: sudo systemctl restart { $service_unit }
+hint-node_not_running-web = restart it to apply the settings; as a service: sudo systemctl restart { $service_unit }
 
 hint-node_starting = { $kreisnetz } status --wait
 

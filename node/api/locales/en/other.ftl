@@ -95,7 +95,7 @@ config-no-backups = note: the folder { $folder } is missing or cannot be reached
 config-ok = The settings are valid.
 config-set = { $key } is now { $value }. Undo: { $kreisnetz } config { $undo }
 config-set-but = note: the node will not start with these settings: { $why }
-config-set-restart = To apply it, restart the node: sudo systemctl restart { $service_unit }
+config-set-restart = To apply it, restart the node; as a service: sudo systemctl restart { $service_unit }
 config-unpublishable = note: { $address } will not be published. network.external needs a public host name, a public IP address or one in network.private_ranges, and port 443 or a port from 1024. https:// needs a host name.
 config-unset = Removed { $key } from { $file }.
 config-unset-absent = { $key } is not set in { $file }. Nothing was changed.
@@ -136,6 +136,7 @@ course-since = { $stage } since { $day }
 
 document-date = Date of the document, such as 31.01.2026, or press Enter for none:
 document-description = Description, or - for none [as above]:
+document-description-suggested = This description is made from the document's headings:
 document-licence = What may others do with it? Choose, or type the SPDX name of a licence.
 document-licence-again = The files that name the licence have changed, are missing, or could not be compared. The licence so far: { $before }
 document-new = A few questions about { $name }. Enter accepts each suggestion.

@@ -311,6 +311,7 @@ impl Interview<'_> {
             && session.is_interactive()
             && self.answers.searchable != Some(false)
         {
+            session.explain(msg!("document-description-suggested"));
             session.show(&format!("{}\n", terminal::block(guess)));
             let description =
                 ask_line(session, msg!("document-description"), "description", guess)?;

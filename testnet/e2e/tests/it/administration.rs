@@ -300,7 +300,10 @@ fn proposal_takes_the_addresses_that_a_trustee_has_published() {
     .ok();
     stade.start();
     stade.wait_ready();
-    stade.publish_service("bus", "Rufbus");
+    wait_for("the published address", || {
+        let shown = run_line(&stade, "show stade/node --json");
+        shown.stdout.contains(&format!("/tcp/{}", stade.port))
+    });
 
     let proposed = run_line(&stade, "charter propose --name Nord -o next.cbor").ok();
     assert!(

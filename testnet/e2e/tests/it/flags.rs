@@ -25,7 +25,7 @@ const WITH_CATALOGS: &[Row] = &[
     ("search", "--since 2099-01-01", "-uelzen/lotse"),
     ("search Landkreis --limit 1", "--sort adopters", "+uelzen/kuubu"),
     ("show uelzen/kuubu", "--files", "+eins.txt"),
-    ("show uelzen/kuubu", "--versions", "+earlier version · in use here"),
+    ("show uelzen/kuubu", "--versions", "+earlier version · recorded for your county"),
     ("show uelzen/kuubu --json", "--diff", "-\"diff\":null"),
     ("compare uelzen/lotse uelzen/raeume", "--only-diff", "-publisher"),
     ("adoptions", "--newer", "-uelzen/raeume"),
