@@ -74,10 +74,8 @@ pub(super) fn wait_for_message(
 
 /// Checks with `diff` that `saved` has exactly the files of `original`.
 pub(super) fn require_same_files(original: &Path, saved: &Path) -> Result<(), StepError> {
-    // The logo and the screenshot belong to the entry's page, and are not downloaded.
     let output = Command::new("diff")
-        .args(["--exclude=logo.png", "--exclude=angebote.png"])
-        .args(["--recursive", "--brief"])
+        .args(["--recursive", "--brief", "--exclude=.git"])
         .args([original, saved])
         .output()
         .map_err(Failure::at_file(saved))?;

@@ -35,8 +35,7 @@ pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
 }
 
 fn publish_solution(story: &mut Story) -> Result<String, StepError> {
-    let folder = showcase::work_path(story, AUTHOR, showcase::NAME)?;
-    let program = showcase::write_faulty_release(&folder)?;
+    let description = showcase::create_checkout(story)?;
     let guide = showcase::original(showcase::GUIDE_FILE)
         .display()
         .to_string();
@@ -45,7 +44,9 @@ fn publish_solution(story: &mut Story) -> Result<String, StepError> {
         .to_string();
 
     let publish = story.text("publish", "veröffentlichen");
-    story.show_lines(AUTHOR, &[publish, &program, "-y"], 0)?;
+    story.show_lines(AUTHOR, &[publish, &description, "-y"], 0)?;
+    showcase::EARLIER.publish(story, &["--licence", "EUPL-1.2"])?;
+    showcase::FAULTY.publish(story, &[])?;
     story.show_lines(
         AUTHOR,
         &[
@@ -60,7 +61,7 @@ fn publish_solution(story: &mut Story) -> Result<String, StepError> {
         0,
     )?;
     story.show_lines(AUTHOR, &[publish, &service, "-y"], 0)?;
-    Ok(story.text("Its signed catalog has the program, a PDF guide, and an offer to host the program for others.", "Im signierten Katalog stehen ein Leitfaden, das Programm und das Angebot, es für andere zu hosten.").to_owned())
+    Ok(story.text("Its signed catalog has two releases of the program, a PDF guide, and an offer to host it.", "Im signierten Katalog stehen zwei Versionen des Programms, ein Leitfaden und ein Hosting-Angebot.").to_owned())
 }
 
 fn admit_others(story: &mut Story) -> Result<String, StepError> {

@@ -104,8 +104,8 @@ fn look(story: &mut Story) -> Result<(), StepError> {
         &Path::new(&guide).join(showcase::GUIDE_FILE),
     )?;
 
-    let program = showcase::work_path(story, LATECOMER, showcase::FIXED.folder)?;
+    let program = showcase::FIXED.folder(story, LATECOMER)?;
     story.show_lines(LATECOMER, &[download, PROGRAM, "--to", &program], 0)?;
-    require_same_files(&showcase::program_folder(), Path::new(&program))?;
-    showcase::run(story, LATECOMER, &showcase::FIXED)
+    require_same_files(Path::new(&showcase::checkout(story)?), Path::new(&program))?;
+    showcase::FIXED.run(story, LATECOMER)
 }

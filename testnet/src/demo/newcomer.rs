@@ -82,10 +82,10 @@ fn adopt(story: &mut Story) -> Result<String, StepError> {
 
     let command = story.text("adopt", "nachnutzen");
     let stage = story.text("operation", "Betrieb");
-    let to = showcase::work_path(story, READER, showcase::FAULTY.folder)?;
+    let to = showcase::FAULTY.folder(story, READER)?;
     let adopt = [command, PROGRAM, "--stage", stage, "--to", &to, "-y"];
     story.show_lines(READER, &adopt, 1)?;
-    showcase::run(story, READER, &showcase::FAULTY)?;
+    showcase::FAULTY.run(story, READER)?;
 
     author.poll_until(&["show", PROGRAM], STALL_MAX, |shown| {
         let adopters = adopter_stages(shown);

@@ -1,68 +1,51 @@
-//! The author fixes its program and recalls the first release. The adopter hears of both unasked.
+//! The author recalls a release. The adopter goes back to the earlier one, and later takes the fix.
 
 use super::cast::{AUTHOR, PROGRAM, READER};
 use super::checks::wait_for_message;
-use super::showcase;
+use super::showcase::{self, EARLIER, FAULTY, FIXED, Release};
 use crate::failure::Failure;
 use crate::step::{StepError, Story};
 use crate::wait::STALL_MAX;
 
 pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
-    story.step([
-"5. Version 2.0.0 shows private e-mail addresses. Uelzen publishes a fix and recalls that version.",
-"5. Version 2.0.0 zeigt private E-Mail-Adressen. Uelzen korrigiert das und ruft die Version zurück.",
-], fix)
+    story.step(
+        [
+            "5. Version 2.0.0 shows private e-mail addresses. Uelzen recalls it, and later publishes a fix.",
+            "5. Version 2.0.0 zeigt private E-Mail-Adressen. Uelzen ruft sie zurück und korrigiert sie später.",
+        ],
+        recall_and_fix,
+    )
 }
 
-fn fix(story: &mut Story) -> Result<String, StepError> {
-    let draft = showcase::program_draft().display().to_string();
-    story
-        .node(READER)?
-        .json(&["inbox", "read", "all"], STALL_MAX)?;
+fn recall_and_fix(story: &mut Story) -> Result<String, StepError> {
+    let reader = story.node(READER)?;
+    reader.json(&["inbox", "read", "all"], STALL_MAX)?;
 
-    story.show_lines(
-        AUTHOR,
-        &[story.text("publish", "veröffentlichen"), &draft, "-y"],
-        0,
-    )?;
+    let release = format!("{}@{}", showcase::NAME, FAULTY.version);
     let reason = story.text("Shows private addresses", "Zeigt private Adressen");
-    story.show_lines(
-        AUTHOR,
-        &[
-            "recall",
-            &format!("{}@{}", showcase::NAME, showcase::FAULTY.version),
-            "--reason",
-            reason,
-            "-y",
-        ],
-        0,
-    )?;
+    story.show_lines(AUTHOR, &["recall", &release, "--reason", reason, "-y"], 0)?;
     wait_for_message(story, "recall", PROGRAM)?;
-    story.show_lines(READER, &["inbox"], 7)?;
+    story.show_lines(READER, &["inbox"], 2)?;
 
-    let to = showcase::work_path(story, READER, showcase::FIXED.folder)?;
-    story.show_lines(
-        READER,
-        &[
-            story.text("adopt", "nachnutzen"),
-            PROGRAM,
-            "--update",
-            "--to",
-            &to,
-            "-y",
-        ],
-        0,
-    )?;
-    showcase::run(story, READER, &showcase::FIXED)?;
-    story.show_lines(
-        READER,
-        &[story.text("resolve", "erledigen"), PROGRAM, "--gone"],
-        1,
-    )?;
+    take_offered(story, &EARLIER)?;
+    let resolve = [story.text("resolve", "erledigen"), PROGRAM, "--gone"];
+    story.show_lines(READER, &resolve, 0)?;
+
+    FIXED.publish(story, &[])?;
+    wait_for_message(story, "new_version", PROGRAM)?;
+    take_offered(story, &FIXED)?;
     Ok(story
         .text(
-            "Lüchow-Dannenberg was warned automatically, and now runs the fixed version.",
-            "Lüchow-Dannenberg wurde automatisch gewarnt und nutzt die korrigierte Version.",
+            "Lüchow-Dannenberg was warned, went back to 1.9.0 until there was a fix, and now runs 2.1.0.",
+            "Lüchow-Dannenberg wurde gewarnt, ist vorübergehend zu 1.9.0 zurückgekehrt und nutzt nun 2.1.0.",
         )
         .to_owned())
+}
+
+/// Lets the reader take the release on offer, which must be `expected`, and run it.
+fn take_offered(story: &Story, expected: &Release) -> Result<(), StepError> {
+    let adopt = story.text("adopt", "nachnutzen");
+    let to = expected.folder(story, READER)?;
+    story.show_lines(READER, &[adopt, PROGRAM, "--update", "--to", &to, "-y"], 0)?;
+    expected.run(story, READER)
 }
