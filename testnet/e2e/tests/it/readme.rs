@@ -9,6 +9,7 @@ use std::process::Command;
 
 use regex::Regex;
 
+use crate::software::checkout;
 use crate::town::{Node, Town, wait_for};
 
 /// Commands that are not the program's. `.ci/run` runs the first three, and the package's trial the
@@ -24,6 +25,8 @@ const FOREIGN: [&str; 5] = [
 const PATHS: [&str; 2] = ["konzept.pdf", "website"];
 /// Accepts every suggestion about a document, leaves its licence and its date open, and signs.
 const ACCEPT: &str = "\n\n\n\n4\n\nyes\n";
+/// Accepts every suggestion about a git checkout, and signs.
+const ACCEPT_SOFTWARE: &str = "\n\n\n\n\n\n\nyes\n";
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
@@ -133,6 +136,12 @@ impl Stage {
         }
         if command.starts_with("heidehelfer/") {
             self.run_adopted_program(sample);
+            return;
+        }
+        if command == "kreisnetz publish ." {
+            let checkout = checkout(&self.town);
+            let publish = ["publish", checkout.to_str().unwrap()];
+            self.town.nodes[0].converse(&publish, ACCEPT_SOFTWARE).ok();
             return;
         }
         let (node, line) = if let Some(line) = command.strip_prefix("sudo kreisnetz ") {
