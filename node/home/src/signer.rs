@@ -1,6 +1,7 @@
 //! Reads and writes the signing key together with its delegation.
 
 use std::io::ErrorKind;
+use std::path::PathBuf;
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -40,9 +41,12 @@ impl Home {
         })
     }
 
-    /// Whether the keys that the node needs to start exist. It does not read them.
-    pub fn has_key_files(&self) -> bool {
-        (self.signing_key().exists() || self.uses_credential()) && self.transport_key().exists()
+    /// Returns the path of a key that the node needs to start, and that does not exist.
+    pub fn missing_key(&self) -> Option<PathBuf> {
+        if !self.uses_credential() && !self.signing_key().exists() {
+            return Some(self.signing_key());
+        }
+        Some(self.transport_key()).filter(|path| !path.exists())
     }
 
     /// Reads the certificate that authorises the signing key. Returns `None` if it is missing or

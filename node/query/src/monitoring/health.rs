@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use kreisnetz_api::health::{CheckId, Checks, Component, no_peers_remedy};
@@ -46,8 +46,12 @@ impl QueryView {
         home: &Home,
         damaged_proposals: &[PathBuf],
     ) -> Checks {
-        // A running node has read its keys, and reports their loss as `files_lost`.
-        let has_keys = keys.epoch.is_some() && (context.node.is_some() || home.has_key_files());
+        let missing_key = match context.node {
+            _ if keys.epoch.is_none() => Some(home.delegation()),
+            // A running node has read its keys, and reports their loss as `files_lost`.
+            Some(_) => None,
+            None => home.missing_key(),
+        };
 
         let mut checks = Checks::default();
         match context.node {
@@ -59,7 +63,7 @@ impl QueryView {
             // A reader needs no running node, and neither does a publisher without a server.
             None if own.is_none() || !home.expects_service() => {}
             // The node cannot start, and `key_missing` says why.
-            None if !has_keys => {}
+            None if missing_key.is_some() => {}
             None => checks.report(
                 CheckId::Stopped,
                 msg!("check-stopped"),
@@ -70,8 +74,8 @@ impl QueryView {
         check_clock(&mut checks, context.node, self.now);
 
         if let Some(own) = own {
-            if !has_keys {
-                report_missing_key(&mut checks, own);
+            if let Some(path) = &missing_key {
+                report_missing_key(&mut checks, own, path);
             }
             check_own_catalog(&mut checks, own, keys, self.now);
             self.check_membership(&mut checks, own, context.node.is_some());
@@ -435,11 +439,11 @@ fn report_no_peers(checks: &mut Checks, network: &Connectivity) {
     checks.report(CheckId::NoPeers, message, hint);
 }
 
-fn report_missing_key(checks: &mut Checks, own: &KnownPublisher) {
+fn report_missing_key(checks: &mut Checks, own: &KnownPublisher, path: &Path) {
     let message = if own.has_left {
         msg!("check-key_missing-left")
     } else {
-        msg!("check-key_missing")
+        msg!("check-key_missing", file = path.display())
     };
     checks.report(CheckId::KeyMissing, message, msg!("check-key_missing-hint"));
 }

@@ -151,9 +151,13 @@ impl QueryView {
             |id: &PublisherId| admission.disputes(id).iter().all(|other| id < other);
 
         let is_vouched = admission.membership(&membership.own) == Membership::Admitted;
-        let possible_vouches = known()
-            .filter(|(id, known)| **id != membership.own && known.identity.ags().is_some())
-            .filter(|(id, _)| admission.membership(id).is_member())
+        let is_partner = |id: &PublisherId| {
+            let known = self.derived.publishers.get(id);
+            known.is_some_and(|known| known.identity.ags().is_none())
+        };
+        let possible_vouches = admission
+            .members()
+            .filter(|id| *id != membership.own && !is_partner(id))
             .count();
 
         let lapsed = known().filter(|(id, _)| {

@@ -82,7 +82,8 @@ fn membership_lasts_until_an_endorsement_is_withdrawn() {
         ["coesfeld", "luechow-dannenberg", "uelzen"]
     );
     let status = stranger.run(&["status"]).stdout;
-    assert!(status.contains("3; 5 are advised"), "{status}");
+    // There are only four other counties.
+    assert!(status.contains("3; 4 are advised"), "{status}");
 
     // Coesfeld shuts down permanently.
     for node in &mut town.nodes {
