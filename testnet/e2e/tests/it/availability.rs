@@ -195,12 +195,16 @@ fn files_are_fully_replicated_despite_offline_nodes() {
     town.nodes[..4].iter().for_each(Node::wait_ready);
     let published = town.nodes[0].publish();
     let changes = published["data"]["changes"].as_array().unwrap().iter();
+    let has_files = |reference: &&str| {
+        let shown = town.nodes[0].run(&["show", reference, "--json"]).json();
+        shown["data"]["files"]["bytes"].is_u64()
+    };
     let assets: Vec<_> = changes
-        .filter(|change| change["files_held_by"].is_u64())
+        .filter_map(|change| change["ref"].as_str())
+        .filter(has_files)
         .collect();
     assert!(assets.len() > 10, "{published}");
-    for asset in assets {
-        let reference = asset["ref"].as_str().unwrap();
+    for reference in assets {
         for node in &town.nodes[1..4] {
             wait_held(node, reference);
         }

@@ -25,8 +25,8 @@ const FOREIGN: [&str; 5] = [
 const PATHS: [&str; 2] = ["konzept.pdf", "website"];
 /// Accepts every suggestion about a document, leaves its licence and its date open, and signs.
 const ACCEPT: &str = "\n\n\n\n4\n\nyes\n";
-/// Accepts every suggestion about a git checkout, and signs.
-const ACCEPT_SOFTWARE: &str = "\n\n\n\n\n\n\nyes\n";
+/// Accepts every suggestion about a git checkout, chooses a licence, and signs.
+const ACCEPT_SOFTWARE: &str = "\n\n\n\n\n\n\nMIT\nyes\n";
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")

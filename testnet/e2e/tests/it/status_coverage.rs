@@ -59,6 +59,12 @@ struct Observed(BTreeMap<String, BTreeSet<String>>);
 impl Observed {
     fn add(&mut self, name: &str, value: &Value) {
         match value.as_object() {
+            // Its keys are publishers, not fields.
+            Some(revisions) if name == "replica.revisions" => {
+                for revision in revisions.values() {
+                    self.add("replica.revisions.*", revision);
+                }
+            }
             Some(fields) => fields.iter().for_each(|(field, value)| {
                 self.add(format!("{name}.{field}").trim_start_matches('.'), value);
             }),
