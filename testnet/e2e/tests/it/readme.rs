@@ -162,7 +162,7 @@ impl Stage {
         if ["init", "einrichten"].contains(&words[0].as_str()) {
             // The sheet is shown only on a real terminal, so these flags answer the questions.
             let flags = format!(
-                "--county {0} --contact digital@{0}.example --proxy none --no-input --yes --sheet {1}",
+                "--county {0} --contact digital@{0}.example --proxy none --sheet {1}",
                 node.slug,
                 node.sheet()
             );
@@ -173,7 +173,7 @@ impl Stage {
         let input = if words[0] == "publish" {
             ACCEPT
         } else {
-            "yes\n"
+            "yes\nyes\n"
         };
         let output = node.converse(&words, input).ok();
         if let Some(expected) = &sample.output {
