@@ -15,7 +15,7 @@ ANSWERS = {
     r"Your choice \(required\):": "1",
     r"Role mailbox:": "it@kreis.example",
     ASKS_HOST: "",
-    r"none: no proxy\):": "",
+    r"or have set one already\):": "",
     r"\[[yY]/[nN][^]]*\]": "y",
     r"[Nn]ew password:": "geheim",
 }

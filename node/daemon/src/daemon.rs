@@ -14,7 +14,6 @@ mod erasure;
 mod forks;
 mod isolation;
 mod listeners;
-mod log;
 mod network;
 mod notify;
 mod other_commands;
@@ -27,12 +26,11 @@ pub mod storing;
 mod sweeping;
 mod watchdog;
 
+pub use crate::log::{Verbosity, as_journal_error};
 pub use embedded::Embedded;
 pub use kreisnetz_address::Contact;
 pub use kreisnetz_home::timing::Timing;
 pub use listeners::metrics_token;
-pub use log::{Verbosity, as_journal_error};
-pub(crate) use log::{last_lines, without_addresses};
 
 use std::time::Duration;
 
@@ -44,10 +42,10 @@ use kreisnetz_home::{DiskSpace, Home};
 use rustix::process::{Resource, getrlimit, setrlimit};
 use tracing_subscriber::util::SubscriberInitExt;
 
+use crate::log::rate_limit::LogLimiter;
 use crate::service::Node;
-use crate::{mail, network_memory, supervisor};
+use crate::{log, mail, network_memory, supervisor};
 use advertise::OwnAddresses;
-use log::rate_limit::LogLimiter;
 use notify::{Notifier, StartupGuard};
 use other_commands::{lock_after_commands, open_when_free};
 use startup::{Startup, StorageThread, Tasks};

@@ -13,6 +13,7 @@
 pub mod daemon;
 pub mod doctor;
 pub mod http;
+mod log;
 mod mail;
 mod network_memory;
 mod service;

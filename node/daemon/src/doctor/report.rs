@@ -9,7 +9,7 @@ use kreisnetz_home::Home;
 use kreisnetz_home::config::{LoadedConfig, find};
 use serde_json::Value;
 
-use crate::daemon::{last_lines, without_addresses};
+use crate::log::{last_lines, without_addresses};
 
 /// Non-alphanumeric characters allowed in a host name.
 const NAME_CHARACTERS: &str = "-._";

@@ -1,6 +1,6 @@
 //! Logging setup. Logs go to stderr, are in English, and contain no catalog contents or secrets.
 
-pub(super) mod rate_limit;
+pub(crate) mod rate_limit;
 mod recent;
 mod stderr;
 
@@ -37,7 +37,7 @@ pub enum Verbosity {
 }
 
 /// Creates a logger that writes to `file`, or else to stderr.
-pub(super) fn new(
+pub(crate) fn new(
     settings: &Log,
     verbosity: Verbosity,
     home: &Home,
