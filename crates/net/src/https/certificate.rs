@@ -59,7 +59,12 @@ impl Untrusted {
 /// Returns a TLS configuration that trusts the system's certificate authorities.
 pub(super) fn tls_config() -> Result<Arc<ClientConfig>, Error> {
     let mut roots = RootCertStore::empty();
-    let found = rustls_native_certs::load_native_certs();
+    // The folder beside the bundle often holds this machine's own chain. Trusting that would hide a
+    // broken web server from the test of our own address.
+    let found = match openssl_probe::probe().cert_file {
+        Some(bundle) => rustls_native_certs::load_certs_from_paths(Some(&bundle), None),
+        None => rustls_native_certs::load_native_certs(),
+    };
     roots.add_parsable_certificates(found.certs);
 
     let provider = Arc::new(futures_rustls::rustls::crypto::aws_lc_rs::default_provider());

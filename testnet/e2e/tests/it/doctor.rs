@@ -296,11 +296,13 @@ fn suggests_fixes_for_network_problems() {
         ),
     ];
     let uelzen = &town.nodes[0];
+    // A certificate that merely lies beside the bundle is not trusted.
+    let stray = ("SSL_CERT_DIR", town.folder().to_str().unwrap());
     thread::scope(|scope| {
         for case in &cases {
             scope.spawn(move || {
                 let (proxy, variable, target, id, level, remedy) = case;
-                let ran = run_doctor(uelzen, target, &[("HTTPS_PROXY", proxy), *variable]);
+                let ran = run_doctor(uelzen, target, &[("HTTPS_PROXY", proxy), stray, *variable]);
                 let response = ran.json();
                 let check = check(&response, id);
                 assert_eq!(check["level"], *level, "{case:?}: {response:#}");
