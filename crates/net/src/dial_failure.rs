@@ -37,6 +37,8 @@ pub enum DialFailure {
     UnknownName,
     /// The connection was refused: the port is closed.
     Refused,
+    /// A web server responded with status 429. That is how a busy node turns a connection away.
+    TooManyRequests,
     /// The remote side aborted the connection or spoke a different protocol.
     Broken,
     /// There is no route to the address, or outbound traffic is blocked locally.
@@ -54,7 +56,7 @@ pub enum DialFailure {
 
 impl DialFailure {
     /// One failure of each kind.
-    pub const ALL: [Self; 18] = [
+    pub const ALL: [Self; 19] = [
         Self::OtherPeer,
         Self::Ourselves,
         Self::ProxyPassword,
@@ -66,6 +68,7 @@ impl DialFailure {
         Self::ProxyUnreachable,
         Self::UnknownName,
         Self::Refused,
+        Self::TooManyRequests,
         Self::Broken,
         Self::Unreachable,
         Self::TimedOut,
@@ -77,7 +80,7 @@ impl DialFailure {
 
     /// Whether another dial may succeed soon. A busy node closes the connection without saying why.
     pub const fn is_transient(self) -> bool {
-        matches!(self, Self::Broken)
+        matches!(self, Self::TooManyRequests | Self::Broken)
     }
 
     /// Whether a web server was reached, and the fault is in its answer or its certificate.
@@ -86,6 +89,23 @@ impl DialFailure {
             self,
             Self::NoNode(_) | Self::Certificate | Self::CertificateDate | Self::CertificateName
         )
+    }
+
+    /// Whether our own proxy could not be used.
+    pub const fn is_at_proxy(self) -> bool {
+        matches!(
+            self,
+            Self::ProxyPassword | Self::ProxyRefused | Self::ProxyUnreachable
+        )
+    }
+
+    /// Returns the status with which a web server has answered.
+    pub const fn http_status(self) -> Option<StatusCode> {
+        match self {
+            Self::NoNode(status) => Some(status),
+            Self::TooManyRequests => Some(StatusCode::TOO_MANY_REQUESTS),
+            _ => None,
+        }
     }
 
     /// Reads what [`Display`](fmt::Display) has written.
@@ -111,6 +131,7 @@ impl DialFailure {
             Self::ProxyUnreachable => "proxy_unreachable",
             Self::UnknownName => "unknown_name",
             Self::Refused => "refused",
+            Self::TooManyRequests => "too_many_requests",
             Self::Broken => "broken",
             Self::Unreachable => "unreachable",
             Self::TimedOut => "timed_out",
@@ -261,9 +282,8 @@ fn https_failure(error: &HttpsError) -> DialFailure {
             CertificateProblem::Name => DialFailure::CertificateName,
             CertificateProblem::Issuer | CertificateProblem::Other => DialFailure::Certificate,
         },
-        // This is how a busy node turns a connection away over HTTPS.
         HttpsError::NoNode { status, .. } if *status == StatusCode::TOO_MANY_REQUESTS => {
-            DialFailure::Broken
+            DialFailure::TooManyRequests
         }
         HttpsError::NoNode { status, .. } | HttpsError::Status(status) => {
             DialFailure::NoNode(*status)

@@ -295,9 +295,16 @@ fn fetch_failure(invitation: &Invitation, error: FetchError) -> Failure {
         let reason = reasons.get(address).unwrap_or(&DialFailure::NotAllowed);
         attempts.push((display_address(address), *reason));
     }
-    let hint = outbound::web_server_hint(attempts.iter().map(|(_, reason)| *reason));
+    let failures = || attempts.iter().map(|(_, reason)| *reason);
+    let hint = match outbound::web_server_hint(failures()) {
+        Some(hint) => hint,
+        None if failures().any(DialFailure::is_at_proxy) => {
+            msg!("hint-timeout-invitation_proxy", %invitation)
+        }
+        None => msg!("hint-timeout-invitation"),
+    };
     let message = outbound::list_unreached(msg!("error-timeout-invitation"), attempts);
-    Failure::new(ErrorCode::Timeout, message).hint(hint.unwrap_or(msg!("hint-timeout-invitation")))
+    Failure::new(ErrorCode::Timeout, message).hint(hint)
 }
 
 fn open_bundle(path: &Path) -> Result<Reader<BufReader<std::fs::File>>, Failure> {
@@ -313,6 +320,7 @@ fn open_bundle(path: &Path) -> Result<Reader<BufReader<std::fs::File>>, Failure>
 mod tests {
     use std::collections::BTreeMap;
 
+    use kreisnetz_api::i18n::Language;
     use kreisnetz_home::config::{Sources, find_home, load};
     use kreisnetz_home::peer_id;
     use kreisnetz_identity::NetworkId;
@@ -320,6 +328,28 @@ mod tests {
 
     use super::*;
     use crate::init::test_home;
+
+    /// Returns the error for an invitation whose one address fails with `reason`, with its hints.
+    fn refusal(reason: DialFailure) -> String {
+        let text = format!("kreisnetz:/ip4/84.200.69.1/tcp/4480,{}", "ab".repeat(32));
+        let invitation = parse_invitation(&text).unwrap();
+        let reasons = invitation.addresses().iter().map(|to| (to.clone(), reason));
+        let failure = fetch_failure(&invitation, FetchError::Unreachable(reasons.collect()));
+        let messages = [failure.message()].into_iter().chain(failure.hints());
+        messages.map(|text| Language::English.say(text)).collect()
+    }
+
+    #[test]
+    fn failing_proxy_is_not_answered_with_setting_one() {
+        assert!(refusal(DialFailure::TimedOut).contains("proxy.url"));
+        let text = refusal(DialFailure::ProxyRefused);
+        assert!(text.contains("doctor --pre kreisnetz:/ip4/"), "{text}");
+    }
+
+    #[test]
+    fn busy_web_server_is_named_with_its_status() {
+        assert!(refusal(DialFailure::TooManyRequests).contains("429"));
+    }
 
     #[test]
     fn remembers_contacts_outside_the_settings() {

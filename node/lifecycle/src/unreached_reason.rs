@@ -5,14 +5,10 @@ use kreisnetz_net::dial_failure::DialFailure;
 
 /// Describes a failed dial of `address` for the API.
 pub fn unreachable_peer(address: Option<String>, failure: DialFailure) -> UnreachablePeer {
-    let http_status = match failure {
-        DialFailure::NoNode(status) => Some(status.as_u16()),
-        _ => None,
-    };
     UnreachablePeer {
         address,
         reason: reason(failure),
-        http_status,
+        http_status: failure.http_status().map(|status| status.as_u16()),
     }
 }
 
@@ -29,7 +25,7 @@ const fn reason(failure: DialFailure) -> UnreachedReason {
         DialFailure::ProxyUnreachable => UnreachedReason::ProxyUnreachable,
         DialFailure::UnknownName => UnreachedReason::UnknownName,
         DialFailure::Refused => UnreachedReason::Refused,
-        DialFailure::Broken => UnreachedReason::Broken,
+        DialFailure::TooManyRequests | DialFailure::Broken => UnreachedReason::Broken,
         DialFailure::Unreachable => UnreachedReason::Unreachable,
         DialFailure::TimedOut => UnreachedReason::TimedOut,
         DialFailure::NoIpv6 => UnreachedReason::NoIpv6,

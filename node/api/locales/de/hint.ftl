@@ -317,6 +317,7 @@ hint-timeout-invitation =
     hinter einem Proxy zuerst: { $kreisnetz } config set proxy.url http://proxy.intern:3128
     später wiederholen oder um eine neue Einladung bitten
     ohne Verbindung um ein Bündel bitten und diese Datei anstelle der Einladung angeben
+hint-timeout-invitation_proxy = der Proxy lässt die Verbindung nicht zu; Einzelheiten: { $kreisnetz } doctor --pre { QUOTE($invitation) }
 hint-timeout-leave = Führen Sie { $kreisnetz } leave erneut aus, wenn andere Mitglieder erreichbar sind
 hint-timeout-private = zuerst Ihren Adressbereich erlauben, etwa: { $kreisnetz } config set network.private_ranges '["10.0.0.0/8"]'
 hint-timeout-site =

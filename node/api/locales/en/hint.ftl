@@ -317,6 +317,7 @@ hint-timeout-invitation =
     behind a proxy, first run: { $kreisnetz } config set proxy.url http://proxy.intern:3128
     try again later, or ask for a new invitation
     without a connection, ask for a bundle, and name that file in place of the invitation
+hint-timeout-invitation_proxy = the proxy does not let the connection through; for details: { $kreisnetz } doctor --pre { QUOTE($invitation) }
 hint-timeout-leave = run { $kreisnetz } leave again when other members can be reached
 hint-timeout-private = allow your address range first, such as: { $kreisnetz } config set network.private_ranges '["10.0.0.0/8"]'
 hint-timeout-site =

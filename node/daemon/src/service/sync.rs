@@ -431,22 +431,20 @@ fn timeout_failure(progress: &Progress, network: &NetworkStatus) -> Failure {
     let message = list_unreached(msg!("error-timeout-sync"), attempts);
     let failure = Failure::new(ErrorCode::Timeout, message);
 
-    let occurred =
-        |reason: DialFailure| network.unreached.iter().any(|peer| peer.failure == reason);
-    let is_proxy_at_fault = occurred(DialFailure::ProxyPassword)
-        || occurred(DialFailure::ProxyRefused)
-        || occurred(DialFailure::ProxyUnreachable);
-    if is_proxy_at_fault {
+    let failures = || network.unreached.iter().map(|peer| peer.failure);
+    // A proxy that allows only HTTPS refuses the other addresses, so a web server's answer says more.
+    if let Some(hint) = web_server_hint(failures()) {
+        failure.hint(hint)
+    } else if failures().any(DialFailure::is_at_proxy) {
         failure
             .hint(msg!("hint-timeout-sync_proxy"))
             .with_cause(Cause::DialForbidden)
-    } else if occurred(DialFailure::NotAllowed) {
+    } else if failures().any(|failure| failure == DialFailure::NotAllowed) {
         failure
             .hint(msg!("hint-timeout-sync_private"))
             .with_cause(Cause::DialForbidden)
     } else {
-        let hint = web_server_hint(network.unreached.iter().map(|peer| peer.failure));
-        failure.hint(hint.unwrap_or(msg!("hint-timeout-sync")))
+        failure.hint(msg!("hint-timeout-sync"))
     }
 }
 
