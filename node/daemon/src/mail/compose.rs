@@ -78,7 +78,7 @@ impl Composer {
         // The hint applies only to a false alarm, so it must not appear as the next step.
         let hint = check.hint.as_ref().map(|hint| self.say(hint));
         let text = join_nonempty([Some(self.say(&check.message)), hint], "; ");
-        let section = self.check_section(check, &[capitalize(&text)]);
+        let section = self.check_section(check, &text);
         self.message(Audience::Admins, &subject, vec![section])
     }
 
@@ -114,18 +114,19 @@ impl Composer {
         let county = county.map_or_else(|| self.say(msg!("mail-partner")), str::to_owned);
 
         let details = self.item_details(item);
-        let next = match &item.reference {
+        let mut next = self.item_steps(item);
+        next.push(match &item.reference {
             _ if item.what() == InboxKind::Questions => {
                 let list = self.link("/entries?kind=request&sort=fresh");
                 list.unwrap_or_else(|| self.command(&item.next))
             }
             InboxRef::Entry(name) => self.entry_link(name),
             InboxRef::Other(_) => self.command(&item.next),
-        };
+        });
         Section {
             heading: self.say(heading(item.what(), &county)),
             details: details.iter().map(|detail| defang(detail)).collect(),
-            next: Some(next),
+            next,
             origin: Some(item.id.clone()),
         }
     }
@@ -162,14 +163,6 @@ impl Composer {
             };
             details.push(self.say(versions));
         }
-        if let Some(steps) = kreisnetz_wording::recalls::steps(item) {
-            details.extend(self.say(steps).lines().map(str::to_owned));
-        } else if let Some(to_do) = item.what().to_do() {
-            details.push(self.say(to_do));
-        }
-        if item.what() == InboxKind::Superseded {
-            details.push(self.say(msg!("mail-command", command = item.next)));
-        }
         if let Some(contact) = &item.contact {
             let contact = labels::format_contact(contact);
             details.push(self.say(msg!("mail-contact", contact)));
@@ -177,44 +170,56 @@ impl Composer {
         details
     }
 
+    /// Returns what the county should do about an inbox item. The only foreign text is a reference,
+    /// which consists of slugs.
+    fn item_steps(&self, item: &InboxItem) -> Vec<String> {
+        let mut steps = Vec::new();
+        let to_do = kreisnetz_wording::recalls::steps(item).or_else(|| item.what().to_do());
+        if let Some(to_do) = to_do {
+            steps.extend(self.say(to_do).lines().map(str::to_owned));
+        }
+        if item.what() == InboxKind::Superseded {
+            steps.push(self.say(msg!("mail-command", command = item.next)));
+        }
+        steps
+    }
+
     pub(super) fn more_items(&self, count: usize) -> Section {
+        let link = self.link("/new");
         Section {
             heading: self.say(msg!("mail-more-items", count)),
-            next: self
-                .link("/new")
-                .or_else(|| Some(self.command(&SuggestedCommand::new(["inbox"])))),
+            next: vec![link.unwrap_or_else(|| self.command(&SuggestedCommand::new(["inbox"])))],
             ..Section::default()
         }
     }
 
     fn check(&self, check: &Check) -> Section {
-        let mut details = vec![capitalize(&self.say(&check.message))];
+        let mut section = self.check_section(check, &self.say(&check.message));
         if let Some(hint) = &check.hint {
-            details.push(self.say(msg!("mail-hint", value = hint)));
+            let hint = self.say(msg!("mail-hint", value = hint));
+            section.next.splice(..0, hint.lines().map(terminal::line));
         }
-        self.check_section(check, &details)
+        section
     }
 
-    fn check_section(&self, check: &Check, details: &[String]) -> Section {
+    fn check_section(&self, check: &Check, text: &str) -> Section {
         let name = check.id.to_string();
         Section {
             heading: self.say(check.id.summary()),
             // Dots stay, because these texts name files and settings.
-            details: details
-                .iter()
-                .map(|detail| detail.replace("://", "[:]//"))
-                .collect(),
-            next: Some(self.command(&SuggestedCommand::new(["help", name.as_str()]))),
+            details: vec![capitalize(text).replace("://", "[:]//")],
+            next: vec![self.command(&SuggestedCommand::new(["help", name.as_str()]))],
             origin: None,
         }
     }
 
     fn note(&self, subject: i18n::Message, text: i18n::Message) -> Message {
+        let mut next = vec![self.say(text)];
+        next.extend(self.link("/"));
         let section = Section {
             heading: self.say(&subject),
-            details: vec![self.say(text)],
-            next: self.link("/"),
-            origin: None,
+            next,
+            ..Section::default()
         };
         self.message(Audience::Admins, &self.say(subject), vec![section])
     }
@@ -251,7 +256,7 @@ impl Composer {
             encode_path(reference.publisher()),
             reference.slug()
         ));
-        link.unwrap_or_else(|| defang(&self.command(&SuggestedCommand::new(["show", reference]))))
+        link.unwrap_or_else(|| self.command(&SuggestedCommand::new(["show", reference])))
     }
 }
 

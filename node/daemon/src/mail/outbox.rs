@@ -49,8 +49,9 @@ pub(super) struct Section {
     pub(super) heading: String,
     /// The section's paragraphs. They may contain untrusted text.
     pub(super) details: Vec<String>,
-    /// The suggested next step: either a link to our staff pages or a command to run.
-    pub(super) next: Option<String>,
+    /// What to do next, as our own sentences, links to our staff pages, or commands. These lines are
+    /// not wrapped, so that they can be pasted.
+    pub(super) next: Vec<String>,
     /// The id of the inbox item whose text the section quotes.
     pub(super) origin: Option<String>,
 }

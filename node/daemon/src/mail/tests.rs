@@ -378,5 +378,10 @@ fn commands_for_a_system_service_have_sudo() {
 
     let packaged = alert("/var/lib/kreisnetz@u");
     assert!(packaged.contains("sudo kreisnetz --home @u "), "{packaged}");
-    assert!(!alert("/home/anna/node").contains("sudo"));
+    let unpackaged = alert("/home/anna.muster/node");
+    assert!(!unpackaged.contains("sudo"));
+    assert!(
+        unpackaged.contains("\n  kreisnetz --home /home/anna.muster/node "),
+        "{unpackaged}"
+    );
 }

@@ -126,10 +126,14 @@ fn mail_survives_an_outage_and_restarts() {
     let headers: Vec<_> = headers.split(' ').collect();
     assert_eq!(recall["headers"], json!(headers));
     let body = recall["body"].as_str().unwrap();
-    let ours = body.lines().filter(|line| !line.starts_with("  | "));
+    let ours: Vec<_> = body
+        .lines()
+        .filter(|line| !line.starts_with("  | "))
+        .collect();
     let link = format!("  {PAGE}/entries/uelzen/raeume");
-    let expected = ["Guten Tag,", "", subject, &link, "", "-- "];
-    assert_eq!(ours.take(6).collect::<Vec<_>>(), expected, "{body}");
+    assert_eq!(ours[..3], ["Guten Tag,", "", subject], "{body}");
+    assert!(ours[3].ends_with(" uelzen/raeume --gone"), "{body}");
+    assert_eq!(ours[5..8], [&link, "", "-- "], "{body}");
     assert!(body.contains("https[:]//evil[.]example/"), "{body}");
     assert_eq!(
         wait_mail(&folder, "Speicherplatz")["recipients"],
