@@ -416,7 +416,7 @@ fn init_command_prompts_for_missing_input() {
     let done = invoke(&["init", "--found", "--sheet", &sheet], &[], answers, true);
     // A user who declines the profile still needs the result, and a way to go on.
     assert!(done.exit == 0 && done.out.contains(&sheet), "{done:?}");
-    assert!(done.out.trim_end().ends_with(" init"), "{done:?}");
+    assert!(done.out.trim_end().ends_with(" init --found"), "{done:?}");
 }
 
 #[test]
@@ -465,10 +465,7 @@ fn config_get_returns_the_value_that_was_set() {
         false,
     );
     let undo = "backup.keep is now 9. Undo: kreisnetz config unset backup.keep\n";
-    assert!(
-        set.exit == 0 && set.out.starts_with(undo) && set.out.contains("restart"),
-        "{set:?}"
-    );
+    assert!(set.exit == 0 && set.out == undo, "{set:?}");
     assert_eq!(
         invoke_in(
             home.path(),

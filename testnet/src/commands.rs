@@ -172,7 +172,7 @@ pub(crate) fn wait(terminal: Terminal, options: &cli::Wait) -> Result<(), Failur
         return Err(Failure::Interrupted);
     }
     result?;
-    terminal.line(&format!("{} nodes have the same catalogs", indices.len()));
+    terminal.line("The nodes have the same catalogs.");
     Ok(())
 }
 

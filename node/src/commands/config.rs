@@ -111,8 +111,9 @@ fn set(session: &mut Session<'_>, name: &str, value: &str, system: bool) -> Resu
     let text = if session.global.dry_run {
         session.say(msg!("config-would-set", key = name, value, before))
     } else {
-        let done = session.say(msg!("config-set", key = name, value, undo));
-        format!("{done}\n{}", session.say(msg!("config-set-restart")))
+        let mut lines = vec![session.say(msg!("config-set", key = name, value, undo))];
+        lines.extend(restart_advice(session));
+        lines.join("\n")
     };
     print_data(session, changed.describe(Some(key)), text)?;
     note_unpublishable(session, &changed);
@@ -163,7 +164,7 @@ fn unset(session: &mut Session<'_>, name: &str, system: bool) -> Result<(), Fail
         lines.push(session.say(msg!("config-unset", key = name, file)));
         if find(name).is_ok() {
             lines.push(effective_value(&data, session.screen));
-            lines.push(session.say(msg!("config-set-restart")));
+            lines.extend(restart_advice(session));
         }
     }
     print_data(session, data, lines.join("\n"))?;
@@ -203,6 +204,12 @@ fn warn_if_invalid(session: &mut Session<'_>, changed: &LoadedConfig) {
             .output
             .note(&session.say(msg!("config-set-but", why = failure.message())));
     }
+}
+
+/// Returns `None` before `init`, when there is no node to restart.
+fn restart_advice(session: &Session<'_>) -> Option<String> {
+    let has_node = Home::new(session.home()).is_initialised();
+    has_node.then(|| session.say(msg!("config-set-restart")))
 }
 
 fn note_unpublishable(session: &mut Session<'_>, loaded: &LoadedConfig) {

@@ -128,6 +128,7 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: InitArgs) -> Result
 
 /// Asks the questions, connects if there is an invitation, and creates the identity.
 fn set_up(session: &mut Session<'_>, args: &InitArgs) -> Result<Created, Failure> {
+    require_keys(&Home::new(session.home()))?;
     let args = &args.completed(session);
     let request = build_request(session, args)?;
 
@@ -159,6 +160,17 @@ fn set_up(session: &mut Session<'_>, args: &InitArgs) -> Result<Created, Failure
         warnings,
         exit_code: connected.exit_code(),
     })
+}
+
+/// Fails if `home` has an identity without its keys. Only `recover` can replace them.
+fn require_keys(home: &Home) -> Result<(), Failure> {
+    match home.missing_key() {
+        Some(path) if home.is_initialised() && !home.is_reader() => Err(Failure::new(
+            ErrorCode::KeyMissing,
+            msg!("error-key_missing-path", path),
+        )),
+        _ => Ok(()),
+    }
 }
 
 /// Does what `connect` does, through the proxy of `request`. Also returns what `init` would do.
@@ -256,8 +268,7 @@ fn finish(session: &mut Session<'_>, created: Created) -> Result<u8, Failure> {
         !starts_service && (home.expects_service() || response.data.invitation.is_some());
     let next = match profile {
         _ if outcome.needs_charter => SuggestedCommand::new(["charter", "take", "FILE"]),
-        Profile::Unsigned if session.is_interactive() => SuggestedCommand::new(["init"]),
-        Profile::Unsigned => SuggestedCommand::new(["init", "--yes"]),
+        Profile::Unsigned => repetition(session, &request),
         Profile::SignedNow if needs_start => home.start_command(),
         Profile::SignedNow if request.found.is_some() => {
             SuggestedCommand::new(["publish", "konzept.pdf"])
@@ -285,6 +296,19 @@ fn finish(session: &mut Session<'_>, created: Created) -> Result<u8, Failure> {
     } else {
         exit_code
     })
+}
+
+/// Returns the command that resumes an `init` whose profile was not signed.
+fn repetition(session: &Session<'_>, request: &InitRequest) -> SuggestedCommand {
+    let mut words = vec!["init"];
+    // Only a founder is offered the starter content.
+    if request.found.is_some() {
+        words.push("--found");
+    }
+    if !session.is_interactive() {
+        words.push("--yes");
+    }
+    SuggestedCommand::new(words)
 }
 
 /// Previews and signs the first catalog, which has the county's profile. A founder is also offered the

@@ -157,12 +157,8 @@ impl StorageBackend for Disk {
     }
 
     fn set_len(&self, length: u64) -> Result<(), BackendError> {
-        Ok(self
-            .machine
-            .0
-            .lock()
-            .unwrap()
-            .step(Step::Length { length })?)
+        let mut state = self.machine.0.lock().unwrap();
+        Ok(state.step(Step::Length { length })?)
     }
 
     fn sync_data(&self) -> Result<(), BackendError> {
@@ -171,12 +167,8 @@ impl StorageBackend for Disk {
 
     fn write(&self, offset: u64, data: &[u8]) -> Result<(), BackendError> {
         let data = data.to_vec();
-        Ok(self
-            .machine
-            .0
-            .lock()
-            .unwrap()
-            .step(Step::Write { offset, data })?)
+        let mut state = self.machine.0.lock().unwrap();
+        Ok(state.step(Step::Write { offset, data })?)
     }
 }
 

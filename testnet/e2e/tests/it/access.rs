@@ -231,4 +231,5 @@ fn lost_signing_key_is_final_and_explained() {
         status.contains("recover") && !status.contains("systemctl"),
         "{status}"
     );
+    node.run(&["init", "--json"]).fails(24, "key_missing");
 }

@@ -128,8 +128,12 @@ fn newcomer_and_voucher_see_the_same_rows() {
     let celle = town.visitor("celle");
 
     for language in ["--lang=en", "--lang=de"] {
-        let rows = digit_rows(init(&celle, &[&invitation(uelzen), language]));
-        assert_eq!(rows.len(), 2, "{rows:?}");
+        let mut rows = digit_rows(init(&celle, &[&invitation(uelzen), language]));
+        assert_eq!(rows.len(), 3, "{rows:?}");
+        // The charter's digits also come before the keys, when a forged invitation has cost nothing.
+        let early = rows.remove(0);
+        let (_, digits) = early.split_once(": ").unwrap();
+        assert!(rows[1].ends_with(digits), "{early}: {rows:?}");
         assert_eq!(digit_rows(celle.run(&["trust", "self", language])), rows);
 
         let mail = fs::read_to_string(celle.home.join("buergschaft.txt")).unwrap();
@@ -180,6 +184,18 @@ fn founder_answers_with_enter_and_gets_an_invitation() {
 }
 
 #[test]
+fn founder_who_declined_resumes_with_the_starter_content() {
+    let town = Town::unfounded(0);
+    let stade = town.visitor("stade");
+    let init = ["init", "--found", "--sheet", &stade.sheet()];
+    let declined = stade.converse(&init, "Stade\nit@stade.example\n\n\n\nn\n");
+    assert!(declined.stdout.ends_with(" init --found\n"), "{declined:?}");
+
+    let resumed = stade.converse(&init[..2], "\ny\n").ok();
+    assert!(resumed.stderr.contains("from public lists"), "{resumed:?}");
+}
+
+#[test]
 fn unwritable_sheet_is_refused_before_any_question() {
     let town = Town::unfounded(0);
     let words = ["init", "--found", "--sheet", "/no/such/folder/blatt.html"];
@@ -195,6 +211,8 @@ fn setting_from_before_init_is_kept() {
     let proxy = "http://proxy.intern:3128";
     stade.run(&["config", "set", "proxy.url", proxy]).ok();
     init(&stade, &["--found"]).ok();
+    let later = stade.run(&["config", "set", "backup.keep", "9"]).ok();
+    assert!(later.stdout.contains("restart"), "{later:?}");
     assert_eq!(
         stade
             .run(&["config", "get", "proxy.url"])
