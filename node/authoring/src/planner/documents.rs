@@ -11,7 +11,7 @@ use kreisnetz_entries::draft::{Content, Context, Draft, ListedFile};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::{FileMode, ManifestFile};
-use kreisnetz_entries::{Slug, schema};
+use kreisnetz_entries::{Slug, readme, schema};
 use kreisnetz_extract::{Hidden, Obstacle, Reading, dropped_words, merge_words};
 use kreisnetz_home::{io_failure, open_file};
 
@@ -114,9 +114,8 @@ impl Planner<'_> {
                 let inner = path
                     .strip_prefix(listed.path.as_str())
                     .unwrap_or(path)
-                    .to_string_lossy()
-                    .to_lowercase();
-                inner.is_empty() || (inner.starts_with("readme") && !inner.contains('/'))
+                    .to_string_lossy();
+                inner.is_empty() || readme::pick([&*inner]).is_some()
             });
         }
         files

@@ -227,16 +227,19 @@ fn decomposed_name_is_the_same_document() {
 
 #[test]
 fn software_is_found_by_its_readme() {
-    let town = Town::started(1);
-    write(&town, "app/README.md", "# App\n\n## Zweck\n\nZwergotter");
-    write(&town, "app/tests/daten.txt", "Biber");
-    run(
-        &town.nodes[0],
-        town.folder(),
-        "publish app --title App --type software --summary Deichschau --licence MIT --yes",
-    )
-    .ok();
-    assert_eq!(words(&town.nodes[0], "uelzen/app"), "Zwergotter Zweck App");
+    for path in ["app/README.md", "app/docs/README.md", "app/LIESMICH.md"] {
+        let town = Town::started(1);
+        write(&town, path, "# App\n\n## Zweck\n\nZwergotter");
+        write(&town, "app/tests/daten.txt", "Biber");
+        run(
+            &town.nodes[0],
+            town.folder(),
+            "publish app --title App --type software --summary Deichschau --licence MIT --yes",
+        )
+        .ok();
+        let words = words(&town.nodes[0], "uelzen/app");
+        assert_eq!(words, "Zwergotter Zweck App", "{path}");
+    }
 }
 
 #[test]
