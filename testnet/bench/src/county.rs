@@ -173,7 +173,7 @@ impl County {
     pub(crate) fn dial(&self, contact: Contact) -> anyhow::Result<()> {
         self.runtime
             .block_on(self.network.dial(contact))?
-            .map_err(|why| anyhow!("not dialled: {}", why.as_str()))
+            .map_err(|why| anyhow!("not dialled: {why}"))
     }
 
     /// Signs, stores and announces changes to this node's catalog.
