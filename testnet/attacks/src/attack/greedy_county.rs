@@ -310,11 +310,7 @@ pub(super) fn measure(
         Measurement::succeeded("guests connected", guest.into(), 1),
     ];
     if total > 0 {
-        measurements.push(Measurement::succeeded(
-            "files fetched",
-            fetched.min(total),
-            total,
-        ));
+        measurements.push(Measurement::succeeded("files fetched", fetched, total));
     }
     Ok(measurements)
 }

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::io;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Duration;
 
 use ciborium::Value;
@@ -211,9 +211,8 @@ impl Asset {
 pub(crate) struct TinyFiles {
     /// The manifest and the number of files of each set.
     sets: HashMap<Id, (Vec<u8>, u64)>,
-    /// The content of each file, by its root hash.
-    contents: HashMap<Id, [u8; 8]>,
-    served: AtomicU64,
+    /// The content of each file by its root hash, and whether it has been requested.
+    contents: HashMap<Id, ([u8; 8], AtomicBool)>,
 }
 
 impl TinyFiles {
@@ -222,7 +221,8 @@ impl TinyFiles {
         let files = (0..count).map(|number| {
             let content = (self.contents.len() as u64).to_be_bytes();
             let root = *blake3::hash(&content).as_bytes();
-            self.contents.insert(root, content);
+            self.contents
+                .insert(root, (content, AtomicBool::new(false)));
             Value::Array(vec![
                 format!("{number:05}.bin").into(),
                 8.into(),
@@ -241,10 +241,9 @@ impl TinyFiles {
 
     /// Returns the number of files that were requested, and the number of all files.
     pub(crate) fn progress(&self) -> (usize, usize) {
-        (
-            self.served.load(Ordering::Relaxed) as usize,
-            self.contents.len(),
-        )
+        let files = self.contents.values();
+        let requested = files.filter(|(_, is_requested)| is_requested.load(Ordering::Relaxed));
+        (requested.count(), self.contents.len())
     }
 
     /// Returns the response header and payload, or `None` if the request is for something else.
@@ -261,8 +260,9 @@ impl TinyFiles {
                 Some(vec![sync::message(HAVE, have)])
             }
             GROUPS => {
-                let content = self.contents.get(&id(body.as_array()?.get(1)?)?)?;
-                self.served.fetch_add(1, Ordering::Relaxed);
+                let (content, is_requested) =
+                    self.contents.get(&id(body.as_array()?.get(1)?)?)?;
+                is_requested.store(true, Ordering::Relaxed);
                 Some(follows(content.to_vec()))
             }
             _ => None,
