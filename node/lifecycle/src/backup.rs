@@ -3,7 +3,7 @@
 //! A backup contains the data that no other county has: the node's signed catalog with its
 //! files, identity, settings, charter, policy and proposals. It never contains keys, so `recover` must create new ones
 //! after a restore. Other counties' catalogs are fetched from the network again. Of their files, it has
-//! the adopted versions that are no longer on offer.
+//! those that this county has adopted.
 //!
 //! `SHA256SUMS` is stored after the data files. It detects truncation and lets `sha256sum -c` check
 //! an unpacked backup. Only the catalog is signed, so a restore shows the settings and the policy
