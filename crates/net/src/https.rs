@@ -73,11 +73,9 @@ const FILLED: Duration = Duration::from_millis(30);
 ///
 /// Returns `false` at the end of the stream.
 async fn gather(pipe: &mut (impl AsyncRead + Unpin), kept: &mut BytesMut) -> io::Result<bool> {
-    if kept.is_empty() {
-        kept.reserve(PIPE_BYTES);
-        if pipe.read_buf(kept).await? == 0 {
-            return Ok(false);
-        }
+    // An idle connection waits here, so room is reserved only once data has arrived.
+    if kept.is_empty() && pipe.read_buf(kept).await? == 0 {
+        return Ok(false);
     }
 
     let end = Instant::now() + FILLED;

@@ -277,6 +277,8 @@ async fn handle_transfer(
         received.unwrap_or(Err(Refused::Broken))?;
         Ok(text(StatusCode::OK, "received"))
     } else {
+        // The headers would keep their read buffer alive for the whole long poll.
+        drop(request);
         let bytes = session.send(transfer.at).await?;
         Ok(of_type(StatusCode::OK, "application/octet-stream", bytes))
     }
