@@ -17,9 +17,11 @@ use toml_edit::{Array, DocumentMut};
 
 use crate::{Home, io_failure, is_absent, read_text};
 
-/// Header comment of a new policy file.
-const HEADING: &str =
-    "# What this node alone decides, by the ids of publishers. No other node learns of it.\n";
+/// Text of a new policy file. A comment without a key after it would end up below the first rule.
+const TEMPLATE: &str = "\
+# What this node alone decides, by the ids of publishers. No other node learns of it.
+block = []
+";
 /// Maximum size of a policy file.
 const POLICY_BYTES_MAX: u64 = 1024 * 1024;
 
@@ -116,7 +118,7 @@ pub fn plan(path: &Path, key: &str, decision: Decision) -> Result<(Policy, Strin
 
     let text = match read_text(path, POLICY_BYTES_MAX) {
         Ok(text) => text,
-        Err(error) if is_absent(path, &error) => HEADING.to_owned(),
+        Err(error) if is_absent(path, &error) => TEMPLATE.to_owned(),
         Err(error) => return Err(io_failure(path, &error)),
     };
 
@@ -245,6 +247,14 @@ mod tests {
             "an invalid file must not be overwritten"
         );
         assert_eq!(std::fs::read_to_string(&path).unwrap(), "block = 1\n");
+    }
+
+    #[test]
+    fn new_policy_file_starts_with_its_comment() {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join(FILE_NAME);
+        let (_, text) = plan(&path, &"ab".repeat(32), Decision::Ignore).unwrap();
+        assert!(text.starts_with('#'), "{text}");
     }
 
     #[test]
