@@ -191,21 +191,17 @@ fn text(item: &InboxItem, screen: &Screen) -> String {
         InboxEvent::Request { text } | InboxEvent::Answer { text } => {
             text.as_ref().map(line).unwrap_or_default()
         }
-        InboxEvent::NewVersion {
-            version_after,
-            is_earlier,
-            release_notes,
-        } => {
+        InboxEvent::EarlierVersion { version_after }
+        | InboxEvent::NewVersion { version_after, .. } => {
             let versions = match (before, version_after.as_ref().map(line)) {
                 (Some(before), Some(after)) => {
                     Some(language.say(msg!("version-change", before, after)))
                 }
                 (before, after) => after.or(before),
             };
-            let notes = if *is_earlier {
-                notices::text(language, item)
-            } else {
-                release_notes.as_ref().map(line)
+            let notes = match &item.event {
+                InboxEvent::NewVersion { release_notes, .. } => release_notes.as_ref().map(line),
+                _ => notices::text(language, item),
             };
             join_nonempty([versions, notes], ": ")
         }
@@ -275,7 +271,8 @@ fn plain_cause(event: &InboxEvent) -> Option<String> {
         }
         InboxEvent::Withdrawn { withdrawal_reason } => withdrawal_reason.clone()?,
         InboxEvent::Superseded { successor, .. } => successor.reference.to_string(),
-        InboxEvent::NewVersion { version_after, .. } => {
+        InboxEvent::EarlierVersion { version_after }
+        | InboxEvent::NewVersion { version_after, .. } => {
             version_after.as_ref()?.as_untrusted().to_owned()
         }
         InboxEvent::VouchRequest { check_digits } => check_digits.clone(),

@@ -95,6 +95,7 @@ fn event(language: Language, item: &InboxItem) -> Option<Message> {
         InboxEvent::Request { text: Some(text) } => {
             msg!("notice-request", name, text = quote(text))
         }
+        InboxEvent::EarlierVersion { .. } => msg!("notice-earlier_offer", entry),
         InboxEvent::Superseded { successor, .. } => {
             let successor = solution::with_maker(&successor.title, successor.maker.as_ref());
             msg!("notice-superseded", name, entry, successor)

@@ -212,16 +212,9 @@ pub fn marked(language: Language, name: String, is_recalled: bool) -> String {
     }
 }
 
-/// Formats a message about a recall, or about going back to an earlier release. Returns `None` for other messages.
+/// Formats a message about a recall. Returns `None` for other messages.
 pub fn message(language: Language, item: &InboxItem) -> Option<String> {
     let entry = entry_name(language, item.title.as_ref(), &item.reference);
-    if let InboxEvent::NewVersion {
-        is_earlier: true, ..
-    } = item.event
-    {
-        return Some(language.say(msg!("notice-earlier_offer", entry)));
-    }
-
     let recall = item.event.recall()?;
     let advice = match item.what() {
         InboxKind::RecallOther => Some(msg!("recall-other")),
@@ -238,7 +231,6 @@ pub fn release_notes(language: Language, item: &InboxItem) -> Option<String> {
     let InboxEvent::NewVersion {
         version_after,
         release_notes,
-        ..
     } = &item.event
     else {
         return None;

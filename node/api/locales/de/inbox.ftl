@@ -28,6 +28,7 @@ inbox-what-answer = Antwort
 inbox-what-blocked = gesperrt
 inbox-what-charter = Satzung geändert
 inbox-what-discontinued = eingestellt
+inbox-what-earlier_version = frühere Version
 inbox-what-maintenance_ended = Wartung beendet
 inbox-what-maintenance_ending = Wartung endet
 inbox-what-new_identity = neue Identität

@@ -8,6 +8,7 @@ mail-heading-answer = { $county } hat geantwortet
 mail-heading-blocked = Eine Lösung, die wir nutzen oder erwägen, wurde gesperrt
 mail-heading-charter = Die Satzung des Netzes wurde geändert
 mail-heading-discontinued = { $county } hat eine Lösung eingestellt, die wir nutzen oder erwägen
+mail-heading-earlier_version = { $county } bietet wieder eine frühere Version an
 mail-heading-maintenance_ended = Eine Lösung, die wir nutzen oder erwägen, wird nicht mehr gewartet
 mail-heading-maintenance_ending = Die Wartung einer Lösung, die wir nutzen oder erwägen, endet bald
 mail-heading-new_identity = { $county } ist dem Netz neu beigetreten

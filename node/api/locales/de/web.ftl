@@ -374,7 +374,7 @@ web-need-open = Offene Fragen
 web-needs = Voraussetzungen
 web-needs-unstated = Der Herausgeber hat nicht angegeben, was für den Betrieb nötig ist.
 web-newer = Inzwischen wird eine andere Fassung angeboten als die, die wir nutzen.
-web-newer-version = Wir nutzen Version { $before }. Inzwischen gibt es Version { $after }.
+web-newer-version = Wir nutzen Version { $before }. Angeboten wird inzwischen Version { $after }.
 
 web-news = Neu für uns
 web-news-all = Alle Nachrichten
@@ -387,6 +387,7 @@ web-news-label-answer = Antwort
 web-news-label-blocked = Gesperrt
 web-news-label-charter = Satzung geändert
 web-news-label-discontinued = Eingestellt
+web-news-label-earlier_version = Frühere Version
 web-news-label-maintenance_ended = Wartung beendet
 web-news-label-maintenance_ending = Wartung endet
 web-news-label-new_identity = Neue Identität

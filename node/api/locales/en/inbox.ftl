@@ -28,6 +28,7 @@ inbox-what-answer = answer
 inbox-what-blocked = blocked
 inbox-what-charter = charter changed
 inbox-what-discontinued = discontinued
+inbox-what-earlier_version = earlier version
 inbox-what-maintenance_ended = maintenance ended
 inbox-what-maintenance_ending = maintenance ending
 inbox-what-new_identity = new identity

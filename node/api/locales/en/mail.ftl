@@ -8,6 +8,7 @@ mail-heading-answer = { $county } has answered
 mail-heading-blocked = A solution that we use or consider has been blocked
 mail-heading-charter = The charter of the network has changed
 mail-heading-discontinued = { $county } has discontinued a solution that we use or consider
+mail-heading-earlier_version = { $county } offers an earlier version again
 mail-heading-maintenance_ended = A solution that we use or consider is no longer maintained
 mail-heading-maintenance_ending = Maintenance of a solution that we use or consider ends soon
 mail-heading-new_identity = { $county } has joined the network anew

@@ -391,6 +391,7 @@ web-news-label-answer = Answer
 web-news-label-blocked = Blocked
 web-news-label-charter = Charter changed
 web-news-label-discontinued = Discontinued
+web-news-label-earlier_version = Earlier version
 web-news-label-maintenance_ended = Maintenance ended
 web-news-label-maintenance_ending = Maintenance ending
 web-news-label-new_identity = New identity

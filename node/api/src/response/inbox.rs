@@ -245,13 +245,16 @@ events! {
     "all_clear" => AllClear {
         recall: RecallInfo,
     },
-    /// An adopted entry offers another release than the one in use.
+    /// An adopted entry offers an earlier release again, because the one in use is recalled or
+    /// withdrawn.
+    "earlier_version" => EarlierVersion {
+        /// The version that is on offer now.
+        version_after: Option<UntrustedText>,
+    },
+    /// An adopted entry offers a later release than the one in use.
     "new_version" => NewVersion {
         /// The version that is on offer now.
         version_after: Option<UntrustedText>,
-        /// Whether it was published before the one in use, which is recalled or withdrawn.
-        #[serde(default)]
-        is_earlier: bool,
         #[serde(default, skip_serializing_if = "Option::is_none")]
         release_notes: Option<UntrustedText>,
     },
@@ -333,7 +336,7 @@ impl InboxKind {
 
     /// Whether the message says that something is wrong, or soon will be.
     pub fn is_warning(self) -> bool {
-        self < Self::NewVersion
+        self < Self::EarlierVersion
     }
 
     /// Returns what a mail asks its reader to do, if anything.

@@ -152,10 +152,9 @@ impl Composer {
         }
         details.push(summary);
 
-        if let InboxEvent::NewVersion {
-            version_after: Some(after),
-            ..
-        } = &item.event
+        if let InboxEvent::EarlierVersion { version_after }
+        | InboxEvent::NewVersion { version_after, .. } = &item.event
+            && let Some(after) = version_after
         {
             let versions = match &item.version_before {
                 Some(before) => msg!("mail-versions", before, after),
@@ -278,6 +277,7 @@ fn heading(kind: InboxKind, county: &str) -> i18n::Message {
         InboxKind::PublisherSilent => msg!("mail-heading-publisher_silent", county),
         InboxKind::Superseded => msg!("mail-heading-superseded", county),
         InboxKind::NewIdentity => msg!("mail-heading-new_identity", county),
+        InboxKind::EarlierVersion => msg!("mail-heading-earlier_version", county),
         InboxKind::NewVersion => msg!("mail-heading-new_version", county),
         InboxKind::Revised => msg!("mail-heading-revised", county),
         InboxKind::Answer => msg!("mail-heading-answer", county),

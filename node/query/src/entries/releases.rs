@@ -178,17 +178,21 @@ impl QueryView {
         let held = self.derived.local_releases.adopted(adoption);
         let offer = live.to_local();
         if self.has_other_offer(live, adoption)? {
+            let version_after = offer.version().map(Into::into);
+            let is_earlier = held
+                .zip(live.release.as_ref())
+                .is_some_and(|(held, offered)| held.follows(offered));
+            let event = if is_earlier {
+                InboxEvent::EarlierVersion { version_after }
+            } else {
+                let notes = entry.asset().and_then(|asset| asset.release_notes());
+                InboxEvent::NewVersion {
+                    version_after,
+                    release_notes: best_notes(notes, lang),
+                }
+            };
             return Ok(Some(Change {
-                event: InboxEvent::NewVersion {
-                    version_after: offer.version().map(Into::into),
-                    is_earlier: held
-                        .zip(live.release.as_ref())
-                        .is_some_and(|(held, offered)| held.follows(offered)),
-                    release_notes: best_notes(
-                        entry.asset().and_then(|asset| asset.release_notes()),
-                        lang,
-                    ),
-                },
+                event,
                 // An offer is news again to a county that has moved past it, and has to go back.
                 key: format!(
                     "{:?}",

@@ -235,13 +235,21 @@ fn events(world: &World, kind: InboxKind) -> Vec<InboxEvent> {
 }
 
 #[track_caller]
-fn assert_announced(world: &World, version: &str, is_earlier: bool) {
+fn assert_announced(world: &World, version: &str) {
     let expected = InboxEvent::NewVersion {
         version_after: Some(version.into()),
-        is_earlier,
         release_notes: None,
     };
     assert_eq!(events(world, InboxKind::NewVersion), [expected]);
+}
+
+#[track_caller]
+fn assert_offered_again(world: &World, version: &str) {
+    let expected = InboxEvent::EarlierVersion {
+        version_after: Some(version.into()),
+    };
+    assert_eq!(events(world, InboxKind::EarlierVersion), [expected]);
+    assert_eq!(events(world, InboxKind::NewVersion), []);
 }
 
 #[track_caller]
@@ -319,7 +327,7 @@ fn adopter_has_one_message_about_the_offer() {
     assert_eq!(inbox(&world), []);
     for version in ["2.1.1", "3.0-beta.4", "3.0-rc.1"] {
         receive(&mut world, release(version));
-        assert_announced(&world, version, false);
+        assert_announced(&world, version);
         assert_eq!(inbox(&world).len(), 1);
     }
     receive(&mut world, release("21.0"));
@@ -331,9 +339,9 @@ fn message_says_that_the_offer_is_earlier() {
     let mut world = published(&["1", "2"]);
     adopt(&mut world);
     issue_recall(&mut world, "r", &["2"]);
-    assert_announced(&world, "1", true);
+    assert_offered_again(&world, "1");
     withdraw(&mut world, "2", "mistake");
-    assert_announced(&world, "1", true);
+    assert_offered_again(&world, "1");
 }
 
 #[test]
@@ -343,7 +351,7 @@ fn release_with_a_freed_number_is_not_earlier() {
     withdraw(&mut world, "3", "mistake");
     withdraw(&mut world, "2", "mistake");
     receive(&mut world, release("4"));
-    assert_announced(&world, "4", false);
+    assert_announced(&world, "4");
 }
 
 #[test]

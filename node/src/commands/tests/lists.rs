@@ -349,7 +349,6 @@ fn renders_inbox_for_terminal_and_pipe() {
     );
     let event = InboxEvent::NewVersion {
         version_after: Some("2.2.0".into()),
-        is_earlier: false,
         release_notes: None,
     };
     let version = message(event, "4e5f6071", "coesfeld/landraeume");

@@ -340,10 +340,13 @@ fn warning_notice(ui: &Ui<'_>, warning: &Warning) -> Option<Notice> {
     }
 }
 
-/// Points to the news if they announce a new version of `entry`.
+/// Points to the news if they announce another version of `entry`.
 fn new_version_notice(ui: &Ui<'_>, entry: &Entry) -> Option<Notice> {
     let versions = ui.overview.news.iter().find_map(|item| match &item.event {
-        InboxEvent::NewVersion { version_after, .. } if item.reference == entry.reference => {
+        InboxEvent::EarlierVersion { version_after }
+        | InboxEvent::NewVersion { version_after, .. }
+            if item.reference == entry.reference =>
+        {
             Some((&item.version_before, version_after))
         }
         _ => None,

@@ -204,7 +204,7 @@ fn details(ui: &Ui<'_>, item: &InboxItem) -> Option<Vec<Detail>> {
             let contact = item.contact.as_ref()?;
             Some(vec![Detail::contact(ui.say(msg!("web-ask")), contact)])
         }
-        InboxKind::NewVersion => Some(vec![
+        InboxKind::EarlierVersion | InboxKind::NewVersion => Some(vec![
             version_changes(ui, &item.reference)?,
             command(msg!("web-command-update", value = item.reference)),
         ]),

@@ -115,7 +115,8 @@ fn recall_puts_the_earlier_release_on_offer() {
     }
 
     let user = &town.nodes[1];
-    assert_eq!(announced(user), ["1.0"]);
+    assert_eq!(messages(user, "earlier_version")[0]["version_after"], "1.0");
+    assert!(announced(user).is_empty());
     let updated = run_line(user, "adopt uelzen/leitfaden --update").ok();
     assert_says(&updated, &["going back"]);
 }
