@@ -23,6 +23,7 @@ mod client;
 mod download;
 mod forwarded;
 mod listener;
+mod pipe;
 mod session;
 mod transport;
 mod visit;

@@ -9,14 +9,13 @@ use std::time::{Duration, Instant};
 
 use bytes::{Buf, Bytes, BytesMut};
 use futures::{FutureExt, Stream, StreamExt};
-use tokio::io::{
-    AsyncRead, AsyncWrite, AsyncWriteExt, DuplexStream, ReadBuf, ReadHalf, WriteHalf, duplex, split,
-};
+use tokio::io::{AsyncRead, AsyncWrite, AsyncWriteExt, ReadBuf};
 use tokio::sync::Notify;
 use tokio::time::timeout;
 use tokio_util::sync::{CancellationToken, DropGuard};
 
-use super::{HELD, PIPE_BYTES, gather};
+use super::pipe::{PipeReader, PipeWriter, pipe};
+use super::{HELD, gather};
 use crate::limits::{CONNECTIONS_IN_MAX, PENDING_IN_MAX, TCP_SILENCE_MAX};
 
 /// Maximum number of sessions, including those that are closing.
@@ -51,7 +50,8 @@ pub(super) enum Refused {
 /// The byte stream of an HTTPS session. Dropping it ends the session.
 #[derive(Debug)]
 pub(crate) struct SessionStream {
-    pipe: DuplexStream,
+    up: PipeReader,
+    down: PipeWriter,
     accepted: CancellationToken,
     _open: DropGuard,
 }
@@ -69,7 +69,7 @@ impl AsyncRead for SessionStream {
         context: &mut Context<'_>,
         buffer: &mut ReadBuf<'_>,
     ) -> Poll<io::Result<()>> {
-        Pin::new(&mut self.pipe).poll_read(context, buffer)
+        Pin::new(&mut self.up).poll_read(context, buffer)
     }
 }
 
@@ -79,15 +79,15 @@ impl AsyncWrite for SessionStream {
         context: &mut Context<'_>,
         bytes: &[u8],
     ) -> Poll<io::Result<usize>> {
-        Pin::new(&mut self.pipe).poll_write(context, bytes)
+        Pin::new(&mut self.down).poll_write(context, bytes)
     }
 
     fn poll_flush(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
-        Pin::new(&mut self.pipe).poll_flush(context)
+        Pin::new(&mut self.down).poll_flush(context)
     }
 
     fn poll_shutdown(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
-        Pin::new(&mut self.pipe).poll_shutdown(context)
+        Pin::new(&mut self.down).poll_shutdown(context)
     }
 }
 
@@ -120,7 +120,7 @@ struct Direction<T> {
 #[derive(Debug)]
 struct Up {
     received: u64,
-    pipe: WriteHalf<DuplexStream>,
+    pipe: PipeWriter,
 }
 
 #[derive(Debug)]
@@ -131,7 +131,7 @@ struct Down {
     sent: Bytes,
     /// The bytes for the next response.
     kept: BytesMut,
-    pipe: ReadHalf<DuplexStream>,
+    pipe: PipeReader,
     ended: Option<Instant>,
 }
 
@@ -160,8 +160,8 @@ impl<T> Direction<T> {
 impl Session {
     /// Creates a session, along with the byte stream through which libp2p uses it.
     fn begin() -> (Self, SessionStream) {
-        let (connection, requests) = duplex(PIPE_BYTES);
-        let (from_connection, to_connection) = split(requests);
+        let (to_connection, up) = pipe();
+        let (down, from_connection) = pipe();
         let session = Self {
             up: Direction::new(Up {
                 received: 0,
@@ -181,7 +181,8 @@ impl Session {
         };
 
         let stream = SessionStream {
-            pipe: connection,
+            up,
+            down,
             accepted: session.accepted.clone(),
             _open: session.closed.clone().drop_guard(),
         };
