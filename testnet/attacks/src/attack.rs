@@ -163,7 +163,7 @@ const ATTACKS: &[Attack] = &[
     },
     Attack {
         name: crowded_node::NAME,
-        description: "the same beside 400 members over HTTPS; needs nginx, and is not part of `all`",
+        description: "`greedy-county` beside 400 members over HTTPS; needs nginx, and is not part of `all`",
         run: crowded_node::run,
     },
     Attack {

@@ -177,7 +177,7 @@ pub(super) fn measure(
 ) -> Result<Vec<Measurement>, Failure> {
     let counties = counties(&waves);
     let files = Arc::new(files);
-    let before = memory(victims);
+    let before = settled_memory(stage, victims)?;
 
     let peak = PeakMemory::watch(victims);
     let mut attacker = None;
@@ -228,27 +228,7 @@ pub(super) fn measure(
         Ok(connection.stream(sync::PROTOCOL).await.is_ok())
     })?;
 
-    // The allocator returns memory with a delay, so wait for as long as it keeps falling.
-    let settled = || {
-        let started = Instant::now();
-        let mut lowest = memory(victims);
-        let mut fell = Instant::now();
-        while fell.elapsed() < stage.length {
-            for node in &nodes {
-                node.json(&["search", "Wahlhefler"], TIMEOUT)?;
-            }
-            let now = memory(victims);
-            // Purging a full index takes minutes. What that costs counts towards the peak.
-            let is_busy = is_indexing(victims) && started.elapsed() < TIMEOUT;
-            if is_busy || now + 1024 < lowest {
-                lowest = now;
-                fell = Instant::now();
-            }
-            std::thread::sleep(Duration::from_millis(500));
-        }
-        Ok::<_, Failure>(lowest)
-    };
-    let idle = settled()?;
+    let idle = settled_memory(stage, victims)?;
     let peak = peak.finish();
 
     let while_reading = PeakMemory::watch(victims);
@@ -284,7 +264,7 @@ pub(super) fn measure(
             TIMEOUT,
         )?;
     }
-    let after = settled()?;
+    let after = settled_memory(stage, victims)?;
 
     let mut measurements = vec![
         Measurement::memory("memory of a node, before", before, MEMORY_MAX),
@@ -313,6 +293,30 @@ pub(super) fn measure(
         measurements.push(Measurement::succeeded("files fetched", fetched, total));
     }
     Ok(measurements)
+}
+
+/// Returns the memory of the largest node, in KiB, while the nodes only answer searches.
+///
+/// The allocator returns memory with a delay, so this waits for as long as it keeps falling.
+fn settled_memory(stage: &Stage, victims: &Victims) -> Result<u64, Failure> {
+    let nodes = [0, 1, 2].map(|index| node(victims, index));
+    let started = Instant::now();
+    let mut lowest = memory(victims);
+    let mut fell = Instant::now();
+    while fell.elapsed() < stage.length {
+        for node in &nodes {
+            node.json(&["search", "Wahlhefler"], TIMEOUT)?;
+        }
+        let now = memory(victims);
+        // Purging a full index takes minutes. What that costs counts towards the peak.
+        let is_busy = is_indexing(victims) && started.elapsed() < TIMEOUT;
+        if is_busy || now + 1024 < lowest {
+            lowest = now;
+            fell = Instant::now();
+        }
+        std::thread::sleep(Duration::from_millis(500));
+    }
+    Ok(lowest)
 }
 
 /// Returns a PDF file whose objects take all the memory that its reader may use, in small steps.
