@@ -1,6 +1,7 @@
 //! Connection management: bootstrapping, peer discovery through catalogs, and redialling of
 //! anchors.
 
+use kreisnetz_net::limits::{CONNECTIONS_IN_MAX, CONNECTIONS_OUT_MAX};
 use kreisnetz_protocol::{Config, Engine, Failure, Input, View};
 
 use super::World;
@@ -12,7 +13,7 @@ use crate::sim::scenario::Mode;
 /// Number of peers a node knows on first start.
 const BOOTSTRAP: usize = 3;
 /// Maximum number of connections per node, inbound plus outbound, in scenarios without firewalls.
-const CONNECTIONS_MAX: usize = 176;
+const CONNECTIONS_MAX: usize = (CONNECTIONS_IN_MAX + CONNECTIONS_OUT_MAX) as usize;
 /// Number of connections below which a node immediately looks for more peers.
 const CONNECTIONS_LOW: usize = 3;
 /// Initial and maximum back-off after a failed dial. Doubles with each failure.
