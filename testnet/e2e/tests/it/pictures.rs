@@ -10,7 +10,8 @@ use crate::systemd::failed_check;
 use crate::town::{Node, Town, free_port, wait_for};
 
 const ENTRY: &str = "/entries/uelzen/kuubu";
-const LOGO: &[u8] = include_bytes!("../../../../testnet/content/uelzen/heidehelfer/logo.png");
+pub(crate) const LOGO: &[u8] =
+    include_bytes!("../../../../testnet/content/uelzen/heidehelfer/logo.png");
 const FILES: &str = r#"files = [
     { path = "logo.png", role = "logo" },
     { path = "bilder", role = "screenshot", label = "Startseite" },

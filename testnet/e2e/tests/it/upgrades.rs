@@ -11,10 +11,13 @@ use std::io::{BufRead, BufReader, Write};
 use std::net::TcpListener;
 use std::path::PathBuf;
 
-use self::fixtures::{ADOPTED, ENTRIES, Fixture, OWN_ASSET, RECALLED, UNREACHABLE_RELAY, USE};
+use self::fixtures::{
+    ADOPTED, COUNTY_LIST_DATE, ENTRIES, Fixture, HIDDEN, IGNORED, OWN_ASSET, RECALLED, REMOVED,
+    SYNONYM, UNREACHABLE_RELAY, USE,
+};
 use crate::charter::data;
 use crate::proposals::{approve_guide, assert_proposals_stay_closed};
-use crate::releases::{RECALLED_FILES, recall, share};
+use crate::releases::{RECALLED_FILES, recall, share, shown};
 use crate::software::{self, assert_refused, assert_says, sh};
 use crate::town::{Node, Town, wait_for};
 
@@ -48,7 +51,6 @@ fn home_of_another_format_is_refused_and_left_unchanged() {
 }
 
 #[test]
-#[ignore = "no release has written a fixture yet"]
 fn stopped_home_of_each_release_is_read() {
     for fixture in Fixture::all() {
         let node = fixture.home();
@@ -59,7 +61,6 @@ fn stopped_home_of_each_release_is_read() {
 }
 
 #[test]
-#[ignore = "no release has written a fixture yet"]
 fn home_of_each_release_runs_with_its_keys_and_memory() {
     for fixture in Fixture::all() {
         let mut node = fixture.home();
@@ -77,6 +78,7 @@ fn home_of_each_release_runs_with_its_keys_and_memory() {
         node.wait_hits("Leitstelle", &["uelzen/rufbus"]);
         assert!(node.failing_checks().contains(&"foreign_head".to_owned()));
         assert_eq!(node.status()["inbox"]["unread"], 0);
+        assert_eq!(data(&node, &format!("trust {IGNORED}"))["ignored"], true);
         let undo = node.run(&["undo", "--dry-run", "--json"]).ok();
         assert!(undo.stdout.contains(USE), "{undo:?}");
 
@@ -88,7 +90,6 @@ fn home_of_each_release_runs_with_its_keys_and_memory() {
 }
 
 #[test]
-#[ignore = "no release has written a fixture yet"]
 fn software_documents_and_services_of_each_release_stay_whole() {
     for fixture in Fixture::all() {
         let mut node = fixture.home();
@@ -109,7 +110,6 @@ fn software_documents_and_services_of_each_release_stay_whole() {
 }
 
 #[test]
-#[ignore = "no release has written a fixture yet"]
 fn warnings_and_proposals_of_each_release_keep_their_state() {
     for fixture in Fixture::all() {
         let mut home = fixture.home();
@@ -128,7 +128,6 @@ fn warnings_and_proposals_of_each_release_keep_their_state() {
 }
 
 #[test]
-#[ignore = "no release has written a fixture yet"]
 fn ids_of_each_release_still_identify_recalled_files() {
     for fixture in Fixture::all() {
         let mut node = fixture.home();
@@ -148,7 +147,6 @@ fn ids_of_each_release_still_identify_recalled_files() {
 }
 
 #[test]
-#[ignore = "no release has written a fixture yet"]
 fn alarm_of_each_release_still_reverts_a_theft() {
     for fixture in Fixture::all() {
         let node = fixture.home();
@@ -161,7 +159,6 @@ fn alarm_of_each_release_still_reverts_a_theft() {
 }
 
 #[test]
-#[ignore = "no release has written a fixture yet"]
 fn backup_of_each_release_is_restored() {
     for fixture in Fixture::all() {
         let node = fixture.restored();
@@ -171,7 +168,18 @@ fn backup_of_each_release_is_restored() {
 }
 
 #[test]
-#[ignore = "no release has written a fixture yet"]
+fn partner_of_each_release_is_read_and_recovers_with_two_sheets() {
+    for fixture in Fixture::all() {
+        let partner = fixture.home().publisher("rechenzentrum");
+        assert_eq!(partner["publisher"]["admission"], "admitted");
+
+        let [first, third] = ["partner-1.txt", "partner-3.txt"].map(|name| fixture.path(name));
+        let line = format!("recover --offline --sheet {first} --sheet {third}");
+        data(&fixture.node("partner-home"), &line);
+    }
+}
+
+#[test]
 fn bundle_of_each_release_is_read() {
     for fixture in Fixture::all() {
         let reader = fixture.node("reader");
@@ -183,7 +191,47 @@ fn bundle_of_each_release_is_read() {
 }
 
 #[test]
-#[ignore = "no release has written a fixture yet"]
+fn reader_and_invitation_of_each_release_are_read() {
+    for fixture in Fixture::all() {
+        assert_has_entries(&fixture.node("reader-home"));
+
+        // Nobody listens at the invitation's address.
+        let invitation = fs::read_to_string(fixture.path("invitation.txt")).unwrap();
+        let connected = fixture.node("new").run(&["connect", &invitation, "--json"]);
+        assert_eq!(connected.json()["error"]["slug"], "timeout");
+    }
+}
+
+#[test]
+fn history_of_each_release_is_read() {
+    for fixture in Fixture::all() {
+        let node = fixture.home();
+        assert_eq!(crate::charter::version(&node), 2);
+        assert!(node.publisher("uelzen")["conflict"]["seq"].is_u64());
+        let recovered = node.publisher("luechow-dannenberg");
+        assert!(recovered["heads"][0]["epoch"].as_u64() > Some(1));
+        assert_says(&node.run(&["show", "luechow-dannenberg"]), &["! left "]);
+        assert_says(
+            &node.run(&["show", "uelzen/wappen", "--json"]),
+            &["logo.png"],
+        );
+
+        // 0.9 is withdrawn, and the recall of 1.1 has an all-clear.
+        let releases = shown(&node)["releases"].take();
+        let states: Vec<_> = releases
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|release| [&release["version"], &release["state"]])
+            .collect();
+        assert_eq!(
+            states,
+            [["1.2", "offered"], ["1.1", "earlier"], ["1.0", "recalled"]]
+        );
+    }
+}
+
+#[test]
 fn site_of_each_release_is_read_and_replaced() {
     for fixture in Fixture::all() {
         let site = fixture.path("site");
@@ -206,19 +254,25 @@ fn site_of_each_release_is_read_and_replaced() {
 }
 
 #[test]
-#[ignore = "no release has written a fixture yet"]
 fn settings_of_each_release_are_accepted() {
     for fixture in Fixture::all() {
         let node = fixture.node("configured");
         fs::create_dir(&node.home).unwrap();
         fs::copy(fixture.path("settings.toml"), node.home.join("config.toml")).unwrap();
         node.run(&["config", "check"]).ok();
+
+        fs::copy(fixture.path("counties.csv"), node.home.join("counties.csv")).unwrap();
+        assert_eq!(data(&node, "version")["counties"], COUNTY_LIST_DATE);
     }
 }
 
 fn assert_has_entries(node: &Node) {
     for (reference, title) in ENTRIES {
         assert_eq!(node.title(reference).as_deref(), Some(title), "{reference}");
+    }
+    for (reference, slug) in REMOVED {
+        let shown = node.run(&["show", reference, "--json"]).json();
+        assert_eq!(shown["error"]["slug"], slug, "{reference}");
     }
 }
 
@@ -237,6 +291,10 @@ fn warned_versions(node: &Node) -> Vec<String> {
 /// Checks what both a home and its backup hold, and that the running node can sign.
 fn assert_keeps_own_work(node: &Node) {
     assert_eq!(download(node, OWN_ASSET), "3.0.0");
+    node.run(&["show", HIDDEN, "--json"]).fails(21, "blocked");
+    wait_for("the synonym", || {
+        node.search(SYNONYM).contains(&"uelzen/rufbus".to_owned())
+    });
 
     let uses = node.run(&["adoptions", "--json"]).ok().json();
     let uses = uses["data"]["items"].as_array().unwrap();

@@ -7,9 +7,11 @@ use std::process::Command;
 use jiff::Timestamp;
 use regex::Regex;
 
-use crate::charter::data;
+use crate::charter::{data, run_line, sign, start};
 use crate::compromised_keys::{publish_asset, wait_version};
+use crate::erasure::wait_error;
 use crate::kinds::publish_every_kind;
+use crate::pictures::LOGO;
 use crate::proposals::{close_proposals, enable_editors_and_approvers, propose_guide};
 use crate::releases;
 use crate::software::{FIRST_RELEASE, checkout, run, sh};
@@ -24,6 +26,21 @@ pub(super) const ADOPTED: &str = "luechow-dannenberg/karte";
 pub(super) const RECALLED: &str = "luechow-dannenberg/pegel";
 pub(super) const OWN_ASSET: &str = "uelzen/daten";
 pub(super) const USE: &str = "nutzung-deichbuch";
+/// An entry that Uelzen's local policy hides.
+pub(super) const HIDDEN: &str = "rechenzentrum/werbung";
+/// A county whose request for membership Uelzen ignores.
+pub(super) const IGNORED: &str = "celle";
+/// Uelzen's own synonym for "Rufbus".
+pub(super) const SYNONYM: &str = "Kutsche";
+/// The date in the county list that overrides the built-in one.
+pub(super) const COUNTY_LIST_DATE: &str = "2026-07-01";
+/// Entries that cannot be shown, with the error that says why.
+pub(super) const REMOVED: [(&str, &str); 4] = [
+    ("uelzen/irrtum", "withdrawn"),
+    ("uelzen/namensliste", "withdrawn"),
+    ("uelzen/gesperrt", "blocked"),
+    ("luechow-dannenberg/gesperrt", "blocked"),
+];
 /// An entry of each kind that users write, with its title.
 pub(super) const ENTRIES: [(&str, &str); 8] = [
     ("uelzen/rufbus", "Rufbus der Leitstelle"),
@@ -114,19 +131,26 @@ fn write_fixture_of_this_release() {
     town.nodes[0]
         .run(&["config", "set", "mail.relay", UNREACHABLE_RELAY])
         .ok();
-    town.nodes.iter_mut().for_each(Node::start);
-    town.nodes.iter().for_each(Node::wait_ready);
+    start(&mut town.nodes);
 
     let folder = town.folder().join("fixture");
     fs::create_dir(&folder).unwrap();
+    merge_fork(&mut town);
+    replace_keys(&mut town);
+    remove_entries(&town.nodes[0], &town.nodes[1]);
+    admit_partner(&town, &folder);
+    decide_locally(&mut town);
     share(&town);
+    share_picture(&town.nodes[0]);
     release_guide(&town.nodes[0]);
     hold_recalled_releases(&town.nodes[0], &town.nodes[1]);
     close_proposals(&town.nodes[0]);
     // This comes last, because the tests expect `undo` to revert its last change.
     work(&town.nodes[0], &town.nodes[1]);
     export(&town.nodes[0], &folder);
+    connect_reader(&town, &folder);
     raise_alarm(&mut town);
+    leave(&mut town.nodes[1]);
 
     let uelzen = &mut town.nodes[0];
     uelzen.run(&["inbox", "clear"]).ok();
@@ -134,6 +158,7 @@ fn write_fixture_of_this_release() {
     fs::rename(&uelzen.home, folder.join("home")).unwrap();
     fs::rename(uelzen.sheet(), folder.join("sheet.txt")).unwrap();
     fs::write(folder.join("settings.toml"), every_setting()).unwrap();
+    fs::write(folder.join("counties.csv"), county_list()).unwrap();
     fs::write(folder.join("written"), Timestamp::now().to_string()).unwrap();
 
     fs::create_dir_all(RELEASES).unwrap();
@@ -148,6 +173,113 @@ fn write_fixture_of_this_release() {
             ".",
         ],
     );
+}
+
+/// Lets Uelzen sign two catalogs with the same number, and acknowledges their merge.
+fn merge_fork(town: &mut Town) {
+    let [uelzen, luechow] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    uelzen.stop();
+    let snapshot = uelzen.snapshot();
+    uelzen.start();
+    uelzen.wait_ready();
+    uelzen.publish_service("lotse", "Erster Lotse");
+    luechow.wait_title("uelzen/lotse", "Erster Lotse");
+    luechow.stop();
+    uelzen.stop();
+
+    uelzen.restore(&snapshot);
+    uelzen.start();
+    uelzen.wait_ready();
+    uelzen.publish_service("lotse", "Zweiter Lotse");
+    fs::remove_file(uelzen.draft("lotse")).unwrap();
+    luechow.start();
+    wait_for("the merge", || uelzen.home.join("conflicts").exists());
+    data(uelzen, "acknowledge");
+}
+
+/// Takes Lüchow-Dannenberg into a new epoch.
+fn replace_keys(town: &mut Town) {
+    town.nodes[1].publish();
+    town.nodes[1].stop();
+    town.nodes[1].recover(&[]).ok();
+    start(&mut town.nodes[1..]);
+}
+
+/// Withdraws or blocks the entries in [`REMOVED`]. The new charter has Uelzen as its only trustee.
+fn remove_entries(uelzen: &Node, luechow: &Node) {
+    for (slug, reason) in [("irrtum", "mistake"), ("namensliste", "personal-data")] {
+        uelzen.publish_service(slug, "Dienst");
+        uelzen.withdraw(slug, reason);
+    }
+
+    uelzen.publish_service("gesperrt", "Dienst");
+    luechow.publish_service("gesperrt", "Dienst");
+    uelzen.wait_title("luechow-dannenberg/gesperrt", "Dienst");
+    fs::remove_file(uelzen.draft("gesperrt")).unwrap();
+    fs::remove_file(luechow.draft("gesperrt")).unwrap();
+    data(
+        uelzen,
+        "charter propose -o second.cbor --remove-trustee luechow-dannenberg \
+         --block uelzen/gesperrt --block luechow-dannenberg/gesperrt",
+    );
+    sign(uelzen, "second.cbor");
+    sign(luechow, "second.cbor");
+    data(uelzen, "charter take second.cbor");
+    wait_error(luechow, "uelzen/gesperrt", "blocked");
+}
+
+/// Admits a partner that has three sheets, and saves them with its home.
+fn admit_partner(town: &Town, folder: &Path) {
+    let uelzen = &town.nodes[0];
+    let mut partner = town.visitor("partner");
+    let line = format!(
+        "init --partner Rechenzentrum --contact it@rz.example --proxy none --network {} \
+         --root-keys 2/3 --sheet {}",
+        uelzen.home.join("charter.cbor").display(),
+        folder.join("partner.txt").display()
+    );
+    let created = data(&partner, &line);
+    let id = created["publisher"]["id"].as_str().unwrap();
+
+    partner.listen();
+    partner.start();
+    partner.wait_ready();
+    partner.write_draft("werbung", "kind = \"offer\"\ntitle = \"Werbung\"\n");
+    partner.publish();
+    wait_for("the partner", || uelzen.run(&["trust", id]).code == 0);
+    data(uelzen, &format!("vouch {id}"));
+    uelzen.wait_title(HIDDEN, "Werbung");
+
+    partner.stop();
+    fs::rename(&partner.home, folder.join("partner-home")).unwrap();
+}
+
+/// Gives Uelzen a local policy and a synonym of its own.
+fn decide_locally(town: &mut Town) {
+    town.join("03351", IGNORED);
+    let mut stranger = town.nodes.pop().unwrap();
+    let uelzen = &town.nodes[0];
+    stranger.publish_service("dienst", "Dienst");
+    wait_for("the request", || uelzen.run(&["trust", IGNORED]).code == 0);
+    stranger.stop();
+    data(uelzen, &format!("pending ignore {IGNORED}"));
+    data(uelzen, &format!("trust {HIDDEN} --block"));
+
+    let synonyms = format!("Rufbus, {SYNONYM}");
+    fs::write(uelzen.home.join("synonyms.txt"), synonyms).unwrap();
+}
+
+fn share_picture(node: &Node) {
+    let folder = node.home.join("drafts/wappen");
+    fs::create_dir_all(&folder).unwrap();
+    fs::write(folder.join("data.txt"), "Wappen").unwrap();
+    fs::write(folder.join("logo.png"), LOGO).unwrap();
+    let files = r#"{ path = "logo.png", role = "logo" }, { path = "data.txt""#;
+    let draft = crate::assets::DRAFT.replace(r#"{ path = "daten""#, files);
+    node.write_draft("wappen", &draft);
+    node.publish();
 }
 
 /// Publishes two releases from git with the recall of one, a document with its words, and a
@@ -180,11 +312,15 @@ fn share(town: &Town) {
     run(uelzen, folder, "publish raeume.toml --yes").ok();
 }
 
-/// Publishes three releases, and recalls the first. A file's text is its version.
+/// Publishes four releases. 0.9 is withdrawn, 1.0 is recalled, and the recall of 1.1 has an
+/// all-clear. A file's text is its version.
 fn release_guide(node: &Node) {
-    for version in ["1.0", "1.1", "1.2"] {
+    for version in ["0.9", "1.0", "1.1", "1.2"] {
         releases::share(node, version, &format!("--version {version}")).ok();
     }
+    node.withdraw("leitfaden@0.9", "mistake");
+    releases::recall(node, "1.1").ok();
+    data(node, "recall leitfaden --all-clear Fehlalarm");
     releases::recall(node, "1.0").ok();
 }
 
@@ -241,6 +377,22 @@ fn export(node: &Node, folder: &Path) {
     fs::rename(backup["data"]["file"].as_str().unwrap(), path("backup.tar")).unwrap();
 }
 
+/// Saves an invitation, and the home of a reader that has used it.
+fn connect_reader(town: &Town, folder: &Path) {
+    let invitation = data(&town.nodes[0], "invite")["invitation"].take();
+    let invitation = invitation.as_str().unwrap();
+    fs::write(folder.join("invitation.txt"), invitation).unwrap();
+
+    let reader = town.visitor("reader");
+    reader.run(&["connect", invitation]).ok();
+    fs::rename(&reader.home, folder.join("reader-home")).unwrap();
+}
+
+fn leave(node: &mut Node) {
+    node.stop();
+    run_line(node, &format!("leave --sheet {}", node.sheet())).ok();
+}
+
 /// Lets a clone of the first node publish `beute`.
 fn raise_alarm(town: &mut Town) {
     town.nodes[0].stop();
@@ -265,6 +417,11 @@ fn every_setting() -> String {
     let sample = include_str!("../../../../../config/node.toml");
     let commented = Regex::new(r"(?m)^#(\w)").unwrap();
     commented.replace_all(sample, "$1").into_owned()
+}
+
+fn county_list() -> String {
+    let built_in = include_str!("../../../../../crates/entries/data/counties.csv");
+    format!("# {COUNTY_LIST_DATE}\n{built_in}")
 }
 
 fn tar(folder: &Path, archive: &Path, arguments: &[&str]) {
