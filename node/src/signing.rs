@@ -6,8 +6,9 @@ use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{
-    AdoptData, AdoptRequest, ApiResponse, ApiResult, Document, PublishData, PublishRequest,
-    RecallRequest, UndoRequest, VouchData, VouchRequest, WarningKind, WithdrawRequest, terminal,
+    AdoptData, AdoptRequest, ApiResponse, ApiResult, Document, LatestRequest, PublishData,
+    PublishRequest, RecallRequest, UndoRequest, VouchData, VouchRequest, WarningKind,
+    WithdrawRequest, terminal,
 };
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -43,6 +44,7 @@ macro_rules! signing_requests {
 
 signing_requests! {
     AdoptRequest => AdoptData,
+    LatestRequest => PublishData,
     PublishRequest => PublishData,
     RecallRequest => PublishData,
     UndoRequest => PublishData,

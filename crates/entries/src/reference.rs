@@ -188,9 +188,13 @@ impl Reference {
 
     /// Parses `county/slug`. Returns `None` for any other text, such as the name of a publisher.
     pub fn qualified(text: &str) -> Option<Self> {
-        text.parse()
-            .ok()
-            .filter(|reference: &Self| reference.publisher.is_some() && reference.pin.is_none())
+        Self::qualified_or_pinned(text).filter(|reference| reference.pin.is_none())
+    }
+
+    /// Like [`Self::qualified`], but also accepts `@VERSION` or `@ID`.
+    pub fn qualified_or_pinned(text: &str) -> Option<Self> {
+        let reference = text.parse().ok();
+        reference.filter(|reference: &Self| reference.publisher.is_some())
     }
 
     /// Returns the publisher as the user typed it, or `None` for the local catalog.

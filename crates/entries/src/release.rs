@@ -3,10 +3,13 @@
 //! A release is signed as an entry of its own, with the slug `ASSET--ID`. Authors and readers see it as
 //! part of its asset: [`Entry::split`] separates the two, and [`Entry::with_release`] joins them.
 
+mod history;
+
 use jiff::civil::Date;
 use kreisnetz_identity::Digest;
 use serde::{Deserialize, Serialize};
 
+pub use self::history::History;
 use crate::draft::is_picture;
 use crate::entry::{Entry, EntryParseError};
 use crate::kind::Kind;
@@ -15,6 +18,7 @@ use crate::schema::FieldName;
 pub use crate::schema::recall::RECALLED_MAX;
 use crate::schema::release::NUMBER_MAX;
 use crate::tree::{Tree, TreeMap};
+pub use crate::version::{is_lower, is_pre_release};
 
 /// The fields that an asset leaves to its release. The two share `files`.
 const FIELDS: [&str; 8] = [
@@ -36,6 +40,9 @@ pub struct Release {
     pub number: u64,
     #[serde(with = "as_list")]
     pub version: Option<String>,
+    /// Whether its publisher does not want it to be the latest release.
+    #[serde(default)]
+    pub is_aside: bool,
     /// The digest of the manifest.
     pub manifest: Digest,
 }
@@ -48,6 +55,7 @@ impl Release {
             date: view.released().or(entry.issued())?,
             number: view.number()?,
             version: view.version().map(str::to_owned),
+            is_aside: view.aside() == Some(true),
             manifest: entry.manifest()?.digest(),
         };
         (entry.slug().release_id() == Some(release.id())).then_some(release)
@@ -62,13 +70,39 @@ impl Release {
         (self.number, self.id())
     }
 
-    /// Returns the number with which the files of `manifest` come last, if `newest` does so now.
-    pub fn next_number(newest: Option<&Self>, manifest: &Digest) -> u64 {
-        match newest {
-            Some(newest) if newest.manifest == *manifest => newest.number,
-            Some(newest) => NUMBER_MAX.min(newest.number + 1),
-            None => 1,
+    /// Returns a key whose maximum is the release that pages and drafts show: the latest, or the last if
+    /// all are set aside.
+    pub fn prominence(&self) -> (bool, (u64, ReleaseId)) {
+        (!self.is_aside, self.order())
+    }
+
+    /// Whether this has a lower version than `other`, or else was published first, unless `other` is lower.
+    pub fn precedes(&self, other: &Self) -> bool {
+        let versions = [&self.version, &other.version].map(Option::as_deref);
+        precedes(versions, self.order() < other.order())
+    }
+
+    /// Returns why this release does not replace `latest` unless its publisher says so.
+    pub fn reason_to_set_aside(&self, latest: &Self) -> Option<AsideReason> {
+        let version = self.version.as_deref()?;
+        let latest = latest.version.as_deref().unwrap_or_default();
+        if is_lower(version, latest) {
+            Some(AsideReason::Lower)
+        } else if is_pre_release(version) && !is_pre_release(latest) {
+            Some(AsideReason::PreRelease)
+        } else {
+            None
         }
+    }
+
+    /// Returns the number of the files of `manifest`: the one that they have among `listed`, or else the
+    /// next.
+    pub fn number_for(listed: &[Self], manifest: &Digest) -> u64 {
+        if let Some(known) = listed.iter().find(|release| release.manifest == *manifest) {
+            return known.number;
+        }
+        let last = listed.iter().map(|release| release.number).max();
+        NUMBER_MAX.min(last.unwrap_or(0) + 1)
     }
 
     /// Returns those of `releases` that `name` can mean: one by its ID, or else all with that version.
@@ -83,6 +117,20 @@ impl Release {
             .filter(|release| release.version.as_deref() == Some(name))
             .collect()
     }
+}
+
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum AsideReason {
+    /// Its version is lower than that of the latest release.
+    Lower,
+    /// It is a pre-release, and the latest release is none.
+    PreRelease,
+}
+
+/// Like [`Release::precedes`], for the `versions` of two releases.
+pub fn precedes(versions: [Option<&str>; 2], is_published_first: bool) -> bool {
+    let [one, other] = versions.map(Option::unwrap_or_default);
+    is_lower(one, other) || (is_published_first && !is_lower(other, one))
 }
 
 /// Serialises an `Option` as a list. Our CBOR has no null, and postcard cannot omit a field.
@@ -101,31 +149,6 @@ mod as_list {
     ) -> Result<Option<String>, D::Error> {
         Ok(Vec::deserialize(deserializer)?.pop())
     }
-}
-
-/// Compares the leading digits and dots of two versions. Returns `false` if one has none.
-pub fn is_lower(version: &str, than: &str) -> bool {
-    leading_numbers(version)
-        .zip(leading_numbers(than))
-        .is_some_and(|(version, than)| version < than)
-}
-
-fn leading_numbers(version: &str) -> Option<Vec<u128>> {
-    let start = version
-        .split(|c: char| !c.is_ascii_digit() && c != '.')
-        .next()?;
-    let mut numbers: Vec<u128> = start
-        .split('.')
-        .map_while(|digits| digits.parse().ok())
-        .collect();
-    if numbers.is_empty() {
-        return None;
-    }
-    // 1.0 is no lower than 1.0.0.
-    while numbers.last() == Some(&0) {
-        numbers.pop();
-    }
-    Some(numbers)
 }
 
 impl Entry {
@@ -155,9 +178,9 @@ impl Entry {
         self
     }
 
-    /// Separates a drafted asset into the asset to sign, and the release that follows `newest`. Returns
-    /// no release for an asset without files, or another kind of entry.
-    pub fn split(&self, newest: Option<&Release>) -> Result<(Self, Option<Self>), EntryParseError> {
+    /// Separates a drafted asset into the asset to sign and its release, which is not set aside. `listed`
+    /// are the releases so far. Returns no release for an asset without files, or another kind of entry.
+    pub fn split(&self, listed: &[Release]) -> Result<(Self, Option<Self>), EntryParseError> {
         let (Some(Kind::Asset), Some(manifest)) = (self.kind(), self.manifest()) else {
             return Ok((self.clone(), None));
         };
@@ -169,10 +192,7 @@ impl Entry {
         let (pictures, files) = body.items("files").iter().cloned().partition(is_picture);
         set_files(&mut body, pictures);
         set_files(&mut own, files);
-        own.insert(
-            "number",
-            Tree::Uint(Release::next_number(newest, &manifest)),
-        );
+        own.insert("number", Tree::Uint(Release::number_for(listed, &manifest)));
 
         let mut asset = self.root.clone();
         asset.insert("body", Tree::Map(body));
@@ -205,11 +225,29 @@ impl Entry {
 
     /// Returns this entry without the field `name` of its body, or `None` if it has no such field.
     pub fn without(&self, name: FieldName) -> Option<Self> {
-        let mut body = self.body()?.clone();
-        body.remove(name.as_str())?;
+        self.body()?.get(name.as_str())?;
+        self.with_field(name, None).ok()
+    }
+
+    /// Returns this entry with `value` as the field `name` of its body. `None` removes the field.
+    pub fn with_field(
+        &self,
+        name: FieldName,
+        value: Option<Tree>,
+    ) -> Result<Self, EntryParseError> {
+        let mut body = self.body().cloned().unwrap_or_default();
+        body.remove(name.as_str());
+        if let Some(value) = value {
+            body.insert(name.as_str(), value);
+        }
         let mut root = self.root.clone();
         root.insert("body", Tree::Map(body));
-        Self::from_root(root).ok()
+        Self::from_root(root)
+    }
+
+    /// Returns this release with the flag `aside` set or removed.
+    pub fn with_aside(&self, is_aside: bool) -> Result<Self, EntryParseError> {
+        self.with_field(FieldName::Aside, is_aside.then_some(Tree::Bool(true)))
     }
 }
 
@@ -241,42 +279,62 @@ mod tests {
             date: Date::default(),
             number,
             version: Some(version.to_owned()),
+            is_aside: false,
             manifest: Digest::from_bytes([byte; 32]),
         }
     }
 
     #[test]
-    fn only_leading_numbers_are_compared() {
-        for (lower, higher) in [
-            ("1.9", "1.10"),
-            ("2.1", "2.1.1"),
-            ("2.1.1", "21.0"),
-            ("0", "0.1-rc"),
+    fn files_keep_their_first_number() {
+        let listed = [release(3, 1, "1.0"), release(7, 2, "2.0")];
+        let new = Digest::from_bytes([3; 32]);
+        assert_eq!(Release::number_for(&[], &new), 1);
+        assert_eq!(Release::number_for(&listed, &new), 8);
+        assert_eq!(Release::number_for(&listed, &listed[0].manifest), 3);
+    }
+
+    #[test]
+    fn lower_version_or_else_earlier_release_precedes() {
+        for (first, second) in [
+            (release(2, 1, "1.9.1"), release(1, 2, "2.0")),
+            (release(1, 2, "2.0-rc1"), release(2, 1, "2.0")),
+            (release(1, 2, "Winter"), release(2, 1, "Herbst")),
+            // Two machines have given out the same number.
+            (release(7, 1, "1.0"), release(7, 2, "1.0")),
         ] {
-            assert!(
-                is_lower(lower, higher) && !is_lower(higher, lower),
-                "{lower}"
-            );
-        }
-        for (one, other) in [
-            ("2.0.0-rc.1", "2.0.0-beta.4"),
-            ("1.0", "1.0.0"),
-            ("git-1", "2"),
-            ("r1", "r2"),
-        ] {
-            assert!(!is_lower(one, other) && !is_lower(other, one), "{one}");
+            assert!(first.precedes(&second), "{first:?}");
+            assert!(!second.precedes(&first), "{second:?}");
         }
     }
 
     #[test]
-    fn published_files_come_last() {
-        let newest = release(7, 1, "1.0");
-        let other = release(7, 2, "1.0");
-        assert_eq!(Release::next_number(None, &other.manifest), 1);
-        assert_eq!(Release::next_number(Some(&newest), &other.manifest), 8);
-        assert_eq!(Release::next_number(Some(&newest), &newest.manifest), 7);
-        assert!(newest.order() < other.order());
-        assert!(release(6, 9, "2.0").order() < newest.order());
+    fn tags_of_real_projects_give_the_expected_offer() {
+        let mut unexpected = Vec::new();
+        let lines = include_str!("../tests/tags.txt").lines();
+        for line in lines.filter(|line| !line.starts_with('#')) {
+            let mut latest: Option<Release> = None;
+            let mut expected = None;
+            for marked in line.split(' ').skip(1) {
+                let tag = marked.trim_start_matches('~');
+                if tag == marked {
+                    expected = Some(tag);
+                }
+                let new = release(1, 1, tag);
+                if latest
+                    .as_ref()
+                    .is_none_or(|latest| new.reason_to_set_aside(latest).is_none())
+                {
+                    latest = Some(new);
+                }
+                if latest.as_ref().and_then(|latest| latest.version.as_deref()) != expected {
+                    unexpected.push(tag);
+                }
+            }
+        }
+        assert_eq!(
+            unexpected,
+            ["2306.3", "0.7.2+ci-test-version", "0.7.2_ci-test-2"]
+        );
     }
 
     #[test]

@@ -4,13 +4,14 @@ use std::fmt;
 use std::str::FromStr;
 
 use kreisnetz_identity::Digest;
+use serde::{Deserialize, Serialize};
 
 pub(crate) const ID_DIGITS: usize = 16;
 
 /// The first 16 hex digits of the digest of a release's manifest.
 ///
 /// A publisher can find two manifests with one ID, so saved files are compared by the whole digest.
-#[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, Hash, Ord, PartialEq, PartialOrd, Serialize)]
 pub struct ReleaseId(u64);
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]

@@ -37,8 +37,10 @@ pub enum ProblemKind {
         /// The path, followed by the line if that is known.
         place: String,
     },
-    /// The version is older than the published one. The author may allow it.
-    OlderVersion,
+    /// The version or the files were published before. The author may allow it.
+    Repeat,
+    /// A new release is set aside because of its version. The author may make it the latest instead.
+    SetAside,
     /// A commit refers to content that is not published with it.
     MissingContent,
     /// A setting has a wrong value, or no longer exists.

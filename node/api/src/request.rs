@@ -93,6 +93,9 @@ endpoints! {
         /// Validates drafts or a software directory, and publishes the changes.
         PublishRequest => ApiResponse<PublishData>, Route::post("/v1/publish"),
             check: |request| unless_dry_run(request.dry_run, &["list", "mine"]);
+        /// Makes a release the latest.
+        LatestRequest => ApiResponse<PublishData>, Route::post("/v1/latest"),
+            check: |request| unless_dry_run(request.dry_run, &["list", "mine"]);
         /// Reverts the last publication.
         UndoRequest => ApiResponse<PublishData>, Route::post("/v1/undo"),
             check: |request| unless_dry_run(request.dry_run, &["list", "mine"]);
@@ -519,8 +522,12 @@ pub struct DraftText {
     pub commit: Option<String>,
     /// The files and folders that may be published although they look like secrets.
     pub allow_secrets: BTreeSet<String>,
-    /// Whether the version may be lower than the last one, or be that of another release.
-    pub allow_older: bool,
+    /// Whether the files may have the version of other files, be those of a withdrawn release, or have
+    /// been erased or recalled in another entry.
+    pub allow_repeat: bool,
+    /// Whether the release becomes the latest. By default, a new one does unless its version is lower or
+    /// that of a pre-release. `false` never sets aside files that are already published.
+    pub latest: Option<bool>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
@@ -546,6 +553,18 @@ impl crate::Document for DraftText {
 pub struct DraftRequest {
     /// Slug of an own entry, optionally prefixed with the county.
     pub slug: String,
+}
+
+/// Request to make a release the latest. All later releases are set aside.
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+#[schemars(extend("required" = ["slug"]))]
+pub struct LatestRequest {
+    /// One of this county's releases, as `slug@version` or `slug@ID`. The county prefix is optional.
+    pub slug: String,
+    /// See [`PublishRequest::shown`].
+    pub shown: Option<String>,
+    pub dry_run: bool,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
@@ -580,12 +599,13 @@ pub struct WithdrawRequest {
 #[serde(default, deny_unknown_fields)]
 #[schemars(extend("required" = ["slugs"]))]
 pub struct RecallRequest {
-    /// One of this county's entries, even a withdrawn one, or releases of it as `slug@version`. The
-    /// county prefix is optional.
+    /// One of this county's entries, even a withdrawn one, or all its releases with a version, as
+    /// `slug@version`. The county prefix is optional.
     pub slugs: Vec<String>,
     /// What is wrong, and what users should do.
     pub reason: Option<String>,
-    /// Selects the releases that were published before the one with this version or ID.
+    /// Selects the releases that precede the one with this version or ID: those with a lower version,
+    /// and those that were published earlier and have no higher one.
     pub before: Option<String>,
     /// Selects all releases so far.
     pub all: bool,

@@ -54,7 +54,9 @@ pub(crate) struct AdoptionTarget {
     label: ReleaseLabel,
     /// The release on offer, if it is another one.
     offered: Option<ReleaseLabel>,
-    /// The release that was in use, if it was published after this one.
+    /// Whether the county has chosen this release over an offer that precedes it.
+    is_ahead: bool,
+    /// The release that was in use, if this one precedes it.
     given_up: Option<ReleaseLabel>,
     /// The files to fetch before signing.
     files: Option<ManifestSummary>,
@@ -148,6 +150,7 @@ impl AdoptionTarget {
             about,
             label: snapshot.label(&key, &local_release)?,
             offered: None,
+            is_ahead: false,
             given_up: None,
             files: entry.as_ref().and_then(Entry::manifest),
             licence: entry.as_ref().and_then(Entry::licence).map(str::to_owned),
@@ -171,6 +174,7 @@ impl AdoptionTarget {
         } else if let Some(offer) = snapshot.offer(live)? {
             self.offered =
                 Some(snapshot.label(&live.key(), &offer)?).filter(ReleaseLabel::is_known);
+            self.is_ahead = snapshot.is_ahead(&self.local_release, live)?;
         }
         let needs = live
             .entry
@@ -188,6 +192,7 @@ impl AdoptionTarget {
             warnings.push(Warning::new(msg!("warning-discontinued", where = name)));
         } else if let Some(offered) = &self.offered
             && !is_ended
+            && !self.is_ahead
         {
             warnings.push(Warning::new(
                 msg!("warning-other_offer", where = name, release = offered.name()),
@@ -438,12 +443,17 @@ pub(crate) fn select(
     let name = snapshot.name(&entry_key);
 
     let before = existing_adoption(planner, &entry_key, values)?;
-    let target = select_release(snapshot, &resolved, before.as_ref(), request)?;
-
     let mut defaults = Values::new();
     if before.is_none() {
         defaults = initial_values(snapshot, &entry_key);
     }
+
+    let typed = values
+        .get(FieldName::Stage.as_str())
+        .or(defaults.get(FieldName::Stage.as_str()));
+    let stage = typed.and_then(|label| parse_stage(label));
+    let stage = stage.or(before.as_ref().and_then(stage_of));
+    let target = select_release(snapshot, &resolved, before.as_ref(), request, stage)?;
     Ok(Selection {
         defaults,
         product: None,
@@ -556,19 +566,20 @@ fn existing_release(snapshot: &Snapshot, before: &Entry) -> Option<(EntryRef, Lo
     ))
 }
 
-/// Selects the release to adopt. An existing adoption keeps its release by default.
+/// Selects the release for an adoption that gets `stage`. An existing adoption keeps its release by default.
 fn select_release(
     snapshot: &Snapshot,
     resolved: &Resolved,
     before: Option<&Entry>,
     request: &AdoptRequest,
+    stage: Option<Stage>,
 ) -> Result<AdoptionTarget, Failure> {
     let existing = before.and_then(|before| existing_release(snapshot, before));
-    let chooses = request.update || resolved.pin().is_some();
+    let is_pinned = resolved.pin().is_some();
     let state = snapshot.stored_entry(&resolved.key)?;
     // An existing adoption can still be changed or ended.
     if !matches!(state, EntryState::Live(_) | EntryState::Damaged)
-        && resolved.pin().is_none()
+        && !is_pinned
         && let Some((about, held)) = existing
     {
         return AdoptionTarget::load(snapshot, about, held);
@@ -585,15 +596,40 @@ fn select_release(
     let current =
         EntryRef::new(key.publisher, key.slug.clone()).with_ags(live.known.identity.ags());
 
+    let chooses = match &existing {
+        Some((about, held)) if !is_pinned => {
+            // Mere interest has recorded no release, so there is none to keep.
+            let lacks_release = before.and_then(stage_of) == Some(Stage::Interest)
+                && stage != Some(Stage::Ended)
+                && held.revision.is_none()
+                && snapshot.offer(&live)?.is_some();
+            let is_ahead =
+                snapshot.derived.resolve(about) == key && snapshot.is_ahead(held, &live)?;
+            lacks_release || (request.update && !is_ahead)
+        }
+        _ => true,
+    };
+    let is_mere_interest =
+        stage == Some(Stage::Interest) && request.no_files && !request.update && !is_pinned;
+
     let mut target = match existing {
         Some((about, held)) if !chooses => keep_release(snapshot, about, held, current, &live)?,
         existing => {
             let chosen = snapshot.require_pinned(resolved, live.clone())?;
             let mut target = AdoptionTarget::load(snapshot, current, chosen.to_local())?;
+            if is_mere_interest && chosen.release.is_some() {
+                target.local_release = LocalRelease::default();
+                target.label = ReleaseLabel::default();
+            }
+            if target.local_release.is_aside() && !is_pinned && !request.despite_recall {
+                return Err(snapshot.nothing_on_offer(&key));
+            }
             // A successor numbers its releases anew.
             if let Some((about, held)) = existing
                 && snapshot.derived.resolve(&about) == key
-                && chosen.release.is_some_and(|chosen| held.follows(&chosen))
+                && chosen
+                    .release
+                    .is_some_and(|chosen| held.follows(&chosen.release))
             {
                 target.given_up = Some(snapshot.label(&key, &held)?);
             }

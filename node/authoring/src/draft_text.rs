@@ -36,7 +36,8 @@ impl<N: Announce> Authoring<N> {
                 return Err(Failure::new(
                     ErrorCode::Usage,
                     msg!("error-usage-slug", value = request.slug),
-                ));
+                )
+                .hint(msg!("hint-usage-edit_release")));
             }
             load(&sources, &snapshot, &resolved)
         });

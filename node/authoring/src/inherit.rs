@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{ApiResponse, PublishData, PublishRequest};
+use kreisnetz_api::{ApiResponse, PublishData, PublishRequest, Warning};
 use kreisnetz_catalog::Position;
 use kreisnetz_entries::entry::{Conformance, Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
@@ -21,7 +21,7 @@ use kreisnetz_store::StoreReader;
 
 use super::plan::Plan;
 use super::{Announce, Authoring, PlanSources};
-use crate::plan::ChangeSet;
+use crate::plan::{ChangeSet, Origin};
 
 /// The outcome of copying another publisher's entries.
 #[derive(Default)]
@@ -90,7 +90,13 @@ fn plan(
         ..
     } = copier;
 
+    change_set.origin = Origin::Inherit;
     change_set.changes.sort_by(|a, b| a.slug().cmp(b.slug()));
+    if !change_set.changes.is_empty() {
+        change_set
+            .warnings
+            .push(Warning::new(msg!("warning-copy_final")));
+    }
     Ok((
         Plan::new(sources, snapshot.clone(), next, change_set)?,
         outcome,

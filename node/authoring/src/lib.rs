@@ -32,6 +32,7 @@ pub mod undo;
 mod vouch;
 mod withdraw;
 
+use std::collections::BTreeSet;
 use std::path::{Component, Path, PathBuf};
 use std::sync::Arc;
 
@@ -39,12 +40,12 @@ pub use acknowledge::acknowledge_stopped;
 pub use announce::{Announce, NoNetwork};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{AnswerSource, ApiResponse, Document, Moment, moment_of};
+use kreisnetz_api::{AnswerSource, ApiResponse, Document, Moment, Warning, moment_of};
 use kreisnetz_catalog::{Leaf, Rank};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::ManifestFile;
-use kreisnetz_entries::release::{Release, ReleaseId};
+use kreisnetz_entries::release::{History, Release, ReleaseId};
 use kreisnetz_entries::{EntryKey, LocalNode, Slug};
 use kreisnetz_home::Home;
 use kreisnetz_home::blocking::spawn_blocking;
@@ -56,6 +57,8 @@ use kreisnetz_replica::files::OwnFiles;
 use kreisnetz_replica::storage::{PublishCommand, PublishedHead, StorageHandle, StoreView};
 use kreisnetz_replica::{KnownReleases, Snapshot, load_revision};
 use tokio::sync::{Mutex, watch};
+
+use crate::plan::EntryChange;
 
 /// Maximum number of planning attempts if the catalog changes concurrently.
 const PLAN_ATTEMPTS_MAX: usize = 4;
@@ -152,13 +155,13 @@ impl PlanSources {
         self.store_view.snapshot()
     }
 
-    /// Returns our entry `slug` as its author sees it: an asset together with its newest release.
+    /// Returns our entry `slug` as its author sees it: an asset together with its latest release.
     fn published(&self, slug: &Slug) -> Result<Option<Entry>, Failure> {
         let Some(entry) = self.signed(slug)? else {
             return Ok(None);
         };
-        let release = match self.releases(slug)?.all.last() {
-            Some(newest) => self.signed(&slug.of_release(newest.id()))?,
+        let release = match self.history(slug, &[])?.shown() {
+            Some(shown) => self.signed(&slug.of_release(shown.id()))?,
             None => None,
         };
         Ok(Some(plan::joined(entry, release.as_ref())))
@@ -168,6 +171,80 @@ impl PlanSources {
     fn releases(&self, slug: &Slug) -> Result<KnownReleases, Failure> {
         self.snapshot()
             .listed_releases(&EntryKey::new(self.own(), slug.clone()))
+    }
+
+    /// Like [`Self::releases`], including those that the charter blocks. They return when the block ends.
+    fn releases_with_blocked(&self, slug: &Slug) -> Result<KnownReleases, Failure> {
+        let db = &self.store_view.db;
+        let mut listed = self.releases(slug)?;
+        let blocked = db.own_blocked_entries().map_err(read_failure)?;
+        for entry in blocked
+            .values()
+            .filter_map(|bytes| Entry::parse(bytes).ok())
+        {
+            let leaf = db.omitted_leaf(&self.own(), entry.slug());
+            if entry.slug().asset() == *slug && leaf.map_err(read_failure)?.is_some() {
+                listed.all.extend(Release::from_entry(&entry));
+            }
+        }
+        listed.all.sort_by_key(Release::order);
+        Ok(listed)
+    }
+
+    /// Returns the history that our asset `slug` has after `changes`.
+    fn history(&self, slug: &Slug, changes: &[EntryChange]) -> Result<History, Failure> {
+        let snapshot = self.snapshot();
+        let own = snapshot.own_id();
+        let is_changed = |slug: &Slug| changes.iter().any(|change| change.slug() == slug);
+
+        let mut releases = self.releases(slug)?.all;
+        releases.retain(|release| !is_changed(&slug.of_release(release.id())));
+        let mut recalled = BTreeSet::new();
+        let key = EntryKey::new(own, slug.clone());
+        for recall in snapshot.derived.recalls_of(&key, &snapshot.membership) {
+            let is_replaced = recall.entry.publisher == own && is_changed(&recall.entry.slug);
+            if !recall.is_cleared && !is_replaced {
+                recalled.extend(&recall.releases);
+            }
+        }
+
+        let concerned = changes
+            .iter()
+            .filter(|change| change.asset().as_ref() == Some(slug));
+        for entry in concerned.filter_map(|change| change.after.as_ref()) {
+            releases.extend(Release::from_entry(entry));
+            if let Some(recall) = entry.recall()
+                && recall.all_clear().is_none()
+            {
+                recalled.extend(recall.release_ids());
+            }
+        }
+        Ok(History::new(releases, recalled))
+    }
+
+    /// Warns if our assets other than `assets` list one of the releases `ids`.
+    fn same_files_warning(
+        &self,
+        assets: &BTreeSet<Slug>,
+        ids: &BTreeSet<ReleaseId>,
+    ) -> Result<Option<Warning>, Failure> {
+        let leaves = self
+            .store_view
+            .db
+            .leaves(&self.own())
+            .map_err(read_failure)?;
+        let mut others = BTreeSet::new();
+        for leaf in leaves.iter().filter(|leaf| leaf.entry().is_some()) {
+            let slug = leaf.slug();
+            if slug.release_id().is_some_and(|id| ids.contains(&id))
+                && !assets.contains(&slug.asset())
+            {
+                others.insert(slug.asset().to_string());
+            }
+        }
+        let others: Vec<_> = others.into_iter().collect();
+        let warning = || Warning::new(msg!("warning-same_files", where = others.join(", ")));
+        Ok((!others.is_empty()).then(warning))
     }
 
     /// Returns the leaves of all releases of our asset `slug`, including withdrawn ones.

@@ -89,7 +89,7 @@ fn save(home: &Home, db: &StoreReader, entry: &Entry) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Joins a lost asset with its newest release, or a lost release with its asset, as a draft has them.
+/// Joins a lost asset with its latest release, or a lost release with its asset, as a draft has them.
 /// Returns `None` for a release whose asset is gone.
 fn completed(db: &StoreReader, lost: &Entry) -> Result<Option<Entry>, ReadError> {
     let Some(own) = db.own_publisher()? else {
@@ -106,10 +106,10 @@ fn completed(db: &StoreReader, lost: &Entry) -> Result<Option<Entry>, ReadError>
         .into_iter()
         .filter_map(load)
         .collect::<Result<_, _>>()?;
-    let newest = releases
+    let latest = releases
         .iter()
-        .max_by_key(|entry| Some(Release::from_entry(entry)?.order()));
-    Ok(Some(lost.clone().with_release(newest)))
+        .max_by_key(|entry| Some(Release::from_entry(entry)?.prominence()));
+    Ok(Some(lost.clone().with_release(latest)))
 }
 
 /// Returns the subfolder in which to save the version `digest` as `file_name`. Returns `None` if it is

@@ -4,7 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{ContactInfo, Difference, Operation, PlannedFile, Problem, Publisher, Warning};
+use kreisnetz_api::{
+    ContactInfo, Difference, OfferChange, Operation, PlannedFile, Problem, Publisher, Warning,
+};
 use kreisnetz_catalog::{Change, Leaf, LeafTree, Position, Revision};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::{EntryKind, Kind};
@@ -15,8 +17,8 @@ use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::{EntryKey, Slug, Vouch, schema};
 use kreisnetz_home::store::{read_failure, revision_failure};
 use kreisnetz_identity::Digest;
-use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::derived::LocalRelease;
+use kreisnetz_replica::{Snapshot, offer_change};
 
 use crate::PlanSources;
 
@@ -34,6 +36,15 @@ impl EntryChange {
         self.change.slug()
     }
 
+    /// Returns the slug of the asset that a release belongs to, or that a recall is about.
+    pub(crate) fn asset(&self) -> Option<Slug> {
+        if self.kind == Kind::Release {
+            return Some(self.slug().asset());
+        }
+        let entry = self.after.as_ref().or(self.before.as_ref())?;
+        Some(entry.recall()?.about()?.slug().clone())
+    }
+
     /// Returns the reason of a withdrawal.
     pub(crate) fn reason(&self) -> Option<&str> {
         match &self.change {
@@ -43,7 +54,7 @@ impl EntryChange {
     }
 }
 
-/// A change as its author sees it. An asset and its newest release are one entry.
+/// A change as its author sees it. An asset and its latest release are one entry.
 pub(crate) struct ShownChange {
     pub(crate) slug: Slug,
     kind: EntryKind,
@@ -78,6 +89,8 @@ pub(crate) enum Origin {
     #[default]
     Command,
     Undo,
+    /// `publish --from`.
+    Inherit,
 }
 
 #[derive(Default)]
@@ -128,7 +141,7 @@ impl ChangeSet {
             .map(|(manifest, _)| manifest)
     }
 
-    /// Joins the changes of each asset and its releases.
+    /// Joins the changes of each asset and its latest release. Other releases are listed separately.
     fn shown(&self, sources: &PlanSources) -> Result<Vec<ShownChange>, Failure> {
         let planned: BTreeMap<&Slug, &EntryChange> = self
             .changes
@@ -144,16 +157,21 @@ impl ChangeSet {
         let mut seen = BTreeSet::new();
         for change in &self.changes {
             let slug = change.slug().asset();
-            let goes_with_asset = planned
-                .get(&slug)
-                .is_some_and(|asset| asset.after.is_none());
-            if change.kind == Kind::Release && change.after.is_none() && !goes_with_asset {
+            let entry = after(&slug)?;
+            let history = sources.history(&slug, &self.changes)?;
+            let release = history.shown().map(|release| slug.of_release(release.id()));
+
+            let goes_with_asset = match &entry {
+                Some(_) => release.as_ref() == Some(change.slug()),
+                None => planned.contains_key(&slug),
+            };
+            if change.kind == Kind::Release && !goes_with_asset {
                 shown.push(ShownChange {
                     slug: change.slug().clone(),
                     kind: change.kind.clone(),
                     reason: change.reason().map(str::to_owned),
                     before: change.before.clone(),
-                    after: None,
+                    after: change.after.clone(),
                 });
                 continue;
             }
@@ -161,16 +179,10 @@ impl ChangeSet {
                 continue;
             }
 
-            let mut releases = sources.releases(&slug)?.all;
-            releases.retain(|release| !planned.contains_key(&slug.of_release(release.id())));
-            let changed = planned.range::<Slug, _>(slug.releases());
-            releases.extend(
-                changed.filter_map(|(_, change)| Release::from_entry(change.after.as_ref()?)),
-            );
-            let newest = match releases.into_iter().max_by_key(Release::order) {
-                Some(release) => after(&slug.of_release(release.id()))?,
-                None => None,
-            };
+            let release = release
+                .map(|release| after(&release))
+                .transpose()?
+                .flatten();
             shown.push(ShownChange {
                 kind: planned
                     .get(&slug)
@@ -180,11 +192,38 @@ impl ChangeSet {
                     .and_then(|change| change.reason())
                     .map(str::to_owned),
                 before: sources.published(&slug)?,
-                after: after(&slug)?.map(|entry| joined(entry, newest.as_ref())),
+                after: entry.map(|entry| joined(entry, release.as_ref())),
                 slug,
             });
         }
         Ok(shown)
+    }
+
+    /// Says what is on offer afterwards for each asset whose releases or recalls change, or whose draft
+    /// lists a release that is not on offer.
+    fn offers(&self, sources: &PlanSources) -> Result<Vec<OfferChange>, Failure> {
+        let changed: BTreeSet<_> = self.changes.iter().filter_map(EntryChange::asset).collect();
+        let drafted = self.files.keys().filter(|slug| slug.release_id().is_some());
+        let mut assets = changed.clone();
+        assets.extend(drafted.map(Slug::asset));
+
+        let mut offers = Vec::new();
+        for slug in assets {
+            let is_live = match self.changes.iter().find(|change| *change.slug() == slug) {
+                Some(change) => change.after.is_some(),
+                None => sources.signed(&slug)?.is_some(),
+            };
+            let before = sources.history(&slug, &[])?;
+            let after = sources.history(&slug, &self.changes)?;
+            let has_releases = !before.releases().is_empty() || !after.releases().is_empty();
+            let is_drafted =
+                |offer: &Release| self.files.contains_key(&slug.of_release(offer.id()));
+            let is_news = changed.contains(&slug) || !after.offer().is_some_and(is_drafted);
+            if is_live && has_releases && is_news {
+                offers.push(offer_change(&slug, &before, &after));
+            }
+        }
+        Ok(offers)
     }
 
     pub(crate) fn catalog_changes(&self) -> Vec<Change> {
@@ -201,6 +240,7 @@ pub(crate) struct Plan {
     pub(crate) next: Position,
     pub(crate) set: ChangeSet,
     pub(crate) shown: Vec<ShownChange>,
+    pub(crate) offers: Vec<OfferChange>,
     /// Binds a confirmation to the changes that the user saw.
     pub(crate) digest: String,
     /// The publishers that would lose their membership through this plan.
@@ -234,6 +274,7 @@ impl Plan {
         Ok(Self {
             digest: digest(&set, &lapsing),
             shown: set.shown(sources)?,
+            offers: set.offers(sources)?,
             root: revision.root().to_string(),
             count: revision.count() as u64,
             lapsing,
@@ -261,12 +302,15 @@ impl Plan {
                 let mut fields =
                     Difference::between(&before.unwrap_or_default(), &query.diffed_fields(after));
                 fields.retain(|difference| {
-                    !["kind", "slug", "issued"].contains(&difference.field.as_str())
+                    !["kind", "slug", "issued", "number"].contains(&difference.field.as_str())
                 });
                 fields
             });
 
             let asset = change.after.as_ref().and_then(Entry::asset);
+            let release = entry.and_then(Entry::release);
+            let version = asset.and_then(|asset| asset.version());
+            let version = version.or(release.and_then(|release| release.version()));
             kreisnetz_api::Change {
                 op: change.op(),
                 reference: EntryName::new(&county, &change.slug),
@@ -280,7 +324,7 @@ impl Plan {
                 reason: change.reason.clone(),
                 fields: fields.unwrap_or_default(),
                 licence: asset.and_then(|asset| asset.licence()).map(str::to_owned),
-                version: asset.and_then(|asset| asset.version()).map(str::to_owned),
+                version: version.map(str::to_owned),
                 files: files
                     .iter()
                     .map(|file| PlannedFile {
@@ -298,13 +342,16 @@ impl Plan {
         Ok(changes.collect())
     }
 
-    /// Returns the files that the entry has after `change`.
+    /// Returns the files that the entry has after `change`, or none for a release that is public already.
     pub(crate) fn files_of(
         &self,
         change: &ShownChange,
         sources: &PlanSources,
     ) -> Vec<ManifestFile> {
         let mut files = Vec::new();
+        if change.kind == Kind::Release && change.before.is_some() {
+            return files;
+        }
         for summary in change
             .after
             .iter()

@@ -1,7 +1,7 @@
 //! The one validation: converts drafts into entries, and collects the changes.
 
 use std::collections::BTreeMap;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -20,11 +20,13 @@ use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::derived::KnownPublisher;
 use toml::Table;
 
+use self::releases::Retractions;
 use self::uses::Uses;
-use crate::plan::{ChangeSet, Plan, joined};
+use crate::plan::{ChangeSet, Plan};
 use crate::{PlanSources, draft_text, files, publiccode};
 
 mod documents;
+mod latest;
 mod references;
 mod releases;
 mod uses;
@@ -60,6 +62,8 @@ pub(crate) struct Planner<'a> {
     content: draft::Content,
     /// The size of each published list of words, once it was needed.
     published_words: Option<BTreeMap<Slug, usize>>,
+    /// Loaded for the first new release.
+    retractions: Option<Retractions>,
 }
 
 /// The result of validating one draft.
@@ -69,6 +73,8 @@ pub(crate) struct Checked {
     pub(crate) before: Option<Entry>,
     pub(crate) problems: Vec<Problem>,
     parts: Vec<Part>,
+    /// Whether the rest of the draft is ignored, because its release is not the latest.
+    is_release_only: bool,
     /// Holds the files that came with the draft.
     folder: Option<PathBuf>,
 }
@@ -78,6 +84,12 @@ struct Part {
     entry: Entry,
     before: Option<Entry>,
     files: Option<Manifest>,
+}
+
+impl Part {
+    fn is_unchanged(&self) -> bool {
+        self.before.as_ref() == Some(&self.entry)
+    }
 }
 
 impl<'a> Planner<'a> {
@@ -99,6 +111,7 @@ impl<'a> Planner<'a> {
             commit: None,
             content: draft::Content::default(),
             published_words: None,
+            retractions: None,
             sources,
             snapshot,
             own,
@@ -142,6 +155,7 @@ impl<'a> Planner<'a> {
 
         let mut entry = None;
         let mut parts = Vec::new();
+        let mut is_release_only = false;
         match draft.resolve(self) {
             Ok(resolved) => {
                 let (completed, findings) =
@@ -150,14 +164,16 @@ impl<'a> Planner<'a> {
                 for (key, finding) in findings {
                     problems.push(files::located(draft, &key, finding));
                 }
-                parts = self.split(&completed, &resolved)?;
-                let release = parts.get(1);
-                let completed = joined(parts[0].entry.clone(), release.map(|part| &part.entry));
-                problems.extend(self.check_release(draft, release, input.allow_older)?);
-                if let Some(before) = &before {
-                    problems.extend(documents::outdated_quotes(draft, before, &completed));
+                let split = self.split(draft, &completed, &resolved, input)?;
+                parts = split.parts;
+                is_release_only = split.is_release_only;
+                problems.extend(split.problems);
+                if let Some(before) = &before
+                    && !is_release_only
+                {
+                    problems.extend(documents::outdated_quotes(draft, before, &split.joined));
                 }
-                entry = Some(completed);
+                entry = Some(split.joined);
             }
             Err(found) => problems.extend(found.into_iter().map(Problem::from)),
         }
@@ -165,7 +181,7 @@ impl<'a> Planner<'a> {
         if has_errors(&problems) {
             entry = None;
         }
-        if entry.is_some() && entry == before {
+        if entry.is_some() && !is_release_only && parts.iter().all(Part::is_unchanged) {
             problems.clear();
         }
         Ok(Checked {
@@ -173,6 +189,7 @@ impl<'a> Planner<'a> {
             before,
             problems,
             parts,
+            is_release_only,
             folder,
         })
     }
@@ -195,18 +212,22 @@ impl<'a> Planner<'a> {
         folder: Option<PathBuf>,
     ) -> Result<Checked, Failure> {
         let text = toml::to_string(fields).map_err(Failure::internal)?;
-        // A form has no flags. Its preview warns, and somebody approves that.
-        let input = DraftText {
-            allow_older: true,
-            ..DraftText::default()
-        };
         let mut checked = match Draft::parse_as(slug.as_str(), label, &text) {
-            Ok(draft) => self.check(&draft, &input, folder)?,
+            Ok(draft) => {
+                // A form has no flags. Its preview warns, and somebody approves that.
+                let input = DraftText {
+                    allow_repeat: true,
+                    latest: has_upload(&draft, folder.as_deref()).then_some(true),
+                    ..DraftText::default()
+                };
+                self.check(&draft, &input, folder)?
+            }
             Err(found) => Checked {
                 entry: None,
                 before: None,
                 problems: found.into_iter().map(Problem::from).collect(),
                 parts: Vec::new(),
+                is_release_only: false,
                 folder: None,
             },
         };
@@ -220,25 +241,24 @@ impl<'a> Planner<'a> {
     /// Adds a valid draft to the plan. Returns the problems of any draft.
     pub(crate) fn accept(&mut self, checked: Checked) -> Vec<Problem> {
         if let Some(entry) = checked.entry {
-            for Part {
-                entry,
-                before,
-                files,
-            } in checked.parts
-            {
-                if before.as_ref() != Some(&entry) {
-                    self.set.put(&entry, before.as_ref());
-                }
-                if let Some(manifest) = files {
-                    self.set
-                        .files
-                        .insert(entry.slug().clone(), (manifest, checked.folder.clone()));
-                }
+            for part in checked.parts {
+                self.add_part(part, checked.folder.as_deref());
             }
             self.uses.insert(entry.clone());
             self.accepted.insert(entry.slug().clone(), entry);
         }
         checked.problems
+    }
+
+    /// Adds `part` to the plan. `folder` holds its files that are not stored yet.
+    fn add_part(&mut self, part: Part, folder: Option<&Path>) {
+        if !part.is_unchanged() {
+            self.set.put(&part.entry, part.before.as_ref());
+        }
+        if let Some(manifest) = part.files {
+            let files = (manifest, folder.map(Path::to_owned));
+            self.set.files.insert(part.entry.slug().clone(), files);
+        }
     }
 
     /// Validates `fields` and adds them, or their errors, to the plan.
@@ -372,6 +392,7 @@ impl<'a> Planner<'a> {
             checked.problems.extend(reasons);
         }
         if let (Some(before), Some(entry)) = (&checked.before, &checked.entry)
+            && !checked.is_release_only
             && is_outdated(input, before, entry)
         {
             self.report(
@@ -384,7 +405,7 @@ impl<'a> Planner<'a> {
         }
 
         if input.is_generated {
-            if !draft.is_software() {
+            if !draft.is_software() && !checked.is_release_only {
                 let warning = self.replacement(draft, &checked);
                 checked.problems.extend(warning);
             }
@@ -606,6 +627,15 @@ impl Context for Planner<'_> {
     fn local_node(&self) -> Option<&LocalNode> {
         self.node.as_ref()
     }
+}
+
+/// Whether `folder` holds one of the files of `draft`, other than a picture.
+fn has_upload(draft: &Draft, folder: Option<&Path>) -> bool {
+    let Some(folder) = folder else {
+        return false;
+    };
+    let mut files = draft.files().into_iter();
+    files.any(|file| !file.is_picture && folder.join(file.path.as_str()).is_file())
 }
 
 /// Returns the draft for a shared file without the suggested fields that have errors, and warnings in

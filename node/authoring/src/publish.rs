@@ -197,6 +197,7 @@ impl<N: Announce> Authoring<N> {
             count: head.map_or(plan.count, |head| head.count),
             undo: undo::is_possible(&plan.set).then(|| SuggestedCommand::new(["undo"])),
             changes,
+            offers: plan.offers,
             shown: plan.digest,
             problems: plan.set.problems,
             lapsing: plan.lapsing,

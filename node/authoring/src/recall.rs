@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Message, Value, msg};
-use kreisnetz_api::{ApiResponse, Problem, PublishData, RecallRequest, ReleaseLabel, Warning};
+use kreisnetz_api::i18n::{Message, msg};
+use kreisnetz_api::{ApiResponse, Problem, PublishData, RecallRequest, Warning};
 use kreisnetz_catalog::{Leaf, Position};
 use kreisnetz_entries::entry::{Conformance, Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
@@ -12,7 +12,6 @@ use kreisnetz_entries::release::{RECALLED_MAX, Release, ReleaseId};
 use kreisnetz_entries::schema::{self, FieldName, VERSION, ValidationContext};
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::{EntryKey, Slug, text};
-use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::Digest;
 use kreisnetz_replica::derived::{KnownPublisher, Recall};
 use kreisnetz_replica::{KnownReleases, Resolved, Scope, Snapshot};
@@ -60,29 +59,6 @@ fn named(snapshot: &Snapshot, request: &RecallRequest) -> Result<(Resolved, Vec<
     }
 }
 
-/// Returns the releases that our catalog lists for `asset`, including those that the charter blocks.
-/// If a recall left those out, they would count as fine when their block ends.
-fn recallable(snapshot: &Snapshot, asset: &EntryKey) -> Result<KnownReleases, Failure> {
-    let mut listed = snapshot.listed_releases(asset)?;
-    let blocked = snapshot.db.own_blocked_entries().map_err(read_failure)?;
-    for entry in blocked
-        .values()
-        .filter_map(|bytes| Entry::parse(bytes).ok())
-    {
-        if entry.slug().asset() == asset.slug
-            && snapshot
-                .db
-                .omitted_leaf(&asset.publisher, entry.slug())
-                .map_err(read_failure)?
-                .is_some()
-        {
-            listed.all.extend(Release::from_entry(&entry));
-        }
-    }
-    listed.all.sort_by_key(Release::order);
-    Ok(listed)
-}
-
 /// Returns the releases that `request` selects, or `None` if there is a choice and it makes none.
 fn select(
     sources: &PlanSources,
@@ -111,56 +87,59 @@ fn select(
 
     let mut ids = BTreeSet::new();
     for pin in pins {
-        ids.insert(sources.release_id(asset, listed, pin)?);
+        let named = Release::named(&listed.all, pin);
+        if named.is_empty() {
+            ids.insert(sources.release_id(asset, listed, pin)?);
+        }
+        ids.extend(named.into_iter().map(Release::id));
     }
     if let Some(pin) = &request.before {
-        let end = listed.select(pin)?;
-        ids.extend(
-            listed
-                .all
-                .iter()
-                .take_while(|release| *release != end)
-                .map(Release::id),
-        );
+        let ends = Release::named(&listed.all, pin);
+        if ends.is_empty() {
+            return Err(listed.not_found(pin));
+        }
+        let is_covered = |release: &&Release| {
+            !ends.contains(release) && ends.iter().any(|end| release.precedes(end))
+        };
+        ids.extend(listed.all.iter().filter(is_covered).map(Release::id));
     }
     Ok(Some(ids))
 }
 
-/// Says which releases a recall of `ids` covers, and what is on offer afterwards.
-fn coverage(
-    snapshot: &Snapshot,
-    key: &EntryKey,
-    listed: &KnownReleases,
-    ids: &BTreeSet<ReleaseId>,
-) -> Result<Vec<Message>, Failure> {
-    if listed.all.is_empty() && ids.is_empty() {
-        return Ok(vec![msg!("warning-recall_unlimited")]);
-    }
-    let covered = if ids.is_empty() {
+/// Says which releases a recall of `ids` covers. If it selects a range, also says which it spares.
+fn coverage(listed: &KnownReleases, ids: &BTreeSet<ReleaseId>, is_range: bool) -> Vec<Warning> {
+    let covered = if !ids.is_empty() {
+        msg!("warning-recall_covers", releases = listed.names(ids))
+    } else if listed.all.is_empty() {
+        msg!("warning-recall_unlimited")
+    } else {
         msg!("warning-recall_unlisted")
+    };
+    let mut warnings = vec![Warning::new(covered)];
+
+    if is_range {
+        let all: BTreeSet<_> = listed.all.iter().map(Release::id).collect();
+        let releases = listed.names(&(&all - ids));
+        warnings.push(Warning::new(msg!("warning-recall_spares", releases)));
+    }
+    warnings
+}
+
+/// Says which releases the lifted recall `entry` names, and why they were recalled.
+fn lifted(listed: &KnownReleases, entry: &Entry) -> Option<Warning> {
+    let recall = entry.recall()?;
+    recall.all_clear()?;
+    let (_, reason) = recall.reason()?.best("de")?;
+    let ids = recall.release_ids();
+    Some(Warning::new(if ids.is_empty() {
+        msg!("warning-all_clear_entry", reason)
     } else {
         msg!(
-            "warning-recall_covers",
-            releases = Value::list(listed.labels(ids).iter().map(ReleaseLabel::name))
+            "warning-all_clear_covers",
+            releases = listed.names(&ids),
+            reason
         )
-    };
-    for release in listed
-        .all
-        .iter()
-        .rev()
-        .filter(|release| !ids.contains(&release.id()))
-    {
-        if snapshot.objections(key, Some(release.manifest))?.is_empty() {
-            return Ok(vec![
-                covered,
-                msg!(
-                    "warning-recall_offer",
-                    release = listed.label(release).name()
-                ),
-            ]);
-        }
-    }
-    Ok(vec![covered, msg!("warning-recall_no_offer")])
+    }))
 }
 
 pub(super) fn plan(
@@ -173,7 +152,8 @@ pub(super) fn plan(
     let (resolved, pins) = named(&snapshot, request)?;
     let slug = resolved.key.slug.clone();
     let name = snapshot.name(&resolved.key);
-    let listed = recallable(&snapshot, &resolved.key)?;
+    // If a recall left out blocked releases, they would count as fine when their block ends.
+    let listed = sources.releases_with_blocked(&slug)?;
 
     let mut change_set = ChangeSet::default();
     let words = |text: &Option<String>| {
@@ -192,9 +172,10 @@ pub(super) fn plan(
                 )
                 .hint(msg!("hint-missing_input-recall_versions", ref = name)));
             };
-            let mut notes = coverage(&snapshot, &resolved.key, &listed, &ids)?;
-            notes.push(msg!("warning-backup_advised"));
-            change_set.warnings = notes.into_iter().map(Warning::new).collect();
+            let warnings = &mut change_set.warnings;
+            warnings.extend(coverage(&listed, &ids, request.before.is_some()));
+            warnings.extend(sources.same_files_warning(&[slug.clone()].into(), &ids)?);
+            warnings.push(Warning::new(msg!("warning-backup_advised")));
 
             let about = EntryRef::new(snapshot.own_id(), slug).with_ags(own.identity.ags());
             let recall = |body| {
@@ -237,6 +218,7 @@ pub(super) fn plan(
         let before = sources.published(entry.slug())?;
         if before.as_ref().and_then(Entry::body) != entry.body() {
             change_set.put(&entry, before.as_ref());
+            change_set.warnings.extend(lifted(&listed, &entry));
         }
     }
     Plan::new(sources, snapshot.clone(), next, change_set)

@@ -135,6 +135,12 @@ fn revert(sources: &PlanSources, replaced: &Replaced, set: &mut ChangeSet) -> Re
         return Ok(());
     };
 
+    // Only the details of the release change. Its files may be long gone.
+    if slug.release_id().is_some() && current.is_some() {
+        set.put(&before, current.as_ref());
+        return Ok(());
+    }
+
     let snapshot = sources.snapshot();
     let entry_key = EntryKey::new(snapshot.own_id(), slug.asset());
     if slug.release_id().is_some()
@@ -168,12 +174,13 @@ fn is_content(change: &EntryChange) -> bool {
 }
 
 pub(crate) fn is_possible(set: &ChangeSet) -> bool {
-    // An erasure stands, and so does the removal of its words.
+    // An erasure stands, and so does the removal of its words. An entry that was copied from an earlier
+    // identity and then withdrawn could not be copied again.
     !set.changes
         .iter()
         .filter_map(EntryChange::reason)
         .any(is_erasure)
-        && set.origin != Origin::Undo
+        && set.origin == Origin::Command
         && set.changes.iter().any(is_revertible)
 }
 
@@ -198,7 +205,7 @@ pub(crate) fn save(sources: &PlanSources, set: &ChangeSet) {
     };
     let record = Record {
         replaced,
-        is_recall,
+        is_recall: is_recall && set.origin == Origin::Command,
     };
 
     // A full disk must not prevent a withdrawal.

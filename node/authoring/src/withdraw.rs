@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Value, msg};
-use kreisnetz_api::{ApiResponse, PublishData, ReleaseLabel, Warning, WithdrawRequest, choice};
+use kreisnetz_api::i18n::msg;
+use kreisnetz_api::{ApiResponse, PublishData, Warning, WithdrawRequest, choice};
 use kreisnetz_catalog::{Content, Leaf, Position, is_erasure};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::{EntryName, Reference};
@@ -15,7 +15,7 @@ use kreisnetz_entries::{EntryKey, Slug};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::{Scope, Snapshot};
 
-use crate::plan::{ChangeSet, Plan, has_form};
+use crate::plan::{ChangeSet, EntryChange, Plan, has_form};
 use crate::{Announce, Authoring, PlanSources};
 
 /// The reason for a withdrawal that leaves the releases of an asset listed.
@@ -99,6 +99,7 @@ pub(crate) fn plan(
     }
     set.warnings.extend(unlisting_warnings(sources, &set)?);
     if is_erasure(reason) {
+        set.warnings.extend(still_public(sources, &set)?);
         set.warnings.extend(
             [
                 msg!("warning-erasure_limits"),
@@ -113,14 +114,41 @@ pub(crate) fn plan(
 /// Removes the search words of an asset if they come from its `release`.
 fn clear_words(sources: &PlanSources, release: &Slug, set: &mut ChangeSet) -> Result<(), Failure> {
     let slug = release.asset();
-    let is_newest = sources.releases(&slug)?.all.last().map(Release::id) == release.release_id();
-    if is_newest
+    let is_latest = sources.history(&slug, &[])?.latest().map(Release::id) == release.release_id();
+    if is_latest
         && let Some(asset) = sources.signed(&slug)?
         && let Some(cleared) = asset.without(FieldName::Words)
     {
         set.put(&cleared, Some(&asset));
     }
     Ok(())
+}
+
+/// Names the other releases of the assets that `set` erases releases of, and other assets with the same
+/// files. They may contain the same data.
+fn still_public(sources: &PlanSources, set: &ChangeSet) -> Result<Vec<Warning>, Failure> {
+    let mut assets = BTreeSet::new();
+    let mut erased = BTreeSet::new();
+    for slug in set.changes.iter().map(EntryChange::slug) {
+        if let Some(id) = slug.release_id() {
+            assets.insert(slug.asset());
+            erased.insert(id);
+        }
+    }
+
+    let mut warnings = Vec::new();
+    for slug in &assets {
+        let history = sources.history(slug, &set.changes)?;
+        let ids: BTreeSet<_> = history.releases().iter().map(Release::id).collect();
+        if !ids.is_empty() {
+            let releases = sources.releases(slug)?.names(&ids);
+            warnings.push(Warning::new(
+                msg!("warning-erasure_spares", where = %slug, releases),
+            ));
+        }
+    }
+    warnings.extend(sources.same_files_warning(&assets, &erased)?);
+    Ok(warnings)
 }
 
 /// Names the releases that `set` unlists, and says that their holders are warned.
@@ -142,13 +170,7 @@ pub(crate) fn unlisting_warnings(
         }
     }
     let warning = |(slug, ids)| {
-        let releases = Value::list(
-            sources
-                .releases(slug)?
-                .labels(ids)
-                .iter()
-                .map(ReleaseLabel::name),
-        );
+        let releases = sources.releases(slug)?.names(ids);
         Ok(Warning::new(
             msg!("warning-holders_warned", where = %slug, releases),
         ))

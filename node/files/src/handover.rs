@@ -180,7 +180,7 @@ impl Assets {
             .ok_or_else(|| Failure::internal("the own assets could not be read"))?;
         let all: Vec<_> = all
             .into_iter()
-            .filter(|(_, demand)| *demand == Demand::Current)
+            .filter(|(_, demand)| *demand >= Demand::Aside)
             .map(|(asset, _)| asset)
             .collect();
         let published = all.iter().map(AssetFiles::id).collect();

@@ -3,7 +3,7 @@
 //! | the entry is | a copy | adopted files | own files |
 //! |---|---|---|---|
 //! | live | kept by its keepers | kept | kept |
-//! | a release that is recalled, or not among the last three | kept for 30 days | kept | kept while there is room |
+//! | a release other than the latest and the last two fine ones beside it | kept for 30 days | kept | kept while there is room |
 //! | withdrawn or replaced | kept for 30 days | kept | kept for 30 days |
 //! | a former member's | kept while its catalog is stored | kept | |
 //! | erased | deleted | hidden | deleted |
@@ -374,7 +374,7 @@ impl Assets {
             let is_extra = hides_release || (self.offers_files && asset.is_free);
             let wanted = match (demand, rank) {
                 (Demand::Current, Some(rank)) => Some(Purpose::Keeper { rank }),
-                (Demand::Earlier, Some(rank)) => Some(Purpose::Earlier { rank }),
+                (Demand::Aside | Demand::Earlier, Some(rank)) => Some(Purpose::Earlier { rank }),
                 (Demand::Current, None) if is_extra => Some(EXTRA_COPY),
                 _ => None,
             };

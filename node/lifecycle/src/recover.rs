@@ -36,7 +36,7 @@ use kreisnetz_identity::{
 };
 use local::{LocalState, SourceFile};
 use remote::{Fetched, Peers};
-use selection::Selection;
+use selection::{BaseAge, Selection};
 
 use crate::recovery_sheet::RecoverySheet;
 
@@ -78,8 +78,11 @@ pub trait Operator {
     /// Shows `changes` and asks whether a thief made them. Returns `false` if nobody can be asked.
     fn was_key_stolen(&mut self, changes: &[RecentChange]) -> Result<bool, Failure>;
 
-    /// Asks whether the county itself has made `change` to a release or a recall. Returns `None` if the
-    /// user does not know, or cannot be asked.
+    /// Asks whether this machine was put back to an earlier state. Returns `false` if nobody can be asked.
+    fn was_put_back(&mut self) -> Result<bool, Failure>;
+
+    /// Asks whether the county itself has made `change`, which is an erasure or concerns a release or a
+    /// recall. Returns `None` if the user does not know, or cannot be asked.
     fn is_own_change(&mut self, change: &RecentChange) -> Result<Option<bool>, Failure>;
 
     /// Shows what will be published and asks for confirmation.
@@ -158,9 +161,19 @@ pub fn run(
         is_stolen,
     )?;
 
+    // Only the machine that holds the signing key can know all that the county has signed.
+    let is_signer = source == CatalogSource::Trusted
+        || (source == CatalogSource::Home && inputs.local_state.has_key && !foreign.is_empty());
+    let age = if is_signer && !operator.was_put_back()? {
+        BaseAge::Current
+    } else {
+        BaseAge::Earlier
+    };
+
     let is_blocked = |slug: &_| charter.blocks_entry(&identity.publisher(), slug);
     let mut selection = Selection::new(
         base,
+        age,
         &catalogs.all(),
         &request.drop,
         &request.keep,
@@ -427,6 +440,7 @@ impl Recovery<'_> {
             lapsing,
             unconfirmed: self.selection.unconfirmed(),
             ignored: self.selection.ignored(),
+            offers: self.selection.offers(),
             peer_id: None,
             next: Vec::new(),
         };

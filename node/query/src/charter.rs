@@ -66,6 +66,11 @@ impl QueryView {
         &self,
         request: &CharterProposal,
     ) -> Result<ApiResponse<CharterData>, Failure> {
+        let request = &CharterProposal {
+            block: self.with_release_slugs(&request.block)?,
+            unblock: self.with_release_slugs(&request.unblock)?,
+            ..request.clone()
+        };
         let published = |id: &PublisherId| self.published_contacts(id);
         let chain = proposal::propose(&self.derived, &self.membership, request, published)?;
         self.require_entries(request)?;
@@ -143,6 +148,19 @@ impl QueryView {
             }
         }
         Ok(())
+    }
+
+    /// Replaces each `COUNTY/SLUG@VERSION` among `names` with the name of that release's own entry.
+    fn with_release_slugs(&self, names: &[String]) -> Result<Vec<String>, Failure> {
+        let replace = |name: &String| {
+            let parts = Reference::split(name);
+            let (Some(publisher), Some(_)) = (parts.publisher, parts.version) else {
+                return Ok(name.clone());
+            };
+            let key = self.named_key(&self.resolve_text(name, Scope::Exact)?)?;
+            Ok(format!("{publisher}/{}", key.slug))
+        };
+        names.iter().map(replace).collect()
     }
 
     fn plan_apply(&self, request: &ApplyCharter) -> Result<(CharterData, Option<Update>), Failure> {

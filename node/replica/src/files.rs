@@ -2,27 +2,26 @@
 
 mod own;
 
-use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{FileOrigin, ReleaseLabel};
 use kreisnetz_blobs::{BlobStore, FileSet, Limits, ManifestSummary, RoomError, WriteError};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Hazard;
 use kreisnetz_entries::reference::EntryName;
-use kreisnetz_entries::release::Release;
+use kreisnetz_entries::release::{History, Release};
 use kreisnetz_entries::schema::licence::{self, Family};
-use kreisnetz_entries::{EntryKey, Slug};
 use kreisnetz_home::Home;
 use kreisnetz_home::config::Assets as Settings;
 use kreisnetz_identity::{Digest, PublisherId};
 pub use own::OwnFiles;
 
-use crate::derived::{LocalRelease, Recall};
+use crate::derived::LocalRelease;
 
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct AssetFiles {
@@ -87,18 +86,19 @@ impl AssetFiles {
     }
 }
 
-/// Number of an asset's releases that keepers and backups hold.
-const KEPT_RELEASES: usize = 3;
+/// Number of an asset's releases that keepers and backups hold besides the latest.
+const OTHER_RELEASES: usize = 2;
 
 /// How much a listed file set is needed.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Demand {
     /// Any other release. Only its publisher keeps it, while there is room.
     Past,
-    /// The newest release, if it is recalled. The next draft of its asset starts from it.
-    Recalled,
-    /// One of the two fine releases before the one on offer.
+    /// The latest release if it is recalled, or one of the last two other fine releases.
     Earlier,
+    /// Like [`Self::Earlier`], for a fine release that is set aside. It may never have been on offer, so
+    /// its publisher hands it over like an offer.
+    Aside,
     /// The release on offer, or files that are no release.
     Current,
 }
@@ -108,57 +108,51 @@ pub fn file_sets(
     publisher: PublisherId,
     entries: impl Iterator<Item = Entry>,
 ) -> Vec<(AssetFiles, Demand)> {
-    let mut sets = BTreeMap::new();
-    let mut assets = BTreeSet::new();
-    let mut recalled = BTreeSet::new();
-    let mut releases = Vec::new();
-    for entry in entries {
-        if entry.kind() == Some(Kind::Asset) {
-            assets.insert(entry.slug().clone());
-        }
-        if let Some(recall) = Recall::from_entry(publisher, &entry)
-            && !recall.is_cleared
-        {
-            recalled.extend(
-                recall
-                    .releases
-                    .iter()
-                    .map(|id| (recall.about.slug().clone(), *id)),
-            );
-        }
-        let Some(files) = AssetFiles::attached_to(publisher, &entry) else {
-            continue;
-        };
-        match Release::from_entry(&entry) {
-            Some(release) => releases.push((release, files)),
-            None => _ = sets.insert(files.id(), (files, Demand::Current)),
+    let entries: Vec<_> = entries.collect();
+    let mut demands = BTreeMap::new();
+    for (asset, history) in History::of_catalog(&entries) {
+        for (release, demand) in demands_of(&history) {
+            demands.insert(asset.of_release(release.id()), demand);
         }
     }
 
-    releases.retain(|(_, files)| assets.contains(&files.entry_key.slug));
-    releases.sort_by_key(|(release, _)| Reverse(release.order()));
-    let mut fine_counts: BTreeMap<Slug, usize> = BTreeMap::new();
-    for (release, files) in releases {
-        let asset = files.entry_key.slug.clone();
-        let is_newest = !fine_counts.contains_key(&asset);
-        let fine = fine_counts.entry(asset.clone()).or_default();
-        let demand = if recalled.contains(&(asset, release.id())) {
-            if is_newest {
-                Demand::Recalled
-            } else {
-                Demand::Past
-            }
-        } else {
-            *fine += 1;
-            match *fine {
-                1 => Demand::Current,
-                2..=KEPT_RELEASES => Demand::Earlier,
-                _ => Demand::Past,
-            }
+    let mut sets = BTreeMap::new();
+    for entry in &entries {
+        let demand = match Release::from_entry(entry) {
+            Some(_) => demands.get(entry.slug()).copied(),
+            None => Some(Demand::Current),
         };
-        sets.entry(files.id()).or_insert((files, demand));
+        // The pictures of an asset may be the same files as one of its releases.
+        if let Some((files, demand)) = AssetFiles::attached_to(publisher, entry).zip(demand) {
+            let (_, highest) = sets.entry(files.id()).or_insert((files, demand));
+            *highest = demand.max(*highest);
+        }
     }
     sets.into_values().collect()
+}
+
+fn demands_of(history: &History) -> impl Iterator<Item = (&Release, Demand)> {
+    let shown = history.shown();
+    let offer = history.offer();
+    let mut others = 0;
+    history.releases().iter().rev().map(move |release| {
+        let is_fine = !history.is_recalled(release);
+        let is_other = is_fine && Some(release) != shown && others < OTHER_RELEASES;
+        if is_other {
+            others += 1;
+        }
+
+        let demand = if Some(release) == offer {
+            Demand::Current
+        } else if Some(release) != shown && !is_other {
+            Demand::Past
+        } else if release.is_aside && is_fine {
+            Demand::Aside
+        } else {
+            Demand::Earlier
+        };
+        (release, demand)
+    })
 }
 
 /// Returns the failure of a download whose entry no longer names the files.
@@ -182,6 +176,8 @@ pub struct NamedAsset {
     /// The asset's files, or `None` if it has none.
     pub files: Option<AssetFiles>,
     pub label: ReleaseLabel,
+    /// Whether the request has named no release, and all are set aside.
+    pub lacks_offer: bool,
 }
 
 pub fn open_store(home: &Home, settings: &Settings) -> Result<Arc<BlobStore>, Failure> {

@@ -20,5 +20,5 @@ pub mod storage;
 pub use revision::load_revision;
 pub use snapshot::{
     EntryState, KnownReleases, LiveEntry, ResolveError, Resolved, Scope, Snapshot, Solution,
-    SolutionId, Solutions, Use, naming_failure,
+    SolutionId, Solutions, Use, naming_failure, offer_change,
 };

@@ -19,7 +19,7 @@ use kreisnetz_catalog::{Chain, Head, Rank, Ranked};
 use kreisnetz_home::Home;
 use kreisnetz_identity::{PublisherId, Timestamp, Verified};
 use kreisnetz_store::StoreReader;
-pub use releases::KnownReleases;
+pub use releases::{KnownReleases, offer_change};
 pub use resolve::{ResolveError, Resolved, Scope, naming_failure};
 pub use solution::{Solution, SolutionId, Solutions, Use};
 

@@ -103,6 +103,15 @@ struct Adoption {
     saved: Option<ShowData>,
 }
 
+impl Adoption {
+    /// Returns the update, unless the adoption keeps a release that the offer precedes.
+    fn update_of(&self, planned: &AdoptData) -> Option<&Update> {
+        let update = self.update.as_ref()?;
+        let is_kept = planned.offered.is_some() && planned.manifest == update.earlier_files;
+        (!is_kept).then_some(update)
+    }
+}
+
 impl Dialogue<AdoptRequest> for Adoption {
     fn confirm(
         &self,
@@ -110,7 +119,7 @@ impl Dialogue<AdoptRequest> for Adoption {
         planned: &ApiResponse<AdoptData>,
     ) -> Result<(), Failure> {
         let screen = session.screen;
-        if let Some(update) = &self.update
+        if let Some(update) = self.update_of(&planned.data)
             && session.is_interactive()
         {
             session.show(&update::render(update, screen));
@@ -148,7 +157,7 @@ impl Dialogue<AdoptRequest> for Adoption {
             request.shown = Some(fetched.shown.clone());
         }
         let mut response = client.call(&request).await?;
-        response.data.update = self.update.take();
+        response.data.update = self.update_of(&response.data).cloned();
         if let Some(Fetched { files, .. }) = fetched {
             response.data.to = match &self.to {
                 Some(to) if files.manifest.is_some() => Some(to.display().to_string()),

@@ -74,12 +74,10 @@ pub(super) async fn run(session: &mut Session<'_>, args: DownloadArgs) -> Result
 
 /// Whether the `saved` release is the one on offer, and nothing speaks against using it.
 fn is_adoptable(saved: &FetchData, shown: &ShowData) -> bool {
-    let mut others = shown
-        .releases
-        .iter()
-        .filter(|release| release.label != saved.release);
-    let has_other_offer = others.any(|release| release.state == ReleaseState::Offered);
-    shown.entry.is_offered() && !has_other_offer && warnings(saved).is_empty()
+    let mut releases = shown.releases.iter();
+    let listed = releases.find(|release| release.label == saved.release);
+    let is_offered = listed.is_none_or(|release| release.state == ReleaseState::Offered);
+    shown.entry.is_offered() && is_offered && warnings(saved).is_empty()
 }
 
 /// Returns `SLUG-VERSION` or `SLUG-DATE`, without the characters of a version that a path or a shell would interpret.
@@ -156,7 +154,7 @@ fn render(data: &FetchData, shown: Option<&ShowData>, session: &Session<'_>) -> 
         && shown.own_use == OwnUse::Outdated
     {
         let saved = data.release.release_id.as_deref();
-        text += &update::render_notes(ReleaseInfo::since_adopted(&shown.releases, saved), screen);
+        text += &update::render_notes(&ReleaseInfo::since_adopted(&shown.releases, saved), screen);
     }
     let mut unresolved = shown.iter().flat_map(|shown| &shown.unresolved);
     if unresolved.any(|item| item.reference == data.reference) {

@@ -9,7 +9,9 @@ use std::process::Command;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{AnswerSource, ApiResponse, DraftRequest, DraftText, ShowRequest, choice};
+use kreisnetz_api::{
+    AnswerSource, ApiResponse, DraftRequest, DraftText, LatestRequest, ShowRequest, choice,
+};
 use kreisnetz_authoring::draft_text;
 use kreisnetz_entries::draft::Draft;
 use kreisnetz_entries::kind::Kind;
@@ -25,7 +27,7 @@ use super::publish::input::{self, Input};
 use crate::connect::node_or_embedded;
 use crate::render::problem;
 use crate::session::Session;
-use crate::signing::sign;
+use crate::signing::{Ask, sign};
 use crate::{interrupt, page_url};
 
 /// Shell expression that selects the user's editor.
@@ -53,6 +55,8 @@ pub(super) struct NewArgs {
 pub(super) struct EditArgs {
     #[arg(value_name = "SLUG")]
     slug: String,
+    #[arg(long)]
+    latest: bool,
 }
 
 /// What the editor starts with.
@@ -195,6 +199,18 @@ async fn answer(
 
 pub(super) async fn edit(session: &mut Session<'_>, args: EditArgs) -> Result<u8, Failure> {
     let slug = page_url::reference(&args.slug)?.unwrap_or(args.slug);
+    if args.latest {
+        let request = LatestRequest {
+            slug,
+            ..LatestRequest::default()
+        };
+        sign(session, async |_, _| {
+            Ok((request, Ask(msg!("publish-go-on"))))
+        })
+        .await?;
+        return Ok(0);
+    }
+
     let typed = Some(Reference::split(&slug).slug.to_owned());
     let mut response = node_or_embedded(session)
         .await?

@@ -8,7 +8,7 @@ use kreisnetz_api::{ApiResponse, RecoverData};
 use kreisnetz_home::Home;
 use kreisnetz_lifecycle::recover::{self, RecoverRequest};
 
-use super::recover::{drop_root_with_sheets, read_sheet, render_preview};
+use super::recover::{Questions, drop_root_with_sheets, read_sheet, render_preview};
 use crate::handover;
 use crate::invocation::{Invocation, block_on};
 use crate::render::layout::{marked_line, message_line};
@@ -40,7 +40,12 @@ fn run(session: &mut Session<'_>, args: &LeaveArgs) -> Result<u8, Failure> {
         language: session.screen.language,
         ..RecoverRequest::default()
     };
-    let mut response = recover::run(loaded, request, session, loaded.clock()?)?;
+    let mut response = recover::run(
+        loaded,
+        request,
+        &mut Questions::new(session),
+        loaded.clock()?,
+    )?;
     response.data.next.clear();
 
     if response.data.dry_run {

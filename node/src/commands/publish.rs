@@ -13,7 +13,7 @@ use kreisnetz_entries::path::{SafePath, SafePathError};
 
 use self::input::Input;
 use self::questions::Answers;
-use crate::args::parse_number;
+use crate::args::{parse_bool, parse_number};
 use crate::connect::Node;
 use crate::handover::{self};
 use crate::progress::waiting;
@@ -36,7 +36,10 @@ pub(super) struct PublishArgs {
     #[arg(long, value_name = "PATH", requires = "paths", value_parser = parse_path)]
     allow_secret: Vec<SafePath>,
     #[arg(long, requires = "paths")]
-    allow_older: bool,
+    allow_repeat: bool,
+    #[arg(long, requires = "paths", conflicts_with = "from", value_name = "BOOL", num_args = 0..=1,
+        require_equals = true, default_missing_value = "yes", value_parser = parse_bool)]
+    latest: Option<bool>,
     #[arg(long, conflicts_with = "from")]
     starter: bool,
     #[arg(long, value_name = "N", value_parser = parse_number)]
@@ -79,7 +82,8 @@ async fn read_input(
         draft
             .allow_secrets
             .extend(args.allow_secret.iter().map(SafePath::to_string));
-        draft.allow_older = args.allow_older;
+        draft.allow_repeat = args.allow_repeat;
+        draft.latest = args.latest;
     }
     input.request.from.clone_from(&args.from);
     input.request.starter = args.starter;
@@ -172,14 +176,21 @@ impl Dialogue<PublishRequest> for Publication<'_> {
         node: &Node,
         request: &mut PublishRequest,
     ) -> ApiResult<PublishData> {
-        match self.call(session, node, request).await {
+        let planned = match self.call(session, node, request).await {
+            Ok(planned) => planned,
             Err(failure) => {
                 consent::ask(session, &mut self.input, failure)?;
                 request.drafts.clone_from(&self.input.request.drafts);
-                self.call(session, node, request).await
+                self.call(session, node, request).await?
             }
-            planned => planned,
+        };
+
+        consent::ask_latest(session, &mut self.input, &planned.data)?;
+        if request.drafts == self.input.request.drafts {
+            return Ok(planned);
         }
+        request.drafts.clone_from(&self.input.request.drafts);
+        self.call(session, node, request).await
     }
 
     fn confirm(

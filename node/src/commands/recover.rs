@@ -11,6 +11,7 @@ use kreisnetz_api::i18n::{Value, msg, utc_day};
 use kreisnetz_api::{
     ApiResponse, CatalogSource, LeafChange, RecentChange, RecoverData, RecoveredEntry,
 };
+use kreisnetz_catalog::is_erasure;
 use kreisnetz_entries::encoding::decode;
 use kreisnetz_home::{DASH, io_failure, read_prefix};
 use kreisnetz_identity::RecoveryKey;
@@ -141,7 +142,12 @@ fn run(session: &mut Session<'_>, args: RecoverArgs) -> Result<u8, Failure> {
 
     // After a theft, the newest backup may hold the thief's work.
     let wants_newest = !request.stolen && request.from.is_none();
-    let response = match recover::run(loaded, request, session, loaded.clock()?) {
+    let response = match recover::run(
+        loaded,
+        request,
+        &mut Questions::new(session),
+        loaded.clock()?,
+    ) {
         Err(failure) if wants_newest => return Err(suggest_backup(session, failure)),
         result => result?,
     };
@@ -165,43 +171,89 @@ fn suggest_backup(session: &Session<'_>, failure: Failure) -> Failure {
     }
 }
 
-impl Operator for Session<'_> {
+/// Asks the questions of a recovery at the terminal.
+pub(super) struct Questions<'a, 'b> {
+    session: &'a mut Session<'b>,
+    /// The answer that the user has given for all remaining changes.
+    for_all: Option<Answer>,
+}
+
+/// Whether the county itself has made a change. `None` if the user does not know.
+type Answer = Option<bool>;
+
+impl<'a, 'b> Questions<'a, 'b> {
+    pub(super) const fn new(session: &'a mut Session<'b>) -> Self {
+        Self {
+            session,
+            for_all: None,
+        }
+    }
+
+    const fn can_ask(&self) -> bool {
+        self.session.is_interactive() && !self.session.global.yes
+    }
+}
+
+impl Operator for Questions<'_, '_> {
     fn prompt_key(&mut self, number: usize) -> Result<RecoveryKey, Failure> {
-        SecretScreen::new(self).read_key(number)
+        SecretScreen::new(self.session).read_key(number)
     }
 
     fn was_key_stolen(&mut self, changes: &[RecentChange]) -> Result<bool, Failure> {
-        if !self.is_interactive() || self.global.yes {
+        if !self.can_ask() {
             return Ok(false);
         }
-        let heading = message_line(self.screen, msg!("recover-foreign"));
-        let statement = heading + &render_changes(changes, self.screen);
-        match self.confirm_statement(&statement, msg!("recover-stolen")) {
-            Err(failure) if failure.code() == ErrorCode::Declined => Ok(false),
-            answer => answer.map(|()| true),
+        let screen = self.session.screen;
+        self.session
+            .show(&message_line(screen, msg!("recover-foreign")));
+        self.session.show(&render_changes(changes, screen));
+        self.session.ask(None, msg!("recover-stolen"))
+    }
+
+    fn was_put_back(&mut self) -> Result<bool, Failure> {
+        if !self.can_ask() {
+            return Ok(false);
         }
+        self.session.ask(None, msg!("recover-put-back"))
     }
 
     fn is_own_change(&mut self, change: &RecentChange) -> Result<Option<bool>, Failure> {
-        if !self.is_interactive() || self.global.yes {
+        if !self.can_ask() {
             return Ok(None);
         }
-        self.show(&render_changes(std::slice::from_ref(change), self.screen));
-        let answer = self.prompt(msg!("recover-own"))?;
-        Ok(yes_or_no(&answer))
+        if let Some(answer) = self.for_all {
+            return Ok(answer);
+        }
+
+        self.session.show(&render_changes(
+            std::slice::from_ref(change),
+            self.session.screen,
+        ));
+        loop {
+            let typed = self.session.prompt(msg!("recover-own"))?.to_lowercase();
+            let for_all = [" all", " alle"]
+                .into_iter()
+                .find_map(|word| typed.strip_suffix(word));
+            let word = for_all.unwrap_or(&typed).trim();
+            let answer = yes_or_no(word);
+            if answer.is_some() || ["", "?"].contains(&word) {
+                self.for_all = for_all.and(Some(answer));
+                return Ok(answer);
+            }
+        }
     }
 
     fn confirm(&mut self, preview: &ApiResponse<RecoverData>) -> Result<(), Failure> {
-        if self.global.yes {
+        if self.session.global.yes {
             return Ok(());
         }
-        let summary = render_prompt(preview, self.screen);
+        let summary = render_prompt(preview, self.session.screen);
         let question = if preview.data.leave {
             msg!("leave-go-on")
         } else {
             msg!("recover-go-on")
         };
-        self.confirm_plan(&summary, question)
+        self.session.confirm_plan(&summary, question)
     }
 }
 
@@ -245,14 +297,27 @@ pub(super) fn render_preview(data: &RecoverData, screen: &Screen) -> String {
         text += &message_line(screen, msg!("recover-dropped", slugs = listed.join(", ")));
         text += &render_unlisted(data.dropped.len(), screen);
     }
-    if !data.ignored.is_empty() {
-        text += &marked_line(screen, Mark::Warning, msg!("recover-ignored"));
-        text += &render_changes(&data.ignored, screen);
+    let (erasures, others): (Vec<_>, Vec<_>) = data.ignored.iter().cloned().partition(|change| {
+        change.reason.as_deref().is_some_and(is_erasure)
+            && data
+                .entries
+                .iter()
+                .any(|entry| entry.slug == change.slug && entry.withdrawn.is_none())
+    });
+    for (heading, changes) in [
+        (msg!("recover-ignored"), &others),
+        (msg!("recover-unerased"), &erasures),
+        (msg!("recover-unconfirmed"), &data.unconfirmed),
+    ] {
+        if !changes.is_empty() {
+            text += &marked_line(screen, Mark::Warning, heading);
+            text += &render_changes(changes, screen);
+        }
     }
-    if !data.unconfirmed.is_empty() {
-        text += &marked_line(screen, Mark::Warning, msg!("recover-unconfirmed"));
-        text += &render_changes(&data.unconfirmed, screen);
+    for offer in data.offers.iter().take(LISTED_MAX) {
+        text += &message_line(screen, offer.message());
     }
+    text += &render_unlisted(data.offers.len(), screen);
     if !data.ended_vouches.is_empty() {
         text += &render_ended_vouches(data, screen);
     }
@@ -340,6 +405,7 @@ fn render_changes(changes: &[RecentChange], screen: &Screen) -> String {
         let change = match ignored.change {
             LeafChange::Added => screen.say(msg!("recover-added")),
             LeafChange::Changed => screen.say(msg!("recover-changed")),
+            LeafChange::SetAside => screen.say(msg!("recover-set-aside")),
             LeafChange::Cleared => screen.say(msg!("recover-cleared")),
             LeafChange::Removed => screen.say(msg!("recover-removed")),
             LeafChange::Withdrawn => {

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::i18n::{Message, Value, msg, size};
 use kreisnetz_api::{ApiResponse, Change, Operation, PlannedFile, Problem, PublishData, terminal};
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_wording::labels;
 use kreisnetz_wording::plan::{self, is_new_mirror, is_own_asset, new_words};
 use unicode_width::UnicodeWidthStr;
@@ -46,7 +47,27 @@ pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> S
     if has_values {
         text += &remarks(data, screen);
     }
+    text += &offers(data, screen);
     text + &lapsing(&data.lapsing, screen)
+}
+
+/// Says what is on offer afterwards. For several new assets, that would only repeat their list.
+fn offers(data: &PublishData, screen: &Screen) -> String {
+    let added = data
+        .changes
+        .iter()
+        .filter(|change| change.op == Operation::Add);
+    let added: BTreeSet<&str> = added.map(slug).collect();
+
+    let mut text = String::new();
+    for offer in &data.offers {
+        if offer.after.is_none() {
+            text += &marked_line(screen, Mark::Warning, offer.message());
+        } else if data.offers.len() == 1 || !added.contains(offer.slug.as_str()) {
+            text += &message_line(screen, offer.message());
+        }
+    }
+    text
 }
 
 /// Renders the values of the changes, for a command that says in its own words what it has signed.
@@ -126,6 +147,7 @@ fn render_changes(
             operation(change, screen),
             terminal::line(slug(change)),
             labels::kind(screen.language, &change.kind),
+            release_version(change),
         ]
     });
     let shared = shared_values(&changes, screen);
@@ -148,6 +170,14 @@ fn render_changes(
         text += &hanging(screen, "  +  ", 5, &summary, None);
     }
     text
+}
+
+/// Returns the version of a release, which its slug does not tell.
+fn release_version(change: &Change) -> String {
+    match &change.version {
+        Some(version) if change.kind == Kind::Release => terminal::line(version),
+        _ => String::new(),
+    }
 }
 
 fn slug(change: &Change) -> &str {

@@ -170,5 +170,5 @@ pub fn addresses<'a>(
 
 /// Only a slug that somebody has typed can reveal a name.
 fn has_chosen_slug(kind: Kind) -> bool {
-    kind.fixed_slug().is_none() && kind != Kind::Vouch
+    kind.fixed_slug().is_none() && !matches!(kind, Kind::Vouch | Kind::Release)
 }

@@ -42,14 +42,13 @@ pub fn of_other_releases(language: Language, data: &ShowData) -> impl Iterator<I
             .iter()
             .all(|item| item.event.recall() != Some(recall))
     });
-    let is_fine = data
-        .releases
-        .iter()
-        .any(|release| release.state == ReleaseState::Offered);
+    let mut releases = data.releases.iter();
+    let offer = releases.find(|release| release.state == ReleaseState::Offered);
     others.map(move |recall| {
-        let is_spared = is_fine && recall.all_clear.is_none();
-        let spared = is_spared.then(|| language.say(msg!("recall-offer-spared")));
-        join_nonempty([Some(text(language, recall)), spared], " · ")
+        let offer = offer.filter(|_| recall.all_clear.is_none());
+        let offer = offer.map(|offer| msg!("recall-offer", release = offer.label.name()));
+        let offer = offer.map(|message| language.say(message));
+        join_nonempty([Some(text(language, recall)), offer], " · ")
     })
 }
 
@@ -127,7 +126,7 @@ fn names(recall: &RecallInfo, release: &ReleaseLabel) -> bool {
 pub fn steps(item: &InboxItem) -> Option<Message> {
     let unresolved = item.unresolved.as_ref()?;
     // After a block, nothing from that publisher is known to be a fix.
-    let has_fix = unresolved.unaffected.is_some() && item.what() != InboxKind::Blocked;
+    let has_fix = unresolved.offered.is_some() && item.what() != InboxKind::Blocked;
     Some(if has_fix {
         msg!("recall-steps", ref = item.reference)
     } else {
@@ -159,9 +158,9 @@ pub fn in_row(language: Language, item: &InboxItem) -> Option<(String, String)> 
         msg!("recall-row-saved", count = names.len())
     };
     let mut ours = vec![language.say(held)];
-    if let Some(release) = &unresolved.unaffected {
+    if let Some(release) = &unresolved.offered {
         let version = short_name(language, release);
-        ours.push(language.say(msg!("recall-row-unaffected", version)));
+        ours.push(language.say(msg!("recall-row-offered", version)));
     }
 
     let reason = &recall.reason;

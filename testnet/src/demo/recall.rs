@@ -1,4 +1,4 @@
-//! The author recalls a release. The adopter goes back to the earlier one, and later takes the fix.
+//! The author recalls a release and offers the earlier one. The adopter goes back to it, and later takes the fix.
 
 use super::cast::{AUTHOR, PROGRAM, READER};
 use super::checks::wait_for_message;
@@ -24,7 +24,10 @@ fn recall_and_fix(story: &mut Story) -> Result<String, StepError> {
     let release = format!("{}@{}", showcase::NAME, FAULTY.version);
     let reason = story.text("Shows private addresses", "Zeigt private Adressen");
     story.show_lines(AUTHOR, &["recall", &release, "--reason", reason, "-y"], 0)?;
-    wait_for_message(story, "recall", PROGRAM)?;
+    let earlier = format!("{}@{}", showcase::NAME, EARLIER.version);
+    let edit = story.text("edit", "bearbeiten");
+    story.show_lines(AUTHOR, &[edit, &earlier, "--latest", "-y"], 0)?;
+    wait_for_message(story, "earlier_version", PROGRAM)?;
     story.show_lines(READER, &["inbox"], 2)?;
 
     take_offered(story, &EARLIER)?;

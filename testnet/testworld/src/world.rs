@@ -191,7 +191,7 @@ impl World {
             .snapshot(Policy::default())
             .listed_releases(&key)
             .unwrap();
-        let (asset, release) = drafted.split(listed.all.last()).unwrap();
+        let (asset, release) = drafted.split(&listed.all).unwrap();
         let put = |entry: Entry| {
             kreisnetz_testkit::put_encoded(
                 entry.slug().as_str(),

@@ -1,8 +1,11 @@
 //! Typed access to the fields of a recall.
 
+use std::collections::BTreeSet;
+
 use super::EntryRef;
 use super::views::getters;
 use crate::language::LangMap;
+use crate::release_id::ReleaseId;
 use crate::tree::TreeMap;
 
 /// Typed view of a recall, which warns against an entry or certain releases of it.
@@ -17,5 +20,11 @@ impl<'a> RecallView<'a> {
         reason: lang;
         /// Returns the explanation of why the recall was lifted.
         all_clear: lang;
+    }
+
+    /// Like [`Self::releases`], without malformed IDs.
+    pub fn release_ids(&self) -> BTreeSet<ReleaseId> {
+        let ids = self.releases().into_iter();
+        ids.filter_map(|id| id.parse().ok()).collect()
     }
 }

@@ -281,6 +281,7 @@ pub struct ReleaseView<'a>(pub(super) &'a TreeMap);
 impl<'a> ReleaseView<'a> {
     getters! {
         number: uint;
+        aside: flag;
         version: text;
         released: date;
         licence: text;

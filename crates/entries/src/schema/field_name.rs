@@ -30,6 +30,7 @@ field_names! {
     About => "about",
     AllClear => "all_clear",
     Amount => "amount",
+    Aside => "aside",
     Commit => "commit",
     Conditions => "conditions",
     Deadline => "deadline",

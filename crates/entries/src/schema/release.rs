@@ -28,6 +28,13 @@ pub(super) const RELEASE: Schema = Schema {
             "number, in the order of publication",
         )
         .set_on_publish(),
+        Field::optional(
+            "aside",
+            Shape::Bool,
+            "zurückgestellt, gilt also nicht als aktuelle Version",
+            "set aside, so that it is not the latest release",
+        )
+        .set_on_publish(),
         LICENCE,
         VERSION_NAME,
         RELEASED,

@@ -28,7 +28,7 @@ fn assert_golden(name: &str, bytes: &[u8]) {
 #[test]
 fn entries_match_golden_files() {
     for (slug, toml, author, _) in all_examples() {
-        let (entry, release) = author.publish(slug, toml).entry().split(None).unwrap();
+        let (entry, release) = author.publish(slug, toml).entry().split(&[]).unwrap();
         let name = if toml == STRATEGY {
             "strategy"
         } else {

@@ -175,6 +175,9 @@ help-command-edit =
     Aufgeführte Dateien werden dem aktuellen Ordner entnommen; fehlen sie dort,
     bleiben sie unverändert. Ein abgelehnter Text bleibt erhalten. Umgeleitet
     erscheint nur der Text. Neue Version: { $kreisnetz } veröffentlichen PFAD.
+
+      --latest             mit NAME@VERSION: diese Version anbieten und alle
+                           späteren zurückstellen; öffnet keinen Editor
 help-command-export =
     kreisnetz export: gibt Kataloge als Website oder als Datei aus
 
@@ -293,7 +296,9 @@ help-command-publish =
       --searchable=nein    den Text eines Dokuments nicht durchsuchbar machen
       --replace KURZNAME   der Eintrag, dessen neue Fassung das ist
       --allow-secret PFAD  trotz vermuteter Zugangsdaten veröffentlichen
-      --allow-older        auch mit niedrigerer oder schon vergebener Version
+      --latest[=nein]      anbieten oder nicht (sonst ja, außer bei niedrigeren
+                           Versionen und Vorabversionen)
+      --allow-repeat       auch vergebene Versionen und zurückgezogene Dateien
       --starter            auch die 264 mitgelieferten Lösungen veröffentlichen
       --wait N             warten, bis N andere Knoten den Stand haben
       --from KREIS         die Einträge Ihrer früheren Identität übernehmen;
@@ -303,11 +308,12 @@ help-command-publish =
 help-command-recall =
     kreisnetz rückruf NAME@VERSION…: warnt vor Fassungen eines eigenen Eintrags
     Gewarnt wird, wer den Eintrag nachnutzt oder eine solche Fassung gespeichert
-    hat. Angeboten wird danach die letzte nicht zurückgerufene Fassung. Ein Eintrag
+    hat. An die Stelle einer zurückgerufenen Fassung tritt keine andere. Ein Eintrag
     ohne Fassungen wird als Ganzes zurückgerufen.
     Die Fassungen zeigt: { $kreisnetz } zeige NAME --versions
       --reason TEXT        was nicht stimmt und was zu tun ist
-      --before VERSION     die Fassungen, die vor dieser veröffentlicht wurden
+      --before VERSION     alle niedrigeren Versionen sowie frühere, die nicht
+                           höher sind
       --all                alle bisherigen Fassungen
       --all-clear TEXT     Entwarnung: hebt die Rückrufe des Eintrags auf, mit
                            Versionen nur die, die keine weitere nennen
@@ -323,7 +329,7 @@ help-command-recover =
                            nach einem Diebstahl dieser
       --drop NAME          diesen Eintrag weglassen; 'spam-*' für mehrere
       --keep NAME          diese neuere Änderung übernehmen; '*' für alle;
-                           NAME@VERSION behält oder verwirft eine Fassung
+                           führt Gelöschtes oder NAME@VERSION wieder auf
       --network DATEI      die Satzung, falls die des Blatts fehlt oder alt ist
       --offline            keinen anderen Knoten fragen
       --stolen             Schlüssel entwendet: keinem neueren Stand trauen
@@ -409,7 +415,8 @@ help-command-trust =
       --block              auf diesem Knoten sperren
       --forget             die lokale Regel aufheben
 
-    Mit KREIS/EINTRAG blendet --block nur diesen Eintrag auf Ihren Seiten aus.
+    Mit KREIS/EINTRAG blendet --block nur diesen Eintrag auf Ihren Seiten aus,
+    mit KREIS/EINTRAG@VERSION nur diese Version.
 
     Lokale Regeln stehen in policy.toml im Datenordner.
 help-command-undo =
@@ -486,7 +493,7 @@ help-examples-download =
     { $kreisnetz } herunterladen uelzen/heidehelfer --to /tmp/heidehelfer
 help-examples-edit =
     { $kreisnetz } bearbeiten county
-    { $kreisnetz } bearbeiten rufbus
+    { $kreisnetz } bearbeiten rufbus@1.9.0 --latest
 help-examples-export =
     { $kreisnetz } exportieren site website
     { $kreisnetz } exportieren bundle -o kataloge.bundle
@@ -646,7 +653,7 @@ help-subcommand-charter-propose =
       --remove-trustee KREIS    er bleibt Mitglied ohne Bürgschaften
       --drop KREIS              dieses Mitglied braucht Bürgschaften
       --address KREIS=HOST      ersetzt die Adressen eines Treuhänders; mehrfach
-      --block KREIS|EINTRAG     sperrt einen Herausgeber oder einen Eintrag
+      --block KREIS|EINTRAG     sperrt Herausgeber, Eintrag oder EINTRAG@VERSION
       --unblock KREIS|EINTRAG   hebt diese Sperre auf
       --name NAME               der Name des Netzes
 help-subcommand-charter-show =
@@ -926,6 +933,9 @@ help-topic-recovery =
     --from eine Sicherung von vor dem Diebstahl an oder lassen fremde Einträge mit
     --drop weg.
 
+    Zu jeder abweichenden Version, jedem Rückruf und jeder Löschung werden Sie
+    gefragt. Ohne Antwort bleiben neue Rückrufe bestehen, nach dem Einspielen einer
+    Sicherung oder eines Snapshots auch Löschungen.
     Prüfen Sie die Liste von recover: Sie kann Einträge des Diebes enthalten.
 
     Blatt verloren oder gestohlen: Führen Sie in einem leeren Datenordner

@@ -54,7 +54,7 @@ hint-disk_full = Platz schaffen, dann wiederholen
 hint-disk_full-not_saved = wählen Sie einen Ort mit Schreibrecht und genug Platz: --to ORDNER
 hint-draft_invalid = korrigieren Sie die Angaben und wiederholen Sie den Befehl
 
-hint-draft_invalid-older = falls das gewollt ist: { $kreisnetz } publish PFAD --allow-older
+hint-draft_invalid-repeat = falls das gewollt ist, ergänzen Sie: --allow-repeat
 hint-draft_invalid-secrets = entfernen und ändern Sie echte Zugangsdaten; für jede unbedenkliche Datei oder ihren Ordner: --allow-secret PFAD
 hint-encoding_invalid = aus anderer Quelle noch einmal holen
 hint-encoding_invalid-entry_files = die Gründe nennt: { $kreisnetz } zeige { QUOTE($ref) }
@@ -236,7 +236,7 @@ hint-not_found-restore_first = zuerst die Sicherung einspielen: { $kreisnetz } b
 hint-not_found-sync = Stand der Daten auf diesem Rechner: { $as_of }; aktualisieren mit: { $kreisnetz } abgleichen
 hint-not_found-task_words = versuchen Sie ein anderes Stichwort, oder wählen Sie „Sonstiges“
 hint-not_found-topic = kreisnetz hilfe
-hint-not_found-undo = Was aus rechtlichen Gründen oder wegen personenbezogener Daten zurückgezogen wurde, bleibt zurückgezogen
+hint-not_found-undo = Endgültig sind Rücknahmen aus rechtlichen Gründen oder wegen personenbezogener Daten sowie Übernahmen mit --from
 hint-not_found-undo_recall = wie Sie Entwarnung geben oder erneut zurückrufen, erklärt: kreisnetz hilfe rückruf
 hint-not_found-unlisted = Eine zurückgezogene Version lässt sich nur über ihre Kennung angeben; zuletzt zurückgezogen: { $last }
 hint-not_found-unpublished = zuerst veröffentlichen: { $kreisnetz } publish
@@ -278,6 +278,7 @@ hint-permission_denied-system = die Einstellungen des Rechners gehören root: su
 hint-quota = { $kreisnetz } config show
 
 hint-recalled = fragen Sie den Herausgeber; der Kontakt steht in der Anzeige
+hint-recalled-latest = wählen Sie eine andere Version, oder geben Sie zuerst Entwarnung: { $kreisnetz } rückruf { QUOTE($ref) } --all-clear TEXT
 hint-recalled-release =
     Grund und Kontakt: { $kreisnetz } zeige { QUOTE($ref) }
     trotzdem verwenden: --despite-recall
@@ -380,6 +381,7 @@ hint-usage-connect_source = bitten Sie ein Mitglied um eine Einladung; es erstel
 hint-usage-document_date = Schreiben Sie es wie 31.01.2026. Nennt das Dokument nur Monat oder Jahr, geben Sie dessen ersten Tag an
 hint-usage-document_flags = mehrere Dateien werden zu einem Eintrag, wenn Sie ihren Ordner angeben
 hint-usage-draft_copy = um diesen Eintrag zu ändern, nennen Sie die Datei { $slug }.toml; für einen neuen Eintrag löschen Sie die Zeile „# kreisnetz: …“
+hint-usage-edit_release = um diese Version anzubieten, ergänzen Sie --latest; um ihre Angaben zu berichtigen, veröffentlichen Sie ihre Dateien erneut
 hint-usage-editor = nennen Sie in VISUAL oder EDITOR einen installierten Editor, etwa EDITOR=nano
 hint-usage-estimate = geben Sie --cost-once und --cost-year an, bei geschätzten Beträgen mit --estimate
 hint-usage-found_connected = für den Beitritt --found weglassen; für eine Gründung einen neuen Datenordner angeben: --home ORDNER

@@ -415,6 +415,11 @@ no = nein
 not-stated = keine Angabe
 nothing-written = Es wurde nichts gespeichert. Zum Ausführen lassen Sie --dry-run weg.
 
+offer-begins = Von { $slug } wird damit die { $release } angeboten.
+offer-changes = Von { $slug } wird damit die { $release } anstelle der { $before } angeboten.
+offer-none = Von { $slug } wird keine Version angeboten. Veröffentlichen Sie eine neue, oder wählen Sie eine vorhandene: { $kreisnetz } bearbeiten { QUOTE($slug) }@VERSION --latest
+    .form = Von { $slug } wird danach keine Version angeboten. Um eine berichtigte oder eine frühere anzubieten, laden Sie deren Datei erneut hoch.
+offer-stays = Von { $slug } wird weiterhin die { $release } angeboten.
 origin-by = { $kind } von { $name }
 origin-default = eingebaut
 origin-listed-on = aufgenommen am { $day }

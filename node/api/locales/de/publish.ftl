@@ -30,14 +30,15 @@ publish-held =
        *[other] { $count } anderen Knoten
     } vorhanden: { $names }
 publish-incomplete-go-on = Andere erhielten eine unvollständige Kopie. Veröffentlichen Sie besser ein Archiv, das alles enthält. Trotzdem fortfahren? [j/n]
+publish-latest-instead = Stattdessen als aktuelle Version anbieten? [j/N]
 publish-mirrors = { $count } Einträge aus öffentlichen Listen, jeweils mit ihrer Quelle
 publish-next-alone = Weiter: { $kreisnetz } web · { $kreisnetz } exportieren site ORDNER · { $kreisnetz } einladen
 publish-not-held = Noch hat kein anderer Knoten den Empfang bestätigt. Lassen Sie den Knoten laufen; er gibt die Änderung weiter.
 publish-nothing = Nichts zu veröffentlichen; der Katalog von { $name } bleibt unverändert.
 publish-nothing-ever = Nichts zu veröffentlichen; der Katalog von { $name } hat noch keine Einträge.
-publish-older-go-on = Die neuere Version ersetzen? [j/n]
 publish-profile-contact = Öffentlicher Kontakt (aus Ihrem Profil): { $contact }
 publish-reason = Grund: { $reason }
+publish-repeat-go-on = Trotzdem veröffentlichen? [j/n]
 publish-secrets = Diese Dateien enthalten möglicherweise Kennwörter, Schlüssel oder Zugangstoken:
 publish-secrets-go-on = Haben Sie jede geprüft, und dürfen alle öffentlich werden? [j/n]
 publish-shared = Für jede dieser Lösungen gilt:

@@ -10,14 +10,14 @@ recall-marked = { $name } (zurückgerufen)
 recall-no-release = ohne Angabe einer Version
 recall-numbered = { $name }, Nr. { $number }
 recall-of-base = Dieser Eintrag unseres Kreises baut auf { $entry } auf.
-recall-offer-spared = Die angebotene Fassung ist nicht betroffen.
+recall-offer = Angeboten wird die { $release }.
 recall-other = Der Rückruf nennt keine der bei Ihnen vermerkten Versionen. Bitte prüfen Sie, ob Sie weitere einsetzen.
 recall-reversed = Das gilt inzwischen nicht mehr; bitte erfragen Sie den Grund.
+recall-row-offered = { $version } wird angeboten
 recall-row-saved = { $count ->
         [one] Sie haben diese Version gespeichert
        *[other] Diese Versionen liegen bei Ihnen vor
     }
-recall-row-unaffected = { $version } ist nicht betroffen
 recall-row-used = Sie nutzen diese Version
 recall-steps =
     1. Angebotene Version abrufen: { $kreisnetz } herunterladen { QUOTE($ref) }

@@ -169,6 +169,9 @@ help-command-edit =
     Files that the entry lists are taken from the current folder; those that are
     not there stay as they are. A refused text is kept. In a pipe, the command only
     prints the entry. To release a version, `publish` its files.
+
+      --latest             with SLUG@VERSION: offer that release, and set all
+                           later ones aside; opens no editor
 help-command-export =
     kreisnetz export: export catalogs
 
@@ -284,7 +287,9 @@ help-command-publish =
       --searchable=no      do not publish the words of a document for the search
       --replace SLUG       the entry that this is a new version of
       --allow-secret PATH  publish this file or folder despite suspected secrets
-      --allow-older        publish a version that is lower, or already in use
+      --latest[=false]     offer it or not (default: yes, unless its version is
+                           lower or a pre-release)
+      --allow-repeat       accept a used version, or files that you took back
       --starter            also publish the built-in list of 264 solutions
       --wait N             wait until N other nodes have the new catalog
       --from COUNTY        take the entries of your county's previous identity;
@@ -293,11 +298,12 @@ help-command-publish =
     If no node runs, the command itself hands the change and its files over.
 help-command-recall =
     kreisnetz recall SLUG@VERSION…: warn against releases of one of your entries
-    Adopters, and all who have saved such a release, are warned. The last release
-    that is not recalled is then on offer. An entry without releases is recalled
-    as a whole. To see the releases: { $kreisnetz } show SLUG --versions
+    Adopters, and all who have saved such a release, are warned. No other release
+    takes the place of a recalled one. An entry without releases is recalled as a
+    whole. To see the releases: { $kreisnetz } show SLUG --versions
       --reason TEXT        what is wrong, and what to do
-      --before VERSION     the releases that were published before this one
+      --before VERSION     the releases with a lower version, and earlier ones
+                           with none that is higher
       --all                all releases so far
       --all-clear TEXT     lift the entry's recalls; with versions, only those
                            that name no other release
@@ -312,7 +318,7 @@ help-command-recover =
                            but after a theft this one
       --drop SLUG          omit this entry; 'spam-*' matches a prefix
       --keep SLUG          keep this change from a newer catalog; '*' keeps all;
-                           SLUG@VERSION keeps or drops one release
+                           an erased entry or SLUG@VERSION is listed again
       --network FILE       charter, if the one on the sheet is missing or outdated
       --offline            do not contact other nodes
       --stolen             the key was stolen: trust no newer catalog
@@ -396,7 +402,8 @@ help-command-trust =
       --block              block it on this node
       --forget             remove the local rule
 
-    With COUNTY/ENTRY, --block hides that one entry on your pages and your site.
+    With COUNTY/ENTRY, --block hides that one entry on your pages and your site,
+    and with COUNTY/ENTRY@VERSION one release.
 
     The policy is stored in policy.toml in the data folder.
 help-command-undo =
@@ -472,7 +479,7 @@ help-examples-download =
     { $kreisnetz } download uelzen/heidehelfer --to /tmp/heidehelfer
 help-examples-edit =
     { $kreisnetz } edit county
-    { $kreisnetz } edit rufbus
+    { $kreisnetz } edit rufbus@1.9.0 --latest
 help-examples-export =
     { $kreisnetz } export site website
     { $kreisnetz } export bundle -o catalogs.bundle
@@ -632,7 +639,7 @@ help-subcommand-charter-propose =
       --remove-trustee COUNTY   remove a trustee; it stays a member
       --drop COUNTY             require vouches from this member
       --address COUNTY=HOST     replace a trustee's addresses; repeatable
-      --block COUNTY|REF        block a publisher or an entry
+      --block COUNTY|REF        block a publisher, an entry or REF@VERSION
       --unblock COUNTY|REF      end that block
       --name NAME               set the network's name
 help-subcommand-charter-show =
@@ -908,8 +915,9 @@ help-topic-recovery =
     not sign. On a new machine, add --from with a backup from before the theft, or
     omit the thief's entries with --drop.
 
-    You are asked about each release and recall that differs. Without an answer,
-    a release must be in both catalogs, and recalls and erasures stay.
+    You are asked about each release, recall and erasure that differs. Without an
+    answer, new recalls stay. From a backup, or on a machine that was put back to
+    an earlier state, erasures stay too, and a release must be in both catalogs.
     Review the list that recover shows: it may contain entries of the thief.
 
     If the sheet is lost or stolen, run { $kreisnetz } init INVITATION --new-identity in

@@ -54,7 +54,7 @@ hint-disk_full = free some space, then run it again
 hint-disk_full-not_saved = choose a place where you may write and that has room: --to DIR
 hint-draft_invalid = correct them and run the command again
 
-hint-draft_invalid-older = if that is intended: { $kreisnetz } publish PATH --allow-older
+hint-draft_invalid-repeat = if that is intended, add: --allow-repeat
 hint-draft_invalid-secrets = remove real secrets, and change them; for each harmless file or folder, add: --allow-secret PATH
 hint-encoding_invalid = fetch it again from another source
 hint-encoding_invalid-entry_files = for the reasons: { $kreisnetz } show { QUOTE($ref) }
@@ -236,7 +236,7 @@ hint-not_found-restore_first = restore it first: { $kreisnetz } backup restore -
 hint-not_found-sync = this machine has data as of { $as_of }; to refresh it: { $kreisnetz } sync
 hint-not_found-task_words = try another keyword, or choose "Other"
 hint-not_found-topic = kreisnetz help
-hint-not_found-undo = a withdrawal for legal reasons or for personal data is final
+hint-not_found-undo = a withdrawal for legal reasons or for personal data is final, and so is a copy with publish --from
 hint-not_found-undo_recall = to give the all-clear, or to recall again, see: kreisnetz help recall
 hint-not_found-unlisted = a withdrawn release is named only by its ID; the last one that you withdrew is { $last }
 hint-not_found-unpublished = backups begin after the first: { $kreisnetz } publish
@@ -278,6 +278,7 @@ hint-permission_denied-system = only root can change the system settings: sudo k
 hint-quota = { $kreisnetz } config show
 
 hint-recalled = ask its publisher; `show` names the contact
+hint-recalled-latest = choose another version, or give the all-clear first: { $kreisnetz } recall { QUOTE($ref) } --all-clear TEXT
 hint-recalled-release =
     for the reason and a contact: { $kreisnetz } show { QUOTE($ref) }
     to take it all the same: --despite-recall
@@ -380,6 +381,7 @@ hint-usage-connect_source = ask any member for an invitation; they get one with 
 hint-usage-document_date = write it like 31.01.2026. If the document names only a month or a year, give its first day
 hint-usage-document_flags = to share several files as one entry, name their folder
 hint-usage-draft_copy = to change that entry, name the file { $slug }.toml; for a new entry, delete the line "# kreisnetz: …"
+hint-usage-edit_release = to offer that release, add --latest; to correct its details, publish its files again
 hint-usage-editor = name an installed editor in VISUAL or EDITOR, such as EDITOR=nano
 hint-usage-estimate = give both --cost-once and --cost-year, with --estimate if they are estimates
 hint-usage-found_connected = to join it, leave out --found; to found another one, use a new home: --home DIR

@@ -394,6 +394,11 @@ no = no
 not-stated = not stated
 nothing-written = Nothing was written. To do it, run the command without --dry-run.
 
+offer-begins = With this, { $release } of { $slug } is on offer.
+offer-changes = With this, { $release } of { $slug } is on offer instead of { $before }.
+offer-none = There is no version of { $slug } on offer. Publish a new one, or choose one with: { $kreisnetz } edit { QUOTE($slug) }@VERSION --latest
+    .form = There is then no version of { $slug } on offer. To offer a corrected or an earlier one, upload its file again.
+offer-stays = With this, { $release } of { $slug } stays on offer.
 origin-by = { $kind } by { $name }
 origin-default = built in
 origin-listed-on = listed on { $day }

@@ -30,14 +30,15 @@ publish-held =
        *[other] { $count } other nodes
     }: { $names }
 publish-incomplete-go-on = Others would get an incomplete copy. It is better to publish an archive that has everything. Go on anyway? [y/n]
+publish-latest-instead = Make it the latest instead? [y/N]
 publish-mirrors = { $count } entries from public lists, each with its source
 publish-next-alone = Next: { $kreisnetz } web · { $kreisnetz } export site FOLDER · { $kreisnetz } invite
 publish-not-held = No other node is known to hold this yet. Keep the node running; it passes the change on.
 publish-nothing = Nothing to publish; the catalog of { $name } stays as it is.
 publish-nothing-ever = Nothing to publish; the catalog of { $name } has no entries yet.
-publish-older-go-on = Replace the newer version? [y/n]
 publish-profile-contact = Public contact (from your profile): { $contact }
 publish-reason = Reason: { $reason }
+publish-repeat-go-on = Publish it all the same? [y/n]
 publish-secrets = These files look as if they hold passwords, keys or access tokens:
 publish-secrets-go-on = Have you checked each one, and may all of them become public? [y/n]
 publish-shared = For each of these assets:

@@ -10,14 +10,14 @@ recall-marked = { $name } (recalled)
 recall-no-release = no particular version named
 recall-numbered = { $name }, no. { $number }
 recall-of-base = This entry of ours builds on { $entry }.
-recall-offer-spared = This does not concern the version on offer.
+recall-offer = On offer is { $release }.
 recall-other = It names no version that is recorded here. Please check that you use no other one.
 recall-reversed = That no longer applies; please find out why.
+recall-row-offered = { $version } is on offer
 recall-row-saved = { $count ->
         [one] You have saved this version
        *[other] You have these versions
     }
-recall-row-unaffected = { $version } is not affected
 recall-row-used = You use this version
 recall-steps =
     1. Get the version on offer: { $kreisnetz } download { QUOTE($ref) }

@@ -26,6 +26,8 @@ pub struct PublishData {
     /// Number of entries in the catalog, including withdrawn ones.
     pub count: u64,
     pub changes: Vec<Change>,
+    /// What is on offer afterwards, for each asset whose releases or recalls are concerned.
+    pub offers: Vec<crate::OfferChange>,
     /// Digest of the changes. To approve the changes of a dry run, pass this value as `shown` in
     /// the real request.
     pub shown: String,
@@ -72,7 +74,7 @@ pub struct Change {
     pub adopts_document: bool,
     /// Combined size of the entry and its files.
     pub bytes: u64,
-    /// SHA-256 of the new entry, for an asset together with its newest release; `null` for a withdrawal.
+    /// SHA-256 of the new entry, for an asset together with its latest release; `null` for a withdrawal.
     pub digest: Option<String>,
     /// The reason code of a withdrawal.
     #[serde(default, skip_serializing_if = "Option::is_none")]

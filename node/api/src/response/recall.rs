@@ -1,6 +1,7 @@
 //! Releases, their recalls, and the warnings about them.
 
 use kreisnetz_entries::reference::EntryName;
+use kreisnetz_entries::release::precedes;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -69,13 +70,58 @@ pub struct ReleaseInfo {
 }
 
 impl ReleaseInfo {
-    /// Returns the releases after the adopted one, up to the one with the ID `last`. Like `releases`,
-    /// they are sorted newest first.
-    pub fn since_adopted<'a>(releases: &'a [Self], last: Option<&str>) -> &'a [Self] {
-        let end = releases.iter().position(|release| release.is_adopted);
-        let later = &releases[..end.unwrap_or(0)];
-        let is_last = |release: &Self| release.label.release_id.as_deref() == last;
-        &later[later.iter().position(is_last).unwrap_or(later.len())..]
+    /// Returns the releases that an update from the adopted one to the one with the ID `target` includes.
+    /// Like `releases`, they are sorted newest first.
+    ///
+    /// That leaves out a fix for an old line, and a preview of a later version.
+    pub fn since_adopted(releases: &[Self], target: Option<&str>) -> Vec<Self> {
+        let is_target = |release: &Self| release.label.release_id.as_deref() == target;
+        let adopted = releases.iter().position(|release| release.is_adopted);
+        let Some((adopted, target)) = adopted.zip(releases.iter().position(is_target)) else {
+            return Vec::new();
+        };
+
+        let version = |index: usize| Some(releases[index].label.version.as_ref()?.as_untrusted());
+        let is_before = |one, other| precedes([version(one), version(other)], one > other);
+        let included = (0..releases.len()).filter(|&index| {
+            if index == target {
+                // The version of the adopted release may have been too high by mistake.
+                is_before(adopted, target) || target < adopted
+            } else {
+                is_before(adopted, index) && is_before(index, target)
+            }
+        });
+        included.map(|index| releases[index].clone()).collect()
+    }
+}
+
+/// What a change to its catalog does to the offer of an asset.
+#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+pub struct OfferChange {
+    /// The slug of the asset.
+    pub slug: String,
+    /// `null` if nothing was on offer.
+    pub before: Option<ReleaseLabel>,
+    /// `null` if nothing is on offer afterwards.
+    pub after: Option<ReleaseLabel>,
+}
+
+impl OfferChange {
+    pub fn message(&self) -> Message {
+        let slug = &self.slug;
+        match (&self.before, &self.after) {
+            (_, None) => msg!("offer-none", slug),
+            (None, Some(after)) => msg!("offer-begins", slug, release = after.name()),
+            (Some(before), Some(after)) if before.release_id == after.release_id => {
+                msg!("offer-stays", slug, release = after.name())
+            }
+            (Some(before), Some(after)) => msg!(
+                "offer-changes",
+                slug,
+                release = after.name(),
+                before = before.name()
+            ),
+        }
     }
 }
 
@@ -83,9 +129,11 @@ impl ReleaseInfo {
 #[serde(rename_all = "snake_case")]
 #[label(label = "show-version-{}")]
 pub enum ReleaseState {
-    /// The last release without an objection.
+    /// The latest release, if there is no objection to it.
     Offered,
     Earlier,
+    /// Its publisher has set it aside, such as a pre-release or a fix for an old line.
+    Aside,
     Recalled,
     Blocked,
     /// Its publisher no longer lists it. It is shown because this home has recorded it.
@@ -126,7 +174,7 @@ pub struct Unresolved {
     pub is_in_force: bool,
     /// The release on offer, unless it is the subject of a warning.
     #[serde(default)]
-    pub unaffected: Option<ReleaseLabel>,
+    pub offered: Option<ReleaseLabel>,
 }
 
 /// The version by which `resolve` selects an unknown release.

@@ -42,6 +42,8 @@ pub struct RecoverData {
     pub ignored: Vec<RecentChange>,
     /// Recent changes that nobody has confirmed. They stay, because that is safer for other counties.
     pub unconfirmed: Vec<RecentChange>,
+    /// The assets that offer another release than in the trusted catalog or in the newest one.
+    pub offers: Vec<crate::OfferChange>,
     /// The node's new libp2p peer id; `null` in a preview.
     pub peer_id: Option<String>,
     /// Commands to run next.
@@ -104,6 +106,8 @@ pub enum LeafChange {
     Added,
     /// The entry's content differs.
     Changed,
+    /// A release was set aside.
+    SetAside,
     /// A recall has got an all-clear.
     Cleared,
     /// The entry was withdrawn.

@@ -109,6 +109,15 @@ pub enum OwnUse {
 }
 
 impl ShowData {
+    /// Whether the files that are shown can be had: they are not recalled, and on offer unless the
+    /// request has named their release.
+    pub fn can_download(&self) -> bool {
+        let mut states = self.releases.iter().map(|release| release.state);
+        let has_offer =
+            self.releases.is_empty() || states.any(|state| state == crate::ReleaseState::Offered);
+        !self.entry.recalled && (has_offer || self.pinned.is_some())
+    }
+
     /// Returns the reference with the release that the request has named, if any.
     pub fn pinned_reference(&self) -> String {
         match &self.pinned {

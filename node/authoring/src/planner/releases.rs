@@ -1,116 +1,276 @@
 //! The rules for a new release of an asset. They apply however it was written.
 
+use std::collections::BTreeMap;
+
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Message, msg};
-use kreisnetz_api::{Problem, ProblemKind, ProblemLevel};
+use kreisnetz_api::{DraftText, Problem, ProblemKind, ProblemLevel};
 use kreisnetz_entries::draft::{Draft, Resolved};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Manifest;
-use kreisnetz_entries::release::{Release, ReleaseId, is_lower};
-use kreisnetz_entries::schema::Path;
+use kreisnetz_entries::release::{AsideReason, History, Release, ReleaseId};
+use kreisnetz_entries::schema::{FieldName, Path};
+use kreisnetz_entries::vocabulary::PACKAGE_ROLE;
 use kreisnetz_entries::{EntryKey, Slug};
-use kreisnetz_replica::EntryState;
+use kreisnetz_home::store::read_failure;
+use kreisnetz_replica::{EntryState, load_revision};
 
 use super::{Part, Planner};
 use crate::files::located;
+use crate::files::remarks::enumerate;
 use crate::inherit::earlier_identities;
+use crate::plan::joined;
+
+/// Maximum number of earlier releases whose packages are compared with a new one.
+const COMPARED_MAX: usize = 20;
+
+/// The entries that a draft is signed as.
+pub(super) struct Split {
+    pub(super) parts: Vec<Part>,
+    /// The draft as one entry.
+    pub(super) joined: Entry,
+    /// Whether the rest of the draft is ignored, because its release is not the latest.
+    pub(super) is_release_only: bool,
+    pub(super) problems: Vec<Problem>,
+}
+
+/// Why our county has taken back the files of a release.
+#[derive(Clone, Copy)]
+pub(super) enum Retraction {
+    Erased,
+    Recalled,
+}
+
+/// The releases that our county has taken back under any identity, each with the slug of its asset.
+pub(super) type Retractions = BTreeMap<(ReleaseId, Slug), Retraction>;
+
+/// A drafted release, and its place among the published ones.
+struct Placement<'a> {
+    release: &'a Release,
+    history: &'a History,
+    /// The published release with the same files.
+    known: Option<&'a Release>,
+    /// What its author has asked for.
+    wants_latest: Option<bool>,
+}
+
+impl Placement<'_> {
+    fn reason_to_set_aside(&self) -> Option<AsideReason> {
+        self.release.reason_to_set_aside(self.history.latest()?)
+    }
+
+    fn has_new_version(&self) -> bool {
+        let version = &self.release.version;
+        version.is_some() && self.known.is_none_or(|known| known.version != *version)
+    }
+
+    fn becomes_latest(&self) -> bool {
+        let is_candidate = self.known.is_none() || self.has_new_version();
+        let by_version = is_candidate && self.reason_to_set_aside().is_none();
+        self.wants_latest.unwrap_or(by_version)
+    }
+
+    fn is_aside(&self) -> bool {
+        !self.becomes_latest() && self.known.is_none_or(|known| known.is_aside)
+    }
+
+    /// Whether these are the files that the asset's draft lists already.
+    fn was_shown(&self) -> bool {
+        self.known.is_some() && self.known == self.history.shown()
+    }
+}
 
 impl Planner<'_> {
-    /// Returns the entries to sign for a draft: its own, and then the release of an asset with files.
-    pub(super) fn split(&self, drafted: &Entry, resolved: &Resolved) -> Result<Vec<Part>, Failure> {
-        let listed = self.sources.releases(drafted.slug())?;
-        let (entry, release) = drafted
-            .split(listed.all.last())
-            .map_err(Failure::internal)?;
-        let part = |entry: Entry, files: Option<&Manifest>| {
-            let before = self.sources.signed(entry.slug())?;
-            let entry = entry
-                .replacing(before.as_ref())
-                .map_err(Failure::internal)?;
-            Ok::<_, Failure>(Part {
-                entry,
-                before,
-                files: files.cloned(),
-            })
+    /// Returns the entries to sign for a draft. For an asset with files, those are the asset, its release,
+    /// and the later releases that are set aside.
+    pub(super) fn split(
+        &mut self,
+        draft: &Draft,
+        drafted: &Entry,
+        resolved: &Resolved,
+        input: &DraftText,
+    ) -> Result<Split, Failure> {
+        let slug = drafted.slug();
+        let numbered = self.sources.releases_with_blocked(slug)?.all;
+        let (mut asset, release_entry) = drafted.split(&numbered).map_err(Failure::internal)?;
+        let history = self.sources.history(slug, &[])?;
+        let release = release_entry.as_ref().and_then(Release::from_entry);
+        let (Some(release_entry), Some(release)) = (release_entry, release) else {
+            return self.without_release(draft, asset, resolved, &history);
         };
-        Ok(match release {
-            Some(release) => vec![
-                part(entry, resolved.pictures())?,
-                part(release, resolved.manifest())?,
-            ],
-            None => vec![part(entry, resolved.manifest().or(resolved.pictures()))?],
+
+        let mut listed = history.releases().iter();
+        let placement = Placement {
+            known: listed.find(|other| other.manifest == release.manifest),
+            release: &release,
+            history: &history,
+            wants_latest: input.latest,
+        };
+        let is_aside = placement.is_aside();
+        let flagged = release_entry.with_aside(is_aside);
+        let release_part = self.part(flagged.map_err(Failure::internal)?, resolved.manifest())?;
+
+        let mut problems = self.check_release(draft, drafted, &placement, &release_part, input)?;
+        if is_aside {
+            asset = asset.without(FieldName::Words).unwrap_or(asset);
+        }
+        let asset_part = self.part(asset, resolved.pictures())?;
+        let joined = joined(asset_part.entry.clone(), Some(&release_part.entry));
+
+        let is_release_only =
+            !placement.becomes_latest() && !placement.was_shown() && asset_part.before.is_some();
+        let mut parts = Vec::new();
+        if is_release_only {
+            let label = self.sources.releases(slug)?.label(&release);
+            let message = msg!(
+                "problem-release_only",
+                release = format!("{slug}@{}", label.pin())
+            );
+            problems.push(Problem::new(ProblemLevel::Note, draft.file(), message));
+        } else {
+            parts.push(asset_part);
+        }
+        parts.push(release_part);
+        if placement.becomes_latest() {
+            parts.extend(self.set_aside_after(slug, &release)?);
+        }
+
+        Ok(Split {
+            parts,
+            joined,
+            is_release_only,
+            problems,
         })
     }
 
-    /// Checks that the release in `part` may become the newest.
-    pub(super) fn check_release(
+    fn without_release(
         &self,
         draft: &Draft,
-        part: Option<&Part>,
-        allows_older: bool,
-    ) -> Result<Vec<Problem>, Failure> {
-        let at = |key, problem| located(draft, &Path::from_key(key), problem);
-        let refusal = |message| Ok(vec![at("files", Problem::error("", message))]);
-        let listed = self.sources.releases(draft.slug())?;
-        let Some(release) = part.and_then(|part| Release::from_entry(&part.entry)) else {
-            // Readers would still be offered the last release.
-            if draft.kind() == Some(Kind::Asset) && !listed.all.is_empty() {
-                return refusal(msg!("problem-files_removed", slug = %draft.slug()));
-            }
-            return Ok(Vec::new());
-        };
-        if part.is_some_and(|part| part.before.as_ref() == Some(&part.entry)) {
-            return Ok(Vec::new());
-        }
-
-        let snapshot = &self.snapshot;
-        let key = EntryKey::new(snapshot.own_id(), draft.slug().clone());
-        if snapshot
-            .derived
-            .is_recalled(&key, Some(release.id()), &snapshot.membership)
-        {
-            return refusal(msg!("problem-files_recalled"));
-        }
-        if self
-            .sources
-            .leaf(&key.slug.of_release(release.id()))?
-            .is_some_and(|leaf| leaf.is_erased())
-        {
-            return refusal(msg!("problem-files_erased"));
-        }
-
-        if let Some(message) = self.refusal_by_earlier_identity(&key.slug, release.id())? {
-            return refusal(message);
-        }
-
+        entry: Entry,
+        resolved: &Resolved,
+        history: &History,
+    ) -> Result<Split, Failure> {
         let mut problems = Vec::new();
-        if let Some(before) = listed
-            .all
-            .iter()
-            .find(|other| other.manifest == release.manifest)
-        {
-            if before.number == release.number && before.version == release.version {
-                return Ok(problems);
-            }
-            let message = msg!("problem-files_known", before = listed.label(before).name());
-            problems.push(at(
-                "files",
-                Problem::new(ProblemLevel::Warning, "", message),
-            ));
+        // Readers would still be offered the latest release.
+        if draft.kind() == Some(Kind::Asset) && !history.releases().is_empty() {
+            let message = msg!("problem-files_removed", slug = %draft.slug());
+            problems.push(at(draft, "files", Problem::error("", message)));
         }
-        if let Some(message) = doubt_about_version(&release, &listed.all) {
-            let level = if allows_older {
-                ProblemLevel::Warning
-            } else {
-                ProblemLevel::Error
-            };
-            problems.push(at(
-                "version",
-                Problem::new(level, "", message).with_kind(ProblemKind::OlderVersion),
-            ));
+
+        let part = self.part(entry, resolved.manifest().or(resolved.pictures()))?;
+        Ok(Split {
+            joined: part.entry.clone(),
+            parts: vec![part],
+            is_release_only: false,
+            problems,
+        })
+    }
+
+    pub(super) fn part(&self, entry: Entry, files: Option<&Manifest>) -> Result<Part, Failure> {
+        let before = self.sources.signed(entry.slug())?;
+        let entry = entry.replacing(before.as_ref());
+        Ok(Part {
+            entry: entry.map_err(Failure::internal)?,
+            before,
+            files: files.cloned(),
+        })
+    }
+
+    /// Returns the changes that set aside all releases of `asset` that were published after `release`.
+    pub(super) fn set_aside_after(
+        &self,
+        asset: &Slug,
+        release: &Release,
+    ) -> Result<Vec<Part>, Failure> {
+        let mut parts = Vec::new();
+        for other in self.sources.releases(asset)?.all {
+            if other.order() > release.order()
+                && let Some(entry) = self.sources.signed(&asset.of_release(other.id()))?
+            {
+                let flagged = entry.with_aside(true).map_err(Failure::internal)?;
+                parts.push(self.part(flagged, None)?);
+            }
+        }
+        Ok(parts)
+    }
+
+    /// Checks that the release in `part` may be published.
+    fn check_release(
+        &mut self,
+        draft: &Draft,
+        drafted: &Entry,
+        placement: &Placement<'_>,
+        part: &Part,
+        input: &DraftText,
+    ) -> Result<Vec<Problem>, Failure> {
+        let slug = draft.slug();
+        let release = placement.release;
+        // The texts of an asset can be corrected even while its release is recalled.
+        if part.is_unchanged() && placement.was_shown() && !placement.becomes_latest() {
+            return Ok(Vec::new());
+        }
+        if let Some(message) = self.refusal(drafted, placement)? {
+            return Ok(vec![at(draft, "files", Problem::error("", message))]);
+        }
+
+        let warning = |message| Problem::new(ProblemLevel::Warning, "", message);
+        let mut problems = Vec::new();
+        let mut repeats = Vec::new();
+        if let Some(known) = placement.known {
+            if !placement.was_shown() || known.version != release.version {
+                let before = self.sources.releases(slug)?.label(known).name();
+                problems.push(at(
+                    draft,
+                    "files",
+                    warning(msg!("problem-files_known", before)),
+                ));
+            }
+        } else {
+            repeats.extend(
+                self.retraction(slug, release.id())?
+                    .map(|message| ("files", message)),
+            );
+            let unchanged = self.unchanged_packages(slug, part, placement.history)?;
+            problems.extend(unchanged.map(|message| at(draft, "files", warning(message))));
+            if let Some(message) = why_set_aside(placement) {
+                let problem = warning(message).with_kind(ProblemKind::SetAside);
+                problems.push(at(draft, "version", problem));
+            }
+        }
+        repeats.extend(used_version(placement).map(|message| ("version", message)));
+
+        let level = if input.allow_repeat {
+            ProblemLevel::Warning
+        } else {
+            ProblemLevel::Error
+        };
+        for (key, message) in repeats {
+            let problem = Problem::new(level, "", message).with_kind(ProblemKind::Repeat);
+            problems.push(at(draft, key, problem));
         }
         Ok(problems)
+    }
+
+    /// Says why the asset `drafted` cannot have this release, whatever its author allows.
+    fn refusal(
+        &self,
+        drafted: &Entry,
+        placement: &Placement<'_>,
+    ) -> Result<Option<Message>, Failure> {
+        let slug = drafted.slug();
+        let id = placement.release.id();
+        if drafted.mirror().is_some() {
+            return Ok(Some(msg!("problem-files_in_mirror")));
+        }
+        if placement.history.is_recalled(placement.release) {
+            return Ok(Some(msg!("problem-files_recalled")));
+        }
+        let leaf = self.sources.leaf(&slug.of_release(id))?;
+        if leaf.is_some_and(|leaf| leaf.is_erased()) {
+            return Ok(Some(msg!("problem-files_erased")));
+        }
+        self.refusal_by_earlier_identity(slug, id)
     }
 
     /// Says why an earlier identity of our county stands against the release `id` of the asset `slug`.
@@ -140,18 +300,130 @@ impl Planner<'_> {
         }
         Ok(None)
     }
+
+    /// Says so if our county has taken back the files `id`, which the asset `slug` does not list.
+    fn retraction(&mut self, slug: &Slug, id: ReleaseId) -> Result<Option<Message>, Failure> {
+        if self.retractions.is_none() {
+            self.retractions = Some(self.load_retractions()?);
+        }
+        let mut retractions = self.retractions.iter().flatten();
+        if let Some(((_, slug), retraction)) = retractions.find(|((other, _), _)| *other == id) {
+            return Ok(Some(match retraction {
+                Retraction::Erased => msg!("problem-files_erased_elsewhere", %slug),
+                Retraction::Recalled => msg!("problem-files_recalled_elsewhere", %slug),
+            }));
+        }
+
+        let leaf = self.sources.leaf(&slug.of_release(id))?;
+        let is_withdrawn = leaf.is_some_and(|leaf| leaf.entry().is_none());
+        let is_live = self.sources.signed(slug)?.is_some();
+        Ok((is_withdrawn && is_live).then(|| msg!("problem-files_withdrawn")))
+    }
+
+    fn load_retractions(&self) -> Result<Retractions, Failure> {
+        let db = &self.sources.store_view.db;
+        let identities = earlier_identities(&self.snapshot, &self.own).chain([&self.own]);
+        let mut retractions = Retractions::new();
+        for known in identities {
+            for leaf in db
+                .leaves(&known.identity.publisher())
+                .map_err(read_failure)?
+            {
+                if let Some(id) = leaf.slug().release_id()
+                    && leaf.is_erased()
+                {
+                    retractions.insert((id, leaf.slug().asset()), Retraction::Erased);
+                }
+                if leaf.kind() == Kind::Recall.name()
+                    && let Some((digest, _)) = leaf.entry()
+                    && let Some(entry) = load_revision(db, &digest).map_err(read_failure)?
+                    && let Some(recall) = entry.recall()
+                    && recall.all_clear().is_none()
+                    && let Some(about) = recall.about()
+                {
+                    for id in recall.release_ids() {
+                        let key = (id, about.slug().clone());
+                        retractions.entry(key).or_insert(Retraction::Recalled);
+                    }
+                }
+            }
+        }
+        Ok(retractions)
+    }
+
+    /// Names the packages in `part` that a release of another commit has too.
+    fn unchanged_packages(
+        &self,
+        asset: &Slug,
+        part: &Part,
+        history: &History,
+    ) -> Result<Option<Message>, Failure> {
+        let (Some(commit), Some(manifest)) = (part.entry.commit(), &part.files) else {
+            return Ok(None);
+        };
+        let mut packages = manifest.files().to_vec();
+        packages.retain(|file| {
+            let mut listed = part.entry.files();
+            listed.any(|listed| {
+                listed.role() == Some(PACKAGE_ROLE) && listed.path() == Some(file.path().as_str())
+            })
+        });
+        if packages.is_empty() {
+            return Ok(None);
+        }
+
+        for earlier in history.releases().iter().rev().take(COMPARED_MAX) {
+            let entry = self.sources.signed(&asset.of_release(earlier.id()))?;
+            if entry
+                .as_ref()
+                .and_then(Entry::commit)
+                .is_none_or(|other| other == commit)
+            {
+                continue;
+            }
+            let files = self.sources.published_files(entry.as_ref());
+            let unchanged = packages
+                .iter()
+                .filter(|package| files.iter().any(|file| file.sha256() == package.sha256()));
+            let names: Vec<_> = unchanged
+                .map(|package| package.path().to_string())
+                .collect();
+            if !names.is_empty() {
+                let before = self.sources.releases(asset)?.label(earlier).name();
+                return Ok(Some(msg!(
+                    "problem-package_unchanged",
+                    names = enumerate(&names),
+                    before
+                )));
+            }
+        }
+        Ok(None)
+    }
 }
 
-/// Says so if another release has the version of `release`, or the last one has a higher version.
-fn doubt_about_version(release: &Release, listed: &[Release]) -> Option<Message> {
-    let actual = release.version.as_deref()?;
-    let others = listed
-        .iter()
-        .filter(|other| other.manifest != release.manifest);
-    let mut versions = others.filter_map(|other| other.version.as_deref());
-    if versions.clone().any(|version| version == actual) {
-        return Some(msg!("problem-version_used", actual));
+fn at(draft: &Draft, key: &str, problem: Problem) -> Problem {
+    located(draft, &Path::from_key(key), problem)
+}
+
+/// Says why a new release is set aside, unless its author has decided.
+fn why_set_aside(placement: &Placement<'_>) -> Option<Message> {
+    if placement.wants_latest.is_some() {
+        return None;
     }
-    let before = versions.next_back()?;
-    is_lower(actual, before).then(|| msg!("problem-version_older", actual, before))
+    let actual = placement.release.version.as_deref()?;
+    Some(match placement.reason_to_set_aside()? {
+        AsideReason::Lower => {
+            let before = placement.history.latest()?.version.as_deref()?;
+            msg!("problem-version_lower", actual, before)
+        }
+        AsideReason::PreRelease => msg!("problem-version_preliminary", actual),
+    })
+}
+
+/// Says so if the release gets a version that other files have.
+fn used_version(placement: &Placement<'_>) -> Option<Message> {
+    let actual = placement.release.version.as_deref()?;
+    let mut listed = placement.history.releases().iter();
+    let is_used = listed.any(|other| other.version.as_deref() == Some(actual));
+    (is_used && placement.has_new_version()).then(|| msg!("problem-version_used", actual))
 }

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{AdoptRequest, Operation, Problem, RecallRequest, WithdrawRequest};
+use kreisnetz_api::{AdoptRequest, Operation, Problem, RecallRequest, Warning, WithdrawRequest};
 use kreisnetz_catalog::{Change, Content, Leaf, Position};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
@@ -71,6 +71,17 @@ pub(super) fn preview(
     let mut plan = make_plan(sources, next).map_err(with_input)?;
     let changes = entry_changes(sources, &plan)?;
 
+    // The preview of an edit shows the new version itself.
+    let is_edit = matches!(
+        record.summary.action,
+        Action::New { .. } | Action::Change { .. }
+    );
+    for offer in &plan.offers {
+        if !is_edit || offer.after.is_none() {
+            plan.set.warnings.push(Warning::new(offer.message()));
+        }
+    }
+
     let set = &plan.set;
     // With the revision, an editor cannot swap a file while the approver opens it, and swap it back
     // afterwards.
@@ -121,11 +132,16 @@ fn entry_changes(sources: &PlanSources, plan: &Plan) -> Result<Vec<EntryChange>,
         .zip(plan.describe(sources)?)
         .map(|(change, planned)| {
             let files = plan.files_of(change, sources);
+            let files = if planned.kind == Kind::Release && planned.op == Operation::Change {
+                Vec::new()
+            } else {
+                file_changes(&sources.published_files(change.before.as_ref()), &files)
+            };
             EntryChange {
                 planned,
                 values_before: values(&change.before),
                 values_after: values(&change.after),
-                files: file_changes(&sources.published_files(change.before.as_ref()), &files),
+                files,
             }
         });
     Ok(changes.collect())
@@ -142,6 +158,7 @@ fn planner_for(record: &Record, target: &Target, folder: PathBuf) -> Result<Make
                 stage: values.get("stage").cloned(),
                 update: is_ticked(values, "update"),
                 despite_recall: is_ticked(values, "despite_recall"),
+                no_files: true,
                 ..AdoptRequest::default()
             };
             adoption_planner(request, edited(Kind::Adoption, record, target), folder)

@@ -349,7 +349,7 @@ fn proposals_can_update_a_usage_record() {
     };
     let interest = user.publish(&action, &[("stage", "interest")], &[]);
     assert!(!interest.changes[0].values_after.contains_key("version"));
-    assert_eq!(user.version_in_use().unwrap(), "1.0");
+    assert_eq!(user.version_in_use(), None);
 
     let operation = [
         ("stage", "operation"),

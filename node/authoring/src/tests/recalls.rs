@@ -155,33 +155,28 @@ async fn preview_names_the_releases_and_the_offer() {
         slugs: vec!["plan@1.0".into(), "plan@3.0".into()],
         ..request("plan")
     };
-    let warnings = uelzen.authoring.recall(both).await.unwrap().warnings;
+    let response = uelzen.authoring.recall(both).await.unwrap();
     assert_eq!(recalled(&uelzen), [1, 3]);
 
-    let slugs: Vec<_> = warnings
-        .iter()
-        .map(|warning| warning.slug.as_str())
-        .collect();
-    assert_eq!(slugs, ["recall_covers", "recall_offer", "backup_advised"]);
-    let mentions = |index: usize| {
-        let text = Language::English.say(&warnings[index].message);
-        ["1.0", "2.0", "3.0"].map(|version| text.contains(version))
-    };
-    assert_eq!(mentions(0), [true, false, true]);
-    assert_eq!(mentions(1), [false, true, false]);
+    let covered = Language::English.say(&response.warnings[0].message);
+    let is_named = ["1.0", "2.0", "3.0"].map(|version| covered.contains(version));
+    assert_eq!(is_named, [true, false, true]);
+    assert_eq!(response.data.offers[0].after, None);
 }
 
 #[tokio::test]
-async fn before_means_published_earlier() {
-    let uelzen = maker_of(&["21.0", "2.2", "1.9"]).await;
+async fn before_means_a_lower_version_or_else_published_earlier() {
+    let uelzen = maker_of(&["21.0", "2.2-rc1", "2.2"]).await;
+    for version in ["1.9", "Herbst"] {
+        publish_files(&uelzen, version, version).await.unwrap();
+    }
     let earlier = RecallRequest {
         before: Some("2.2".into()),
         ..request("plan")
     };
     uelzen.authoring.recall(earlier.clone()).await.unwrap();
-    assert_eq!(recalled(&uelzen), [1]);
+    assert_eq!(recalled(&uelzen), [2, 4]);
 
-    publish_files(&uelzen, "Berichtigt", "2.0").await.unwrap();
     let repeated = uelzen.authoring.recall(earlier).await.unwrap();
     assert!(repeated.data.changes.is_empty());
 }
@@ -213,11 +208,11 @@ async fn ambiguous_version_lists_the_ids() {
         .iter()
         .map(|release| format!("plan@{}", release.id()))
         .collect();
-    let refusal = uelzen
-        .authoring
-        .recall(request("plan@1.0"))
-        .await
-        .unwrap_err();
+    let latest = kreisnetz_api::LatestRequest {
+        slug: "plan@1.0".into(),
+        ..Default::default()
+    };
+    let refusal = uelzen.authoring.make_latest(latest).await.unwrap_err();
     assert_eq!(refusal.code(), ErrorCode::Ambiguous);
     let text = Language::English.say(refusal.message());
     assert!(

@@ -8,13 +8,15 @@
 //! - P3: Only the user ends a warning.
 //! - P4: There is no false warning.
 //! - P5: No good release is lost.
-//! - P6: A fix is offered.
+//! - P6: The offer is what the maker has chosen, or nothing.
+//! - P7: The search words are those of the latest release, or none.
+//! - P8: A machine that was not put back recovers its own releases.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::{
-    AcknowledgeRequest, InboxKind, InboxRequest, RecallRequest, RecentChange, RecoverData,
-    Resolution,
+    AcknowledgeRequest, InboxKind, InboxRequest, LatestRequest, RecallRequest, RecentChange,
+    RecoverData, Resolution,
 };
 use kreisnetz_catalog::{Change, Content, Head, LeafTree, Revision};
 use kreisnetz_entries::entry::EntryRef;
@@ -71,6 +73,9 @@ enum Event {
 enum Maker {
     /// Known files get another version.
     Publish(Files),
+    /// Like `Publish`, with a lower version than any before.
+    Backport(Files),
+    MakeLatest(Files),
     Withdraw(Files),
     Erase(Files),
     Recall(Files),
@@ -86,6 +91,8 @@ enum Maker {
 enum Thief {
     Publish,
     Withdraw(Files),
+    Erase(Files),
+    SetAside(Files),
     WithdrawAsset,
     Recall(Files),
     AllClear,
@@ -226,6 +233,14 @@ impl Catalog {
         })
     }
 
+    /// Returns the last release that is not set aside.
+    fn latest(&self) -> Option<Release> {
+        let releases = self.live().filter_map(Release::from_entry);
+        releases
+            .filter(|release| !release.is_aside)
+            .max_by_key(Release::order)
+    }
+
     fn next_number(&self) -> u64 {
         let releases = self.live().filter_map(Release::from_entry);
         1 + releases.map(|release| release.number).max().unwrap_or(0)
@@ -351,6 +366,10 @@ impl Operator for Administrator {
         Ok(true)
     }
 
+    fn was_put_back(&mut self) -> Result<bool, Failure> {
+        Ok(false)
+    }
+
     fn is_own_change(&mut self, change: &RecentChange) -> Result<Option<bool>, Failure> {
         let slug = change.slug.parse().unwrap();
         Ok(match self.answers {
@@ -390,7 +409,7 @@ impl History {
     /// Publishes [`A`], makes a backup, and runs `events`. Those that are impossible do nothing.
     async fn of(events: &[Event]) -> Self {
         let [maker, user] = network(["uelzen", "celle"]);
-        publish_files(&maker, "A", "1").await.unwrap();
+        publish_files(&maker, &text_of(A), "1").await.unwrap();
         maker.replicate_to(&user).await;
         let catalog = Catalog::of(&maker);
         let first_release = catalog
@@ -449,6 +468,7 @@ impl History {
         self.check_warnings(event, &warnings);
         if !self.is_stolen && self.unmerged.is_none() {
             self.check_duties();
+            self.check_words();
         }
         if self.is_in_sync() {
             self.check_gate();
@@ -463,7 +483,13 @@ impl History {
         let listed = self.listed(&self.catalog);
         let is_live = self.catalog.entry(&self.asset.slug).is_some();
         match action {
-            Maker::Publish(files) => self.publish(files).await,
+            Maker::Publish(Fix) => self.publish(Fix, 1_000).await,
+            // The maker counts versions, so that of a thief or of a withdrawn release can recur.
+            Maker::Publish(files) => self.publish(files, self.catalog.next_number()).await,
+            Maker::Backport(files) => self.publish(files, 0).await,
+            Maker::MakeLatest(files) if is_live && listed.contains(&files) => {
+                self.make_latest(files).await
+            }
             Maker::Withdraw(files) if listed.contains(&files) => {
                 withdraw(&self.maker, &self.reference(files), "mistake").await;
                 self.truth.owe(&Why::Withdrawn, [files]);
@@ -501,10 +527,8 @@ impl History {
         }
     }
 
-    async fn publish(&mut self, files: Files) {
-        // The maker counts versions, so that of a thief or of a withdrawn release can recur.
-        let version = self.catalog.next_number().to_string();
-        let result = publish_files(&self.maker, &format!("{files:?}"), &version).await;
+    async fn publish(&mut self, files: Files, version: u64) {
+        let result = publish_files(&self.maker, &text_of(files), &version.to_string()).await;
         if let Some(slug) = self.slug(files)
             && (self.catalog.is_erased(&slug) || self.is_recalled(files))
         {
@@ -514,18 +538,37 @@ impl History {
         }
         result.unwrap();
 
-        let manifest = own_entry(&self.maker, SLUG).manifest().unwrap().digest();
-        self.manifests.entry(files).or_insert(manifest);
-        self.require(
-            self.offer(&self.maker) == Some(files),
-            "P6: not offered",
-            files,
-        );
+        let after = Catalog::of(&self.maker);
+        for release in after.live().filter_map(Release::from_entry) {
+            if self
+                .manifests
+                .values()
+                .all(|known| *known != release.manifest)
+            {
+                self.manifests.insert(files, release.manifest);
+            }
+        }
+        self.check_latest(files, version, &after);
         self.truth.published.insert(files);
         // Publishing is the maker's word, except against a recall that names the files.
         self.truth.duties.retain(|(other, why)| {
             *other != files || !matches!(why, Why::Withdrawn | Why::Implied(_))
         });
+    }
+
+    async fn make_latest(&self, files: Files) {
+        let request = LatestRequest {
+            slug: self.reference(files),
+            ..LatestRequest::default()
+        };
+        let result = self.maker.authoring.make_latest(request).await;
+        let is_offered = self.offer(&self.maker) == Some(files);
+        self.require(
+            result.is_err() == self.is_recalled(files),
+            "P1: offered despite a recall",
+            files,
+        );
+        self.require(is_offered == result.is_ok(), "P6: not offered", files);
     }
 
     /// Selects `files`, or else all releases.
@@ -574,12 +617,20 @@ impl History {
                 self.truth.touched.insert(Forged);
                 Some(put(self.forged_release()))
             }
-            (Thief::Withdraw(files), _) if listed.contains(&files) => {
+            (Thief::Withdraw(files) | Thief::Erase(files), _) if listed.contains(&files) => {
                 self.truth.touched.insert(files);
+                let reason = match action {
+                    Thief::Erase(_) => "legal",
+                    _ => "mistake",
+                };
                 Some(kreisnetz_testkit::withdraw(
                     self.slug(files).unwrap().as_str(),
-                    "mistake",
+                    reason,
                 ))
+            }
+            (Thief::SetAside(files), _) if listed.contains(&files) => {
+                let release = self.catalog.entry(&self.slug(files).unwrap()).unwrap();
+                Some(put(release.with_aside(true).unwrap().root().clone()))
             }
             (Thief::WithdrawAsset, _) if self.catalog.entry(&self.asset.slug).is_some() => {
                 Some(kreisnetz_testkit::withdraw(SLUG, "replaced"))
@@ -785,6 +836,7 @@ impl History {
             request.from = Some(self.catalog.export(&self.maker, neighbour.path()));
         }
         self.note_recovery(machine, answers);
+        let ours = administrator.ours.clone();
 
         let mut folder = self.maker.stop().await;
         if machine == Machine::Restored {
@@ -795,6 +847,15 @@ impl History {
         spawn_blocking(run).await.unwrap().unwrap();
         self.maker = open(folder);
         self.is_stolen = false;
+        if machine != Machine::Restored {
+            let recovered = Catalog::of(&self.maker);
+            assert_eq!(
+                (self.listed(&recovered), recovered.latest()),
+                (self.listed(&ours), ours.latest()),
+                "P8, after {:?}",
+                self.events
+            );
+        }
         self.back_up();
         self
     }
@@ -921,7 +982,55 @@ impl History {
         }
     }
 
-    /// The user gets exactly the fine releases without a warning, and is offered the last fine one.
+    /// Checks which release is the latest `after` the maker has published `files` as `version`.
+    fn check_latest(&self, files: Files, version: u64, after: &Catalog) {
+        let version_of =
+            |release: &Release| release.version.as_ref().unwrap().parse::<u64>().unwrap();
+        let known = self
+            .catalog
+            .entry(&self.slug(files).unwrap())
+            .and_then(Release::from_entry);
+        let latest = self.catalog.latest();
+
+        let has_new_version = known.is_none_or(|known| version_of(&known) != version);
+        let is_lower = latest
+            .as_ref()
+            .is_some_and(|latest| version < version_of(latest));
+        let expected = if has_new_version && !is_lower {
+            Some(self.manifests[&files])
+        } else {
+            latest.map(|latest| latest.manifest)
+        };
+        let actual = after.latest().map(|latest| latest.manifest);
+        self.require(
+            actual == expected,
+            "P6: the wrong release is the latest",
+            files,
+        );
+    }
+
+    fn check_words(&self) {
+        // After a fork, the asset may come from one side and the latest release from the other.
+        if self.events.iter().any(|event| matches!(event, Event::Fork)) {
+            return;
+        }
+        let words = self
+            .catalog
+            .entry(&self.asset.slug)
+            .map_or("", Entry::words);
+        let latest = self
+            .catalog
+            .latest()
+            .map(|latest| self.files_with(&latest.id().to_string()));
+        let is_of_latest = latest.is_some_and(|files| words.eq_ignore_ascii_case(&text_of(files)));
+        assert!(
+            words.is_empty() || is_of_latest,
+            "P7: {words}, after {:?}",
+            self.events
+        );
+    }
+
+    /// The user gets exactly the fine releases without a warning, and is offered no other than the latest.
     fn check_gate(&self) {
         let mut fine = self.listed(&self.catalog);
         fine.retain(|files| !self.is_recalled(*files));
@@ -934,13 +1043,11 @@ impl History {
             self.require(passes == may_pass(files), "the gate is wrong", *files);
         }
 
-        let order = |files: &Files| {
-            Some(Release::from_entry(self.catalog.entry(&self.slug(*files)?)?)?.order())
-        };
-        let last = fine.iter().copied().max_by_key(order);
+        let latest = self.catalog.latest();
+        let latest = latest.map(|latest| self.files_with(&latest.id().to_string()));
         assert_eq!(
             self.offer(&self.user),
-            last.filter(may_pass),
+            latest.filter(may_pass),
             "the offer after {:?}",
             self.events
         );
@@ -1040,6 +1147,11 @@ impl History {
     }
 }
 
+/// Returns the content of `files`, which is one word.
+fn text_of(files: Files) -> String {
+    format!("Konzept{files:?}")
+}
+
 fn pass_gate(
     node: &TestNode,
     manifest: Option<Digest>,
@@ -1093,6 +1205,8 @@ fn maker_event() -> BoxedStrategy<Event> {
     let files = || select(MAKERS_FILES.to_vec());
     let action = prop_oneof![
         20 => files().prop_map(Maker::Publish),
+        6 => files().prop_map(Maker::Backport),
+        6 => files().prop_map(Maker::MakeLatest),
         8 => files().prop_map(Maker::Recall),
         6 => files().prop_map(Maker::Withdraw),
         3 => files().prop_map(Maker::Erase),
@@ -1109,6 +1223,8 @@ fn thief_event() -> BoxedStrategy<Event> {
     let action = prop_oneof![
         4 => Just(Thief::Publish),
         3 => files().prop_map(Thief::Withdraw),
+        2 => files().prop_map(Thief::Erase),
+        2 => files().prop_map(Thief::SetAside),
         2 => files().prop_map(Thief::Recall),
         3 => Just(Thief::AllClear),
         4 => select(vec![Thief::DeleteRecall, Thief::RollBack, Thief::WithdrawAsset]),

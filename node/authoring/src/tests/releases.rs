@@ -1,6 +1,6 @@
 //! Publishing, withdrawing and copying releases.
 
-use kreisnetz_api::{ProblemLevel, RecallRequest};
+use kreisnetz_api::{LatestRequest, ProblemLevel, RecallRequest};
 use kreisnetz_entries::release::Release;
 
 use super::*;
@@ -26,7 +26,7 @@ async fn publish(node: &TestNode) -> Result<PublishData, Failure> {
     Ok(node.authoring.publish(request).await?.data)
 }
 
-/// Publishes `text` as the guide's file, with `--allow-older`.
+/// Publishes `text` as the guide's file, with `--allow-repeat`.
 pub(super) async fn publish_files(
     node: &TestNode,
     text: &str,
@@ -34,7 +34,7 @@ pub(super) async fn publish_files(
 ) -> Result<PublishData, Failure> {
     draft(node, text, version);
     let (mut request, _) = node.stage(SLUG);
-    request.drafts[0].allow_older = true;
+    request.drafts[0].allow_repeat = true;
     Ok(node.authoring.publish(request).await?.data)
 }
 
@@ -55,9 +55,12 @@ pub(super) fn listed(node: &TestNode) -> Vec<Release> {
         .all
 }
 
-/// Returns the number and the version of each listed release.
+/// Returns the number and the version of each listed release, and whether it is set aside.
 fn numbered(node: &TestNode) -> Vec<String> {
-    let describe = |release: Release| format!("{}: {}", release.number, release.version.unwrap());
+    let describe = |release: Release| {
+        let flag = if release.is_aside { " aside" } else { "" };
+        format!("{}: {}{flag}", release.number, release.version.unwrap())
+    };
     listed(node).into_iter().map(describe).collect()
 }
 
@@ -146,30 +149,70 @@ async fn same_files_correct_their_release() {
 }
 
 #[tokio::test]
-async fn earlier_files_become_the_newest_release() {
+async fn known_files_become_the_latest_only_with_a_new_version() {
     let node = maker_of(&["1.0", "2.0"]).await;
-    publish_files(&node, "Ahorn", "1.0").await.unwrap();
-    assert_eq!(numbered(&node), ["2: 2.0", "3: 1.0"]);
+    assert!(
+        publish_files(&node, "Ahorn", "1.0")
+            .await
+            .unwrap()
+            .changes
+            .is_empty()
+    );
+    publish_files(&node, "Ahorn", "1.1").await.unwrap();
+    assert_eq!(numbered(&node), ["1: 1.1", "2: 2.0"]);
+    assert_eq!(own_entry(&node, SLUG).words(), "Birke");
 
-    withdraw(&node, "plan@2.0", "mistake").await;
-    publish_files(&node, "Birke", "2.1").await.unwrap();
-    assert_eq!(numbered(&node), ["3: 1.0", "4: 2.1"]);
+    publish_files(&node, "Ahorn", "2.1").await.unwrap();
+    assert_eq!(numbered(&node), ["1: 2.1", "2: 2.0 aside"]);
+    assert_eq!(own_entry(&node, SLUG).words(), "Ahorn");
 
     node.undo().await.unwrap();
-    assert_eq!(numbered(&node), ["3: 1.0"]);
+    assert_eq!(numbered(&node), ["1: 1.1", "2: 2.0"]);
 }
 
 #[tokio::test]
-async fn lower_or_used_version_needs_consent() {
-    let node = maker_of(&["1.0", "2.0-beta.4"]).await;
-    for (version, error) in [("1.5", "version_older"), ("1.0", "version_used")] {
-        draft(&node, "Zeder", version);
-        assert_eq!(errors(publish(&node).await), [error]);
+async fn release_that_is_set_aside_leaves_its_asset_alone() {
+    let node = maker_of(&["2.0"]).await;
+    let before = own_entry(&node, SLUG);
+    draft(&node, "Birke", "1.9");
+    edit(&node, "Zwei Fahrzeuge", "Ein Fahrzeug");
+    let published = publish(&node).await.unwrap();
+
+    assert_eq!(numbered(&node), ["1: 2.0", "2: 1.9 aside"]);
+    assert_eq!(own_entry(&node, SLUG), before);
+    assert!(
+        published
+            .problems
+            .iter()
+            .any(|problem| problem.slug == "release_only")
+    );
+}
+
+#[tokio::test]
+async fn latest_release_brings_its_words() {
+    let node = maker_of(&["1.0", "2.0", "1.1"]).await;
+    for (version, words, expected) in [
+        ("1.1", "Zeder", ["1: 1.0", "2: 2.0", "3: 1.1"]),
+        ("1.0", "Ahorn", ["1: 1.0", "2: 2.0 aside", "3: 1.1 aside"]),
+        ("2.0", "Birke", ["1: 1.0", "2: 2.0", "3: 1.1 aside"]),
+    ] {
+        let request = LatestRequest {
+            slug: format!("plan@{version}"),
+            ..LatestRequest::default()
+        };
+        node.authoring.make_latest(request).await.unwrap();
+        assert_eq!(numbered(&node), expected);
+        assert_eq!(own_entry(&node, SLUG).words(), words);
     }
-    draft(&node, "Zeder", "2.0-rc.1");
-    publish(&node).await.unwrap();
-    publish_files(&node, "Eiche", "1.5").await.unwrap();
-    assert_eq!(numbered(&node)[2..], ["3: 2.0-rc.1", "4: 1.5"]);
+}
+
+#[tokio::test]
+async fn used_version_needs_consent() {
+    let node = maker_of(&["1.0", "2.0"]).await;
+    draft(&node, "Zeder", "2.0");
+    assert_eq!(errors(publish(&node).await), ["version_used"]);
+    publish_files(&node, "Zeder", "2.0").await.unwrap();
+    assert_eq!(numbered(&node), ["1: 1.0", "2: 2.0", "3: 2.0"]);
 }
 
 #[tokio::test]
@@ -398,4 +441,24 @@ async fn recall_of_a_withdrawn_asset_names_its_releases() {
         errors(publish_files(&node, "Ahorn", "1.0").await),
         ["files_recalled"]
     );
+}
+
+#[tokio::test]
+async fn copy_lists_every_release_and_cannot_be_undone() {
+    let old = maker_of(&["1.0", "1.1", "1.2"]).await;
+    let [new] = network(["uelzen"]);
+    old.replicate_to(&new).await;
+
+    let copying = new
+        .authoring
+        .inherit("uelzen".into(), PublishRequest::default());
+    let copied = copying.await.unwrap().0.data;
+    let changes = copied.changes.iter();
+    let mut versions: Vec<_> = changes
+        .filter_map(|change| change.version.as_deref())
+        .collect();
+    versions.sort_unstable();
+    assert_eq!(versions, ["1.0", "1.1", "1.2"]);
+    assert_eq!(copied.undo, None);
+    assert_eq!(new.undo().await.unwrap_err().code(), ErrorCode::NotFound);
 }

@@ -42,9 +42,9 @@ pub(super) async fn run(
         .filter(|(_, demand)| *demand > Demand::Past)
     {
         let slug = files.entry_key.slug.clone();
-        // Keepers need not have a recalled release.
+        // Keepers drop the releases that are not on offer first.
         if let Err(failure) = copy_files(node, originals[&slug].clone(), files).await
-            && demand > Demand::Recalled
+            && demand == Demand::Current
             && !missing.contains(&slug.to_string())
         {
             tracing::warn!(event = "files_not_taken_over", %slug, %failure, "failed to copy an entry's files");

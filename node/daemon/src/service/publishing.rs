@@ -5,7 +5,7 @@ use kreisnetz_api::{
     AssetDraftsRequest, PublishData, PublishRequest, RecallRequest, VouchData, VouchRequest,
     WithdrawRequest,
 };
-use kreisnetz_api::{DraftRequest, DraftText, UndoRequest};
+use kreisnetz_api::{DraftRequest, DraftText, LatestRequest, UndoRequest};
 use kreisnetz_catalog::CATALOG_BYTES_MAX;
 use kreisnetz_query::Requester;
 use tokio::sync::watch;
@@ -36,6 +36,13 @@ impl Handler for AssetDraftsRequest {
     async fn handle(self, node: &Node) -> ApiResult<AssetDrafts> {
         node.home.require_publisher()?;
         node.authoring.asset_drafts().await
+    }
+}
+
+impl Handler for LatestRequest {
+    async fn handle(self, node: &Node) -> ApiResult<PublishData> {
+        node.home.require_publisher()?;
+        node.authoring.make_latest(self).await
     }
 }
 

@@ -38,8 +38,8 @@ pub(super) struct SavedSet {
     /// The purpose that a restore gives it.
     purpose: Purpose,
     with_files: bool,
-    /// Whether it is a fault if the node has nothing of this set. A recall can put a release among the
-    /// last three that nobody has had to keep until then.
+    /// Whether it is a fault if the node has nothing of this set. A recall can put a release among
+    /// those to keep that nobody has had to keep until then.
     is_required: bool,
 }
 

@@ -5,16 +5,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Language, msg};
-use kreisnetz_api::{LeafChange, RecentChange, RecoveredEntry, UntrustedText};
+use kreisnetz_api::{LeafChange, OfferChange, RecentChange, RecoveredEntry, UntrustedText};
 use kreisnetz_catalog::{CatalogLimits, Content, ENTRIES_MAX, Leaf, Ranked, Revision};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::{Parts, Reference};
-use kreisnetz_entries::release::Release;
+use kreisnetz_entries::release::{History, Release};
 use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_entries::{Slug, Vouch};
-use kreisnetz_replica::KnownReleases;
+use kreisnetz_replica::{KnownReleases, offer_change};
 
 use super::Catalog;
 
@@ -33,6 +33,15 @@ enum Action {
     Drop,
 }
 
+/// How much the catalog that a recovery starts from knows.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub(super) enum BaseAge {
+    /// It has all that the county has signed.
+    Current,
+    /// It comes from a backup or a snapshot, so the county may have signed more since.
+    Earlier,
+}
+
 /// The catalog entries that a recovery will publish. Dropped entries need no tombstone, because
 /// peers fetch the whole catalog again after a recovery.
 #[derive(Debug)]
@@ -40,7 +49,7 @@ pub(super) struct Selection<'a> {
     chosen: Leaves<'a>,
     base: Leaves<'a>,
     newest: Leaves<'a>,
-    /// The differences about releases and recalls that the user has not answered.
+    /// The erasures, and the differences about releases and recalls, that the user has not answered.
     unanswered: BTreeSet<&'a Slug>,
     catalogs: Vec<&'a Catalog>,
     /// The entries that the recovery writes itself.
@@ -53,13 +62,14 @@ impl<'a> Selection<'a> {
     /// - Entries that match `drop` are left out, and so are blocked ones of which no copy is left.
     /// - Entries that match `keep` are taken from the newest known catalog.
     /// - If several patterns match, the most specific one wins.
-    /// - For each other release or recall that differs, `is_own` says whether the change is the county's.
-    ///   Without an answer, the side wins that is safer for other counties.
+    /// - For each other erasure, release or recall that differs, `is_own` says whether the change is the
+    ///   county's. Without an answer, [`Self::default_side`] decides.
     ///
     /// Fails if the content of a selected entry is missing. Skipping the entry instead would let
     /// any peer remove it by withholding the content.
     pub(super) fn new(
         base: Option<&'a Catalog>,
+        age: BaseAge,
         known: &[&'a Catalog],
         drop: &[String],
         keep: &[String],
@@ -69,12 +79,13 @@ impl<'a> Selection<'a> {
         let mut selection = Self::unchanged(base, known);
         for slug in selection.differing() {
             if selection.needs_caution(slug) {
-                selection.choose(slug, selection.cautious(slug));
+                selection.choose(slug, selection.default_side(slug, age));
                 selection.unanswered.insert(slug);
             }
         }
         selection.apply_patterns(keep, drop)?;
         selection.ask(is_own)?;
+        selection.erase_releases_with_their_assets();
 
         for slug in selection.absent() {
             if is_blocked(slug) {
@@ -113,11 +124,10 @@ impl<'a> Selection<'a> {
         });
 
         for (pattern, action) in rules {
-            // A prefix stands for changes. A release that is named is kept even if it was withdrawn since.
-            let names_releases =
-                !pattern.ends_with('*') || Reference::split(pattern).version.is_some();
+            // A prefix stands for changes. A release or an erased entry that is named is listed again.
+            let is_named = !pattern.ends_with('*') || Reference::split(pattern).version.is_some();
             for slug in self.matching(pattern)? {
-                self.apply(action, slug, names_releases);
+                self.apply(action, slug, is_named);
             }
         }
         Ok(())
@@ -127,14 +137,16 @@ impl<'a> Selection<'a> {
         let [trusted, newest] = self.sides(slug);
         let is_release = slug.release_id().is_some();
         let leaf = match action {
-            Action::Keep if is_named && (is_release || self.is_recall(slug)) => {
+            Action::Keep
+                if is_named
+                    && (is_release || self.is_recall(slug) || erasure(newest).is_some()) =>
+            {
                 live(newest).or(live(trusted)).or(newest)
             }
             Action::Keep => newest,
             // Dropping a thief's all-clear must not drop the recall.
             Action::Drop if self.is_recall(slug) && self.differs(slug) => trusted,
-            Action::Drop if is_release => erasure(trusted).or(erasure(newest)),
-            Action::Drop => None,
+            Action::Drop => erasure(trusted).or(erasure(newest)),
         };
         self.answer(slug, leaf);
 
@@ -142,7 +154,7 @@ impl<'a> Selection<'a> {
             self.keep_asset_of(slug);
         }
         // If they stayed listed, their holders would not be warned.
-        if leaf.is_none() && !is_release {
+        if !is_release && (matches!(action, Action::Drop) || leaf.is_none()) {
             let releases = [&self.base, &self.newest]
                 .into_iter()
                 .flat_map(|leaves| leaves.range::<Slug, _>(slug.releases()));
@@ -174,6 +186,17 @@ impl<'a> Selection<'a> {
             }
         }
         Ok(())
+    }
+
+    /// Takes the erasure of each release that nobody has answered for, if that of its asset is taken.
+    fn erase_releases_with_their_assets(&mut self) {
+        for slug in self.unanswered.clone() {
+            let [_, newest] = self.sides(slug);
+            let asset = self.chosen.get(&slug.asset()).copied();
+            if erasure(asset).is_some() && erasure(newest).is_some() {
+                self.choose(slug, newest);
+            }
+        }
     }
 
     fn is_confirmed_erasure(&self, slug: &Slug) -> bool {
@@ -235,50 +258,98 @@ impl<'a> Selection<'a> {
     /// Whether undoing the change of `slug` could make bad files count as fine, or bring erased ones back.
     fn needs_caution(&self, slug: &Slug) -> bool {
         let [trusted, newest] = self.sides(slug);
-        if slug.release_id().is_some() || self.is_recall(slug) {
-            return live(trusted).or(live(newest)).or(erasure(newest)).is_some();
-        }
-        erasure(newest).is_some() && self.base.range::<Slug, _>(slug.releases()).next().is_some()
+        let is_listed = live(trusted).or(live(newest)).is_some();
+        let is_newly_erased = erasure(newest).is_some() && erasure(trusted).is_none();
+        is_newly_erased || (is_listed && (slug.release_id().is_some() || self.is_recall(slug)))
     }
 
-    /// Returns the side of a difference that is safer for other counties.
-    fn cautious(&self, slug: &Slug) -> Option<&'a Leaf> {
+    /// Returns the side of a difference that is taken if nobody knows who has made it.
+    ///
+    /// New recalls stay. A current base wins otherwise. For an earlier one, the side wins that is safer
+    /// for other counties.
+    fn default_side(&self, slug: &Slug, age: BaseAge) -> Option<&'a Leaf> {
         let [trusted, newest] = self.sides(slug);
+        if erasure(trusted).is_some() {
+            return trusted;
+        }
         if self.is_recall(slug) && slug.release_id().is_none() {
             // `rewritten` removes an all-clear that only the newest catalog has.
-            return live(trusted).or(live(newest)).or(newest);
+            let recall = live(trusted).or(live(newest));
+            // Even an erasure yields to an open recall, or a thief could make bad files count as fine.
+            let is_open = recall.is_some_and(|leaf| !self.is_cleared(leaf));
+            if is_open || (recall.is_some() && erasure(newest).is_none()) {
+                return recall;
+            }
         }
-        let listed_in_both = if live(newest).is_some() {
-            trusted
-        } else {
-            newest
-        };
-        erasure(trusted).or(listed_in_both)
+        match age {
+            BaseAge::Earlier if live(newest).is_none() => newest,
+            _ => trusted,
+        }
+    }
+
+    fn is_cleared(&self, leaf: &Leaf) -> bool {
+        let entry = self.entry_of(leaf);
+        entry.is_some_and(|entry| {
+            entry
+                .recall()
+                .is_some_and(|recall| recall.all_clear().is_some())
+        })
     }
 
     /// Returns the chosen entries that cannot stay as they are: a recall whose all-clear nobody has
-    /// confirmed, and an asset whose search words may come from an erased release.
+    /// confirmed, and an asset whose search words may come from another release than its latest.
     pub(super) fn rewritten(&self) -> BTreeSet<Vec<u8>> {
         let without = |slug: &Slug, field| {
-            Some(
-                self.entry_of(self.chosen.get(slug)?)?
-                    .without(field)?
-                    .bytes()
-                    .to_vec(),
-            )
+            let entry = self.entry_of(self.chosen.get(slug)?)?;
+            Some(entry.without(field)?.bytes().to_vec())
         };
         let mut entries = BTreeSet::new();
-        for slug in self.differing() {
-            let [trusted, _] = self.sides(slug);
-            if live(trusted).is_none() {
-                if self.unanswered.contains(slug) {
-                    entries.extend(without(slug, FieldName::AllClear));
-                }
-            } else if erasure(self.chosen.get(slug).copied()).is_some() {
-                entries.extend(without(&slug.asset(), FieldName::Words));
+        for slug in &self.unanswered {
+            if live(self.base.get(slug).copied()).is_none() {
+                entries.extend(without(slug, FieldName::AllClear));
+            }
+        }
+
+        let sides = [&self.base, &self.newest].map(|leaves| (leaves, self.histories(leaves)));
+        for (slug, history) in self.histories(&self.chosen) {
+            let asset_in = |leaves: &Leaves<'a>| leaves.get(&slug).map(|leaf| leaf.content());
+            let latest = history.latest().map(Release::id);
+            let was_signed_together = sides.iter().any(|(leaves, histories)| {
+                let signed = histories
+                    .get(&slug)
+                    .and_then(History::latest)
+                    .map(Release::id);
+                asset_in(leaves) == asset_in(&self.chosen) && signed == latest
+            });
+            if !was_signed_together {
+                entries.extend(without(&slug, FieldName::Words));
             }
         }
         entries
+    }
+
+    fn histories(&self, leaves: &Leaves<'_>) -> BTreeMap<Slug, History> {
+        let entries: Vec<_> = leaves
+            .values()
+            .filter_map(|leaf| self.entry_of(leaf))
+            .collect();
+        History::of_catalog(&entries)
+    }
+
+    /// Returns the offers that differ from those of the newest catalog, or else of the trusted one.
+    pub(super) fn offers(&self) -> Vec<OfferChange> {
+        let sides = [&self.newest, &self.base].map(|leaves| self.histories(leaves));
+        let empty = History::default();
+        let offered = |history: &History| history.offer().map(Release::id);
+
+        let mut offers = Vec::new();
+        for (slug, after) in self.histories(&self.chosen) {
+            let mut befores = sides.iter().map(|side| side.get(&slug).unwrap_or(&empty));
+            if let Some(before) = befores.find(|before| offered(before) != offered(&after)) {
+                offers.push(offer_change(&slug, before, &after));
+            }
+        }
+        offers
     }
 
     /// Removes tombstones if a thief may have filled the catalog with them. Erasures go last.
@@ -501,15 +572,19 @@ impl<'a> Selection<'a> {
     fn change(&self, slug: &Slug) -> RecentChange {
         let [trusted, newest] = self.sides(slug);
         let entry = self.latest_entry(slug);
-        let is_cleared = entry
-            .as_ref()
-            .and_then(|entry| entry.recall()?.all_clear())
-            .is_some();
+        let is_cleared = newest.is_some_and(|leaf| self.is_cleared(leaf));
+        let is_aside = |leaf: Option<&Leaf>| {
+            let release = leaf.and_then(|leaf| Release::from_entry(&self.entry_of(leaf)?));
+            release.is_some_and(|release| release.is_aside)
+        };
         let change = match newest.map(Leaf::content) {
             None => LeafChange::Removed,
             Some(Content::Withdrawn { .. }) => LeafChange::Withdrawn,
             Some(Content::Live { .. }) if is_cleared => LeafChange::Cleared,
             Some(Content::Live { .. }) if live(trusted).is_none() => LeafChange::Added,
+            Some(Content::Live { .. }) if is_aside(newest) && !is_aside(trusted) => {
+                LeafChange::SetAside
+            }
             Some(Content::Live { .. }) => LeafChange::Changed,
         };
         RecentChange {

@@ -23,6 +23,10 @@ impl Operator for ScriptedOperator {
         Ok(false)
     }
 
+    fn was_put_back(&mut self) -> Result<bool, Failure> {
+        Ok(false)
+    }
+
     fn is_own_change(&mut self, _: &RecentChange) -> Result<Option<bool>, Failure> {
         Ok(None)
     }
@@ -284,6 +288,7 @@ fn recovery_fails_if_a_required_entry_is_missing() {
     let blocking = |blocked| {
         Selection::new(
             Some(&catalog),
+            BaseAge::Earlier,
             &[],
             &[],
             &[],
@@ -369,6 +374,7 @@ fn missing_entries_are_filled_from_other_peers() {
     let select = |fetched: &Fetched| {
         let selection = Selection::new(
             fetched.catalog.as_ref(),
+            BaseAge::Earlier,
             &[],
             &[],
             &[],
@@ -658,6 +664,7 @@ fn recovery_limits_the_number_of_tombstones() {
             .extend((0..9_000).map(|number| tombstone(format!("{reason}-{number}"), reason)));
         let selection = Selection::new(
             Some(&catalog),
+            BaseAge::Earlier,
             &[&catalog],
             &[],
             &[],
@@ -674,6 +681,7 @@ fn explicitly_kept_entries_are_not_dropped() {
     let catalog = County::new().forged_catalog();
     let selection = Selection::new(
         Some(&catalog),
+        BaseAge::Earlier,
         &[&catalog],
         &["*".into()],
         &["b".into()],
@@ -681,5 +689,6 @@ fn explicitly_kept_entries_are_not_dropped() {
         |_| Ok(None),
     )
     .unwrap();
-    assert_eq!(selection.dropped(), ["a", "evil"]);
+    // The erasure of `a` stays.
+    assert_eq!(selection.dropped(), ["evil"]);
 }

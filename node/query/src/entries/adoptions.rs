@@ -94,7 +94,13 @@ impl QueryView {
 
         let version = self.own_version(adoption);
         let held = self.derived.local_releases.adopted(adoption);
-        let release = held.and_then(LocalRelease::digest);
+        let release = match (held, upstream) {
+            // Mere interest means no particular release.
+            (None, Some(upstream)) if adoption.stage == Stage::Interest => {
+                upstream.to_local().digest()
+            }
+            _ => held.and_then(LocalRelease::digest),
+        };
         let is_recalled = self.is_release_recalled(&adoption.target, release)?;
         let newer = match upstream {
             Some(upstream) => self.has_other_offer(upstream, adoption)?,

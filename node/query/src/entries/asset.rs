@@ -17,8 +17,8 @@ use crate::QueryView;
 impl QueryView {
     /// Looks up an asset in order to list its files. To open them, use [`Self::open_asset`].
     ///
-    /// `manifest` selects a release. The default is the one that `resolved` names, or else the one on
-    /// offer. Of a former member, only adopted files can be had.
+    /// `manifest` selects a release. The default is the one that `resolved` names, or else the one that
+    /// pages show. Of a former member, only adopted files can be had.
     ///
     /// # Errors
     ///
@@ -57,7 +57,9 @@ impl QueryView {
         }
 
         let local_release = found.to_local();
+        let is_named = resolved.pin().is_some() || manifest.is_some();
         Ok(NamedAsset {
+            lacks_offer: !is_named && local_release.is_aside(),
             reference: name,
             entry_key: key.clone(),
             label: self.label(key, &local_release)?,
@@ -102,6 +104,7 @@ impl QueryView {
                 FileOrigin::UnverifiedCopy
             },
             files: Some(files),
+            lacks_offer: false,
         }))
     }
 

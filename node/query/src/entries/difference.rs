@@ -54,7 +54,7 @@ impl QueryView {
         };
         let shown = found.release_id().map(|id| id.to_string());
         let listed = self.release_list(found, lang)?;
-        let releases = ReleaseInfo::since_adopted(&listed, shown.as_deref()).to_vec();
+        let releases = ReleaseInfo::since_adopted(&listed, shown.as_deref());
 
         let [before, after] = [&before, &found.entry].map(|entry| {
             let mut fields = self.diffed_fields(entry);

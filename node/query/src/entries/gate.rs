@@ -46,6 +46,7 @@ impl QueryView {
     /// # Errors
     ///
     /// Those of [`Self::asset`], and the [refusal](kreisnetz_replica::Snapshot::refusal) of the release.
+    /// `not_found` if the request names no release, and all are set aside.
     pub fn open_asset(
         &self,
         resolved: &Resolved,
@@ -69,19 +70,15 @@ impl QueryView {
         asset: NamedAsset,
         requester: Requester,
     ) -> Result<PermittedAsset, Failure> {
-        let is_forced = match (
-            self.refusal(&asset.entry_key, &asset.local_release)?,
-            requester,
-        ) {
-            (None, _) => false,
-            (
-                Some(_),
-                Requester::Owner {
-                    despite_recall: true,
-                },
-            ) => true,
-            (Some(refusal), _) => return Err(refusal),
-        };
-        Ok(PermittedAsset { asset, is_forced })
+        let insists = matches!(requester, Requester::Owner { despite_recall } if despite_recall);
+        let refusal = self.refusal(&asset.entry_key, &asset.local_release)?;
+        match refusal {
+            Some(refusal) if !insists => Err(refusal),
+            None if asset.lacks_offer && !insists => Err(self.nothing_on_offer(&asset.entry_key)),
+            _ => Ok(PermittedAsset {
+                asset,
+                is_forced: refusal.is_some(),
+            }),
+        }
     }
 }

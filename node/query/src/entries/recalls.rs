@@ -8,7 +8,7 @@ use jiff::ToSpan;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::SuggestedCommand;
 use kreisnetz_api::{
-    AllClear, InboxEvent, InboxItem, Moment, RecallInfo, UntrustedText, moment_of,
+    AllClear, Day, InboxEvent, InboxItem, InboxKind, Moment, RecallInfo, UntrustedText, moment_of,
 };
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::language::LangMap;
@@ -18,7 +18,7 @@ use kreisnetz_entries::{EntryKey, Slug};
 use kreisnetz_identity::Digest;
 use kreisnetz_replica::LiveEntry;
 use kreisnetz_replica::derived::update::readable_entry;
-use kreisnetz_replica::derived::{Objection, Recall, in_use};
+use kreisnetz_replica::derived::{Adoption, Objection, Recall, in_use};
 
 use crate::QueryView;
 use crate::news::inbox::message_id;
@@ -53,7 +53,7 @@ impl QueryView {
         Ok(objections.iter().any(Objection::is_recall))
     }
 
-    /// Returns the recalls that name the release on offer, and those of the other releases.
+    /// Returns the recalls that name the release that is shown, and those of the other releases.
     pub(crate) fn recalls(
         &self,
         found: &LiveEntry<'_>,
@@ -178,12 +178,12 @@ impl QueryView {
             adoptions.filter(|(_, adoption)| adoption.stage != Stage::Ended)
         {
             let about = EntryKey::new(own, adoption.slug.clone());
-            items.extend(self.user_messages(
-                entry_key,
-                &self.held_releases(entry_key)?,
-                &about,
-                lang,
-            )?);
+            let held = self.held_releases(entry_key)?;
+            if held.is_empty() {
+                items.extend(self.interest_messages(entry_key, adoption, &about, lang)?);
+            } else {
+                items.extend(self.user_messages(entry_key, &held, &about, lang)?);
+            }
 
             // Only its operator knows which release a service runs.
             let row = derived.model.row(entry_key);
@@ -192,6 +192,27 @@ impl QueryView {
                 items.extend(self.user_messages(&base, &[None], &about, lang)?);
             }
         }
+        Ok(items)
+    }
+
+    /// Returns the messages for an `adoption` that only states interest, and so means no release. Recalls
+    /// from before it are left out.
+    fn interest_messages(
+        &self,
+        entry_key: &EntryKey,
+        adoption: &Adoption,
+        about: &EntryKey,
+        lang: &str,
+    ) -> Result<Vec<InboxItem>, Failure> {
+        let shown = self.shown_release(entry_key)?;
+        let shown = shown.map(|listed| listed.release.id());
+        let mut items = self.user_messages(entry_key, &[shown], about, lang)?;
+
+        let since = adoption.modified.map(Day::from);
+        items.retain(|item| {
+            let day = item.event.recall().map(|recall| recall.day);
+            item.what() == InboxKind::Recall || day > since
+        });
         Ok(items)
     }
 

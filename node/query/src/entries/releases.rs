@@ -80,6 +80,7 @@ impl QueryView {
         for release in known.all.iter().rev() {
             // Every recall covers an unlisted release, so the later objections say more about it.
             let state = match self.objections(&key, Some(release.manifest))?.last() {
+                None if release.is_aside => ReleaseState::Aside,
                 None if shown == Some(release.manifest) => ReleaseState::Offered,
                 None => ReleaseState::Earlier,
                 Some(Objection::Recall(_)) => ReleaseState::Recalled,
@@ -100,7 +101,7 @@ impl QueryView {
         Ok(list)
     }
 
-    /// Whether `upstream` offers something else than what we use. A discontinued entry never does.
+    /// Whether `upstream` offers something to change to. A discontinued entry never does.
     pub(crate) fn has_other_offer(
         &self,
         upstream: &LiveEntry<'_>,
@@ -115,7 +116,7 @@ impl QueryView {
         }
         Ok(match self.derived.local_releases.adopted(adoption) {
             Some(held) if held.revision.is_some() || held.manifest().is_some() => {
-                held.differs_from(&offer)
+                held.differs_from(&offer) && !self.is_ahead(held, upstream)?
             }
             // Without a record, only the dates can tell.
             _ => {
@@ -179,9 +180,12 @@ impl QueryView {
         let offer = live.to_local();
         if self.has_other_offer(live, adoption)? {
             let version_after = offer.version().map(Into::into);
-            let is_earlier = held
-                .zip(live.release.as_ref())
-                .is_some_and(|(held, offered)| held.follows(offered));
+            let is_earlier = match held.zip(offer.release.as_ref()) {
+                Some((held, offered)) if held.follows(offered) => {
+                    !self.objections(&live.key(), held.digest())?.is_empty()
+                }
+                _ => false,
+            };
             let event = if is_earlier {
                 InboxEvent::EarlierVersion { version_after }
             } else {

@@ -142,8 +142,13 @@ impl QueryView {
             }
         }
 
+        for set in self.own_offers() {
+            if !files.kept.contains_key(&set.id()) {
+                fail(FileCheck::FilesDamaged, &set);
+            }
+        }
         for set in &files.unsupplied {
-            // A recall can put a release among the last three that nobody has had to keep until then.
+            // A recall can put a release among those to keep that nobody has had to keep until then.
             if adopted.contains(&set.id()) || !self.is_earlier_release(set) {
                 figures.no_copy += 1;
                 fail(FileCheck::NoCopy, set);
@@ -160,6 +165,23 @@ impl QueryView {
             failed,
             without_room,
         }
+    }
+
+    /// Returns the files of the releases that our own assets offer.
+    fn own_offers(&self) -> impl Iterator<Item = FileSet> {
+        let rows = self.derived.model.catalog(self.membership.own);
+        rows.filter_map(|row| {
+            let key = &row.entry_key;
+            let release = &row.release.as_ref()?.release;
+            let is_recalled = self
+                .derived
+                .is_recalled(key, Some(release.id()), &self.membership);
+            (!release.is_aside && !is_recalled).then(|| FileSet {
+                publisher: key.publisher,
+                slug: key.slug.clone(),
+                manifest: release.manifest,
+            })
+        })
     }
 
     /// Returns the sets that we have adopted from others. Their records say so only after the node's

@@ -86,20 +86,18 @@ impl QueryView {
         Ok(())
     }
 
-    /// Returns a publisher's fingerprint, and the local policy for it or for its entry `COUNTY/SLUG`.
+    /// Returns a publisher's fingerprint, and the local policy for it or for its entry
+    /// `COUNTY/SLUG[@VERSION]`.
     pub fn trust(&self, name: &str, file: String) -> Result<ApiResponse<TrustData>, Failure> {
         let policy = self.membership.register.policy();
-        let (id, slug, is_blocked) = if Reference::qualified(name).is_some() {
+        let (id, slug, is_blocked) = if Reference::qualified_or_pinned(name).is_some() {
             let resolved = self.resolve_text(name, Scope::Exact)?;
-            let is_hidden = policy.hidden().contains(&resolved.named);
+            let key = self.named_key(&resolved)?;
+            let is_hidden = policy.hidden().contains(&key);
             if !is_hidden {
                 self.require_leaf(&resolved)?;
             }
-            (
-                resolved.named.publisher,
-                Some(resolved.named.slug),
-                is_hidden,
-            )
+            (key.publisher, Some(key.slug), is_hidden)
         } else {
             let id = self.any_publisher(name)?.identity.publisher();
             (id, None, policy.blocks(&id))

@@ -97,7 +97,7 @@ impl QueryView {
                 let item = find_or_add(items, message);
 
                 let unresolved = item.unresolved.get_or_insert_default();
-                unresolved.unaffected = self.unaffected_release(&current)?;
+                unresolved.offered = self.offered_release(&current)?;
                 unresolved.is_in_force |= in_force.contains(cause);
                 if !unresolved.releases.contains(&label) {
                     unresolved.releases.push(label.clone());
@@ -108,7 +108,7 @@ impl QueryView {
     }
 
     /// Returns the release of `entry_key` that is on offer, if nothing speaks against it.
-    fn unaffected_release(&self, entry_key: &EntryKey) -> Result<Option<ReleaseLabel>, Failure> {
+    fn offered_release(&self, entry_key: &EntryKey) -> Result<Option<ReleaseLabel>, Failure> {
         let Some(live) = self.live_entry(entry_key)? else {
             return Ok(None);
         };

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kreisnetz_api::ReleaseState::{Blocked, Earlier, Offered, Recalled, Unlisted};
+use kreisnetz_api::ReleaseState::{Aside, Blocked, Earlier, Offered, Recalled, Unlisted};
 use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::{
     InboxEvent, InboxItem, InboxKind, InboxRequest, ReleaseState, Resolution, SearchRequest,
@@ -73,13 +73,17 @@ fn entry_of(change: Change) -> Entry {
 
 /// Returns the entry of a release, without its asset.
 fn numbered(version: &str, number: u64) -> Change {
-    let entry = entry_of(release(version)).split(None).unwrap().1.unwrap();
+    let entry = entry_of(release(version)).split(&[]).unwrap().1.unwrap();
     let change = Change::Put {
         slug: entry.slug().clone(),
         kind: entry.kind_name().to_owned(),
         entry: entry.bytes().to_vec(),
     };
     with_field(change, "number", Tree::Uint(number))
+}
+
+fn aside(version: &str, number: u64) -> Change {
+    with_field(numbered(version, number), "aside", Tree::Bool(true))
 }
 
 fn with_manifest(change: Change, digest: Digest) -> Change {
@@ -261,16 +265,16 @@ fn assert_unlisted(world: &World, has_new_keys: bool) {
 }
 
 #[test]
-fn last_published_release_is_offered() {
+fn last_release_that_is_not_set_aside_is_offered() {
     let mut world = published(&["2.0", "21.0", "2.1.1"]);
     assert_offer(&world, "2.1.1");
     let view = world.view(TODAY);
     assert_eq!(states(&view), [Offered, Earlier, Earlier]);
     assert_eq!(open(&view, "uelzen/kuubu@2.0"), Ok(Some(manifest("2.0"))));
 
-    receive(&mut world, release("2.0"));
+    world.publish(UELZEN, vec![aside("21.0", 2), aside("2.1.1", 3)]);
     assert_offer(&world, "2.0");
-    assert_eq!(states(&world.view(TODAY)), [Offered, Earlier, Earlier]);
+    assert_eq!(states(&world.view(TODAY)), [Aside, Aside, Offered]);
 }
 
 #[test]
@@ -287,13 +291,12 @@ fn id_breaks_a_tie() {
 }
 
 #[test]
-fn offer_skips_a_recalled_release_until_the_all_clear() {
+fn nothing_is_offered_from_a_recall_until_the_all_clear() {
     let mut world = published(&["1", "2", "3"]);
     issue_recall(&mut world, "r", &["3"]);
-    assert_offer(&world, "2");
     let view = world.view(TODAY);
-    assert_eq!(states(&view), [Recalled, Offered, Earlier]);
-    assert_eq!(open(&view, "uelzen/kuubu@3"), Err(ErrorCode::Recalled));
+    assert_eq!(states(&view), [Recalled, Earlier, Earlier]);
+    assert_eq!(open(&view, KUUBU), Err(ErrorCode::Recalled));
 
     lift_recall(&mut world, "r", &["3"]);
     assert_offer(&world, "3");
@@ -330,7 +333,14 @@ fn adopter_has_one_message_about_the_offer() {
         assert_announced(&world, version);
         assert_eq!(inbox(&world).len(), 1);
     }
-    receive(&mut world, release("21.0"));
+    world.publish(
+        UELZEN,
+        vec![
+            aside("2.1.1", 2),
+            aside("3.0-beta.4", 3),
+            aside("3.0-rc.1", 4),
+        ],
+    );
     assert_eq!(inbox(&world), []);
 }
 
@@ -339,6 +349,8 @@ fn message_says_that_the_offer_is_earlier() {
     let mut world = published(&["1", "2"]);
     adopt(&mut world);
     issue_recall(&mut world, "r", &["2"]);
+    assert_eq!(events(&world, InboxKind::EarlierVersion), []);
+    receive(&mut world, aside("2", 2));
     assert_offered_again(&world, "1");
     withdraw(&mut world, "2", "mistake");
     assert_offered_again(&world, "1");
@@ -358,11 +370,11 @@ fn release_with_a_freed_number_is_not_earlier() {
 fn release_follows_only_those_before_it() {
     let mut world = published(&[]);
     world.publish(UELZEN, vec![kuubu("1"), numbered("1", 1), numbered("2", 2)]);
-    save(&world);
+    adopt(&mut world);
     let listed = world.view(TODAY).releases(&key(&world)).unwrap();
-    assert!(held(&world).follows(&listed[0]));
-    assert!(!held(&world).follows(&listed[1]));
-    assert!(!LocalRelease::default().follows(&listed[0]));
+    assert!(held(&world).follows(&listed[0].release));
+    assert!(!held(&world).follows(&listed[1].release));
+    assert!(!LocalRelease::default().follows(&listed[0].release));
 }
 
 #[test]
@@ -569,6 +581,19 @@ fn asset_with_its_own_manifest_offers_nothing() {
 }
 
 #[test]
+fn releases_of_a_mirror_are_ignored() {
+    let mut world = published(&["1"]);
+    let source =
+        tree(&json!({ "source": "openCode", "as_of": "2026-11-01", "vendor": "Heide-IT" }));
+    receive(&mut world, with_field(kuubu("1"), "mirror", source));
+
+    let view = world.view(TODAY);
+    assert!(show(&world, KUUBU).entry.mirror.is_some());
+    assert_eq!(states(&view), []);
+    assert_eq!(open(&view, KUUBU), Ok(None));
+}
+
+#[test]
 fn hidden_release_is_skipped_without_a_warning() {
     let world = published(&["1", "2"]);
     save(&world);
@@ -642,7 +667,7 @@ fn licence_filter_follows_the_offer() {
         with_field(release("2"), "licence", "MIT".into()),
     );
     assert_eq!(counts(&world), [0, 1]);
-    issue_recall(&mut world, "r", &["2"]);
+    receive(&mut world, aside("2", 2));
     assert_eq!(counts(&world), [1, 0]);
 }
 
@@ -667,7 +692,7 @@ fn sorting_follows_the_offer() {
         with_envelope(numbered("2", 2), "modified", "2026-11-22"),
     );
     assert_eq!(freshest(&world), KUUBU);
-    issue_recall(&mut world, "r", &["2"]);
+    receive(&mut world, aside("2", 2));
     assert_eq!(freshest(&world), "uelzen/rufbus");
 }
 
@@ -706,8 +731,8 @@ fn repeated_recall_hides_the_old_all_clear() {
 }
 
 #[test]
-fn last_three_fine_releases_are_in_demand() {
-    use Demand::{Current, Earlier, Past, Recalled};
+fn latest_release_and_two_fine_others_are_in_demand() {
+    use Demand::{Current, Earlier, Past};
 
     let world = published(&["1"]);
     let about = world.entry_ref(UELZEN, "kuubu");
@@ -728,7 +753,7 @@ fn last_three_fine_releases_are_in_demand() {
     let open = recall("r", &about, &["4", "6"]);
     assert_eq!(
         demands(vec![kuubu("1"), open.clone()]),
-        [Past, Earlier, Earlier, Past, Current, Recalled].map(Some)
+        [Past, Past, Earlier, Past, Earlier, Earlier].map(Some)
     );
     assert_eq!(
         demands(vec![kuubu("1"), cleared(open)]),

@@ -6,13 +6,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_blobs::FileSet;
-use kreisnetz_entries::release::Release;
+use kreisnetz_catalog::Head;
+use kreisnetz_entries::release::{Release, ReleaseId};
 use kreisnetz_entries::{EntryKey, Slug};
 use kreisnetz_identity::{Digest, PublisherId, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::Adoption;
-use super::row::ListedRelease;
 
 /// Maximum number of causes that a warning remembers. A publisher can sign recalls without end.
 const CAUSES_MAX: usize = 5;
@@ -56,6 +56,16 @@ pub(crate) struct Sighting {
     pub(crate) publisher: PublisherId,
 }
 
+impl Sighting {
+    pub(crate) const fn of(head: &Head) -> Self {
+        Self {
+            seq: head.seq,
+            epoch: head.epoch,
+            publisher: head.publisher,
+        }
+    }
+}
+
 /// A release that this home has saved or uses. The default is an unknown release.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(default)]
@@ -78,7 +88,7 @@ pub struct LocalRelease {
     /// The head that the last review went by.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) last_seen: Option<Sighting>,
-    /// The last head that listed the release.
+    /// The last head that listed the release or the attachments.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) listed_at: Option<Sighting>,
     /// Whether our adoption means this release. At most one local release of an entry has the mark.
@@ -86,6 +96,9 @@ pub struct LocalRelease {
     /// The manifest of an unknown release.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) attachments: Option<Digest>,
+    /// The releases that the head `listed_at` listed. Only recorded for an adopted release.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) listed_beside: BTreeSet<ReleaseId>,
     /// Like `revision`, for the entry of the release.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) release_revision: Option<Digest>,
@@ -121,15 +134,17 @@ impl LocalRelease {
         self.manifest() != offer.manifest() || self.version != offer.version
     }
 
-    /// Whether `other` was published before this release.
-    pub fn follows(&self, other: &ListedRelease) -> bool {
-        // The number of an unlisted release is given out again.
-        let was_listed_beside = self.listed_at.is_none_or(|head| other.rev <= head.seq);
-        was_listed_beside
-            && self
-                .release
-                .as_ref()
-                .is_some_and(|own| other.release.order() < own.order())
+    pub fn is_aside(&self) -> bool {
+        self.release
+            .as_ref()
+            .is_some_and(|release| release.is_aside)
+    }
+
+    /// Whether `other` precedes this adopted release, and was once listed beside it. A release that has
+    /// come after its withdrawal is its replacement, whatever its version.
+    pub fn follows(&self, other: &Release) -> bool {
+        let own = self.release.as_ref();
+        self.listed_beside.contains(&other.id()) && own.is_some_and(|own| other.precedes(own))
     }
 
     /// Whether `objection` says that other keys than those that listed the release do not list it.
@@ -148,7 +163,7 @@ impl LocalRelease {
     }
 
     pub(crate) fn is_same(&self, other: &Self) -> bool {
-        self.digest() == other.digest()
+        self.digest() == other.digest() && self.attachments == other.attachments
     }
 
     /// Raises a warning for each of the `objections` that is new.
@@ -247,7 +262,6 @@ impl LocalReleases {
             if local_release.is_adopted {
                 local_release.revision = new.revision;
                 local_release.release_revision = new.release_revision;
-                local_release.attachments = new.attachments;
                 local_release.version.clone_from(&new.version);
             }
         }

@@ -27,11 +27,7 @@ impl Recall {
         Some(Self {
             entry: EntryKey::new(author, entry.slug().clone()),
             about: view.about()?,
-            releases: view
-                .releases()
-                .into_iter()
-                .filter_map(|id| id.parse().ok())
-                .collect(),
+            releases: view.release_ids(),
             modified: entry.modified(),
             is_cleared: view.all_clear().is_some(),
         })
@@ -79,10 +75,6 @@ impl Recalls {
             by_entry: self.by_entry.clone(),
             by_entry_key,
         }
-    }
-
-    pub(super) fn recalled_entries(&self) -> impl Iterator<Item = &EntryKey> {
-        self.by_entry_key.keys()
     }
 
     pub(super) fn for_entry_key(&self, entry_key: &EntryKey) -> &[Arc<Recall>] {

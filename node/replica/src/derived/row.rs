@@ -46,7 +46,7 @@ pub struct Row {
     pub has_costs: bool,
     pub is_joinable: bool,
     licence: Option<Box<Licence>>,
-    /// The release of an asset that is on offer, or else its newest.
+    /// The latest release of an asset, or its last if all are set aside. A mirror has none.
     #[serde(skip)]
     pub release: Option<Arc<ListedRelease>>,
     /// The tasks that this version knows.

@@ -158,15 +158,13 @@ impl Derived {
 
     /// Links the recalls to the entries that they concern, and the assets to the release that is shown.
     pub(crate) fn relink(&mut self) {
-        let mut assets = std::mem::take(&mut self.unlinked);
-        assets.extend(self.recalls.recalled_entries().cloned());
         self.recalls = self.recalls.linked(|about| self.resolve(about));
-        assets.extend(self.recalls.recalled_entries().cloned());
 
-        for asset in assets {
+        for asset in std::mem::take(&mut self.unlinked) {
             let release = self.shown_among(&asset, self.releases.releases_of(&asset));
             if let Some(row) = self.model.row(&asset)
                 && row.kind == Some(Kind::Asset)
+                && row.mirror.is_none()
                 && row.release != release
             {
                 let mut row = row.clone();
@@ -176,29 +174,21 @@ impl Derived {
         }
     }
 
-    /// Returns the last of `releases` that is neither recalled nor blocked, or else the newest.
+    /// Returns the latest of `releases`, or the last if all are set aside. A blocked release counts only
+    /// if there is no other, because the charter deletes it on all nodes.
     pub(crate) fn shown_among<'a>(
         &self,
         asset: &EntryKey,
         releases: impl Iterator<Item = &'a Arc<ListedRelease>>,
     ) -> Option<Arc<ListedRelease>> {
-        let mut refused = BTreeSet::new();
+        let mut blocked = BTreeSet::new();
         if let Some(membership) = &self.membership {
-            let recalls = self.recalls_of(&self.current_key(asset), membership);
-            refused.extend(
-                recalls
-                    .filter(|recall| !recall.is_cleared)
-                    .flat_map(|recall| &recall.releases)
-                    .copied(),
-            );
-            refused.extend(membership.blocked_releases(asset));
+            blocked.extend(membership.blocked_releases(asset));
         }
         releases
             .max_by_key(|listed| {
-                (
-                    !refused.contains(&listed.release.id()),
-                    listed.release.order(),
-                )
+                let release = &listed.release;
+                (!blocked.contains(&release.id()), release.prominence())
             })
             .cloned()
     }

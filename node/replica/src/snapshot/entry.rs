@@ -16,7 +16,7 @@ use kreisnetz_identity::{Timestamp, Verified};
 use kreisnetz_store::ReadError;
 
 use super::Snapshot;
-use crate::derived::{KnownPublisher, ListedRelease, LocalRelease};
+use crate::derived::{KnownPublisher, ListedRelease, LocalRelease, Sighting};
 use crate::load_revision;
 
 /// What this node knows of an entry.
@@ -48,7 +48,7 @@ pub struct LiveEntry<'a> {
     pub leaf: Leaf,
     /// The entry with unknown and invalid fields removed. An asset has the files and fields of `release`.
     pub entry: Entry,
-    /// The release on offer, or else the newest, unless another one was asked for.
+    /// See [`Snapshot::shown_release`], unless another one was asked for.
     pub release: Option<Arc<ListedRelease>>,
     pub status: Status,
 }
@@ -94,6 +94,7 @@ impl LiveEntry<'_> {
         } else {
             local.version = self.entry.content_version().map(str::to_owned);
             local.attachments = self.entry.manifest().map(|files| files.digest());
+            local.listed_at = Some(Sighting::of(self.head));
         }
         local
     }

@@ -11,7 +11,8 @@ use kreisnetz_identity::Timestamp;
 use super::Snapshot;
 use crate::derived::{LocalRelease, LocalReleases, in_use};
 
-/// Maximum size of the file. A local release takes about 400 bytes.
+/// Maximum size of the file. A local release takes about 400 bytes, and an adopted one 9 more for
+/// each release of its asset.
 const FILE_BYTES_MAX: usize = 64 << 20;
 
 impl LocalReleases {
@@ -38,7 +39,8 @@ impl LocalReleases {
     /// Works out the local releases of a home that has no record of them.
     fn from_adoptions(home: &Home, snapshot: &Snapshot) -> Result<Self, Failure> {
         let mut local_releases = Self::default();
-        if local_releases.add_used(snapshot).is_empty() {
+        let used = local_releases.add_used(snapshot);
+        if used.is_empty() {
             return Ok(local_releases);
         }
 
@@ -46,10 +48,11 @@ impl LocalReleases {
         let kept = kreisnetz_blobs::read_all(&home.blobs()).unwrap_or_default();
         for kept in kept.into_values() {
             let entry_key = EntryKey::new(kept.set.publisher, kept.set.slug);
-            if kept.retention.purpose == Purpose::Adopted
-                && let Some([local_release]) =
-                    local_releases.0.get_mut(&entry_key).map(Vec::as_mut_slice)
-            {
+            if kept.retention.purpose != Purpose::Adopted || !used.contains(&entry_key) {
+                continue;
+            }
+            let all = local_releases.0.entry(entry_key);
+            if let [local_release] = &mut all.or_insert_with(|| vec![LocalRelease::default()])[..] {
                 local_release.attachments.get_or_insert(kept.set.manifest);
                 local_release.is_adopted = true;
             }
@@ -78,7 +81,8 @@ fn read(home: &Home) -> Result<Option<LocalReleases>, Failure> {
         Err(error) if is_absent(path, &error) => return Ok(None),
         read => read.map_err(|error| io_failure(path, &error))?,
     };
-    match kreisnetz_cbor::decode::<Vec<(EntryKey, Vec<LocalRelease>)>>(&bytes, FILE_BYTES_MAX) {
+    // Unlike the strict decoder, this one accepts a record that lacks a field with a default.
+    match ciborium::from_reader::<Vec<(EntryKey, Vec<LocalRelease>)>, _>(&bytes[..]) {
         Ok(list) => Ok(Some(LocalReleases(list.into_iter().collect()))),
         Err(error) => {
             tracing::warn!(event = "local_releases_damaged", path = %path.display(), %error, "the record of the saved releases is damaged");

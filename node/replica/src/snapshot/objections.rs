@@ -126,7 +126,9 @@ impl Snapshot {
     ) -> Result<BTreeSet<Objection>, Failure> {
         let mut objections = self.objections(entry_key, local.digest())?;
         let head = self.deciding_head(entry_key, local)?;
-        if head.is_none() {
+        if let Some(head) = head {
+            objections.extend(self.disowned_attachments(entry_key, local, head)?);
+        } else {
             // The recalls of a new identity need no catalog of the old one.
             let has_moved = self.derived.current_key(entry_key) != *entry_key;
             objections
@@ -139,6 +141,44 @@ impl Snapshot {
         Ok(objections)
     }
 
+    /// Returns the objection to attachments that only earlier keys than those of `head` have listed.
+    ///
+    /// A publisher replaces attachments without withdrawing them, so under the same keys their absence
+    /// says nothing.
+    fn disowned_attachments(
+        &self,
+        entry_key: &EntryKey,
+        local: &LocalRelease,
+        head: Sighting,
+    ) -> Result<Option<Objection>, Failure> {
+        let objection = Objection::Unlisted {
+            epoch: head.epoch,
+            publisher: head.publisher,
+        };
+        let Some(manifest) = &local.attachments else {
+            return Ok(None);
+        };
+        if !local.is_disowned_by(&objection) {
+            return Ok(None);
+        }
+
+        // A block deletes the entry, so nobody can tell what it lists.
+        let key = self.deciding_key(entry_key)?;
+        if self.derived.omitted.contains(&key) || self.lists_files(&key, manifest)? {
+            return Ok(None);
+        }
+        Ok(Some(objection))
+    }
+
+    /// Whether `manifest` is that of the attachments of the entry `key`, or of one of its releases.
+    fn lists_files(&self, key: &EntryKey, manifest: &Digest) -> Result<bool, Failure> {
+        let entry = self
+            .read_entry(key)?
+            .map(|(_, entry)| entry.with_release(None));
+        let attachments = entry.and_then(|entry| Some(entry.manifest()?.digest()));
+        Ok(attachments == Some(*manifest) || self.listed_release(key, manifest)?.is_some())
+    }
+
     /// Notes the head that decides about `local`, and takes over corrections of its name.
     pub(super) fn record_sighting(
         &self,
@@ -149,10 +189,23 @@ impl Snapshot {
             return Ok(());
         };
         local.last_seen = Some(head);
+
+        let key = self.deciding_key(entry_key)?;
         if let Some(manifest) = local.digest()
-            && let Some(listed) = self.listed_release(&self.deciding_key(entry_key)?, &manifest)?
+            && let Some(listed) = self.listed_release(&key, &manifest)?
         {
             local.release = Some(listed.release.clone());
+            local.listed_at = Some(head);
+            local.listed_beside.clear();
+            if local.is_adopted {
+                let releases = self.releases(&key)?;
+                let ids = releases.iter().map(|listed| listed.release.id());
+                local.listed_beside.extend(ids);
+            }
+        } else if let Some(manifest) = &local.attachments
+            && local.listed_at != Some(head)
+            && self.lists_files(&key, manifest)?
+        {
             local.listed_at = Some(head);
         }
         Ok(())
@@ -170,10 +223,6 @@ impl Snapshot {
         let is_behind = local.last_seen.is_some_and(|seen| {
             seen.publisher == head.publisher && (head.epoch, head.seq) < (seen.epoch, seen.seq)
         });
-        Ok((!is_behind).then_some(Sighting {
-            seq: head.seq,
-            epoch: head.epoch,
-            publisher: head.publisher,
-        }))
+        Ok((!is_behind).then(|| Sighting::of(head)))
     }
 }

@@ -5,11 +5,12 @@ use std::sync::Arc;
 
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::{Value, msg};
-use kreisnetz_api::{HeldRelease, ReleaseLabel};
-use kreisnetz_entries::EntryKey;
+use kreisnetz_api::{HeldRelease, OfferChange, ReleaseLabel};
+use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::reference::{EntryName, Reference};
-use kreisnetz_entries::release::{Release, ReleaseId};
+use kreisnetz_entries::release::{History, Release, ReleaseId};
+use kreisnetz_entries::{EntryKey, Slug};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::{Digest, PublisherId};
 
@@ -93,6 +94,11 @@ impl KnownReleases {
         }
     }
 
+    /// Like [`Self::labels`], as a list inside a sentence.
+    pub fn names(&self, ids: &BTreeSet<ReleaseId>) -> Value {
+        Value::list(self.labels(ids).iter().map(ReleaseLabel::name))
+    }
+
     /// Names the releases `ids` in their order, and the unknown ones last.
     pub fn labels(&self, ids: &BTreeSet<ReleaseId>) -> Vec<ReleaseLabel> {
         let mut unknown = ids.clone();
@@ -109,9 +115,26 @@ impl KnownReleases {
     }
 }
 
+/// Describes what our asset `slug` offers in the histories `before` and `after` a change.
+pub fn offer_change(slug: &Slug, before: &History, after: &History) -> OfferChange {
+    let known = KnownReleases {
+        asset: slug.to_string(),
+        all: [before.releases(), after.releases()].concat(),
+    };
+    let label = known.labeller();
+    OfferChange {
+        slug: slug.to_string(),
+        before: before.offer().map(&label),
+        after: after.offer().map(&label),
+    }
+}
+
 impl Snapshot {
     /// Returns the releases that the catalog lists for `asset`, the oldest first.
     pub fn releases(&self, asset: &EntryKey) -> Result<Vec<Arc<ListedRelease>>, Failure> {
+        if self.is_mirror(asset)? {
+            return Ok(Vec::new());
+        }
         let mut releases = if self.has_loaded(asset) {
             self.derived.releases_of(asset)
         } else {
@@ -131,6 +154,9 @@ impl Snapshot {
         asset: &EntryKey,
         manifest: &Digest,
     ) -> Result<Option<Arc<ListedRelease>>, Failure> {
+        if self.is_mirror(asset)? {
+            return Ok(None);
+        }
         let key = asset.of_release(ReleaseId::of(manifest));
         let listed = if self.has_loaded(asset) {
             self.derived.release(&key)
@@ -140,7 +166,7 @@ impl Snapshot {
         Ok(listed.filter(|listed| listed.release.manifest == *manifest))
     }
 
-    /// Returns the release of `asset` that is on offer, or else its newest.
+    /// Returns the latest release of `asset`, or its last if all are set aside.
     pub fn shown_release(&self, asset: &EntryKey) -> Result<Option<Arc<ListedRelease>>, Failure> {
         Ok(match self.derived.model.row(asset) {
             Some(row) => row.release.clone(),
@@ -150,17 +176,37 @@ impl Snapshot {
         })
     }
 
+    /// Whether the entry `key` is known and has no releases, so that a recall concerns all of it.
+    pub(super) fn has_no_releases(&self, key: &EntryKey) -> bool {
+        let row = self.derived.model.row(key);
+        row.is_some_and(|row| row.release.is_none())
+    }
+
+    /// The releases of a mirror are ignored, because they would pass for the work of the maker that it
+    /// names.
+    fn is_mirror(&self, asset: &EntryKey) -> Result<bool, Failure> {
+        if let Some(row) = self.derived.model.row(asset) {
+            return Ok(row.mirror.is_some());
+        }
+        let entry = self.read_entry(asset)?;
+        Ok(entry.is_some_and(|(_, entry)| entry.mirror().is_some()))
+    }
+
     /// A former member's asset, or one that is newer than this snapshot, is only in the store.
     fn has_loaded(&self, asset: &EntryKey) -> bool {
         self.derived.model.row(asset).is_some()
     }
 
+    pub(super) fn read_entry(&self, key: &EntryKey) -> Result<Option<(Leaf, Entry)>, Failure> {
+        match self.derived.publisher(&key.publisher) {
+            Some(known) => readable_entry(known, key, &self.db),
+            None => Ok(None),
+        }
+    }
+
     fn read_release(&self, key: &EntryKey) -> Result<Option<Arc<ListedRelease>>, Failure> {
-        let Some(known) = self.derived.publisher(&key.publisher) else {
-            return Ok(None);
-        };
-        let found = readable_entry(known, key, &self.db)?;
-        Ok(found
+        Ok(self
+            .read_entry(key)?
             .and_then(|(leaf, entry)| ListedRelease::new(leaf.rev(), &entry))
             .map(Arc::new))
     }
@@ -235,11 +281,34 @@ impl Snapshot {
         Ok(load(entry_key, local.revision)?.map(|entry| entry.with_release(release.as_ref())))
     }
 
-    /// Returns the release that `live` shows, unless it must not be taken.
+    /// Returns the release that `live` shows, unless it is set aside or must not be taken.
     pub fn offer(&self, live: &LiveEntry<'_>) -> Result<Option<LocalRelease>, Failure> {
         let shown = live.to_local();
-        let is_refused = self.refusal(&live.key(), &shown)?.is_some();
-        Ok((!is_refused).then_some(shown))
+        if shown.is_aside() || self.refusal(&live.key(), &shown)?.is_some() {
+            return Ok(None);
+        }
+        Ok(Some(shown))
+    }
+
+    /// Whether `held` is fine and set aside, and the release that `live` shows precedes it. The county
+    /// has chosen it over the offer, so an update would be a step back.
+    pub fn is_ahead(&self, held: &LocalRelease, live: &LiveEntry<'_>) -> Result<bool, Failure> {
+        let (Some(own), Some(shown)) = (&held.release, &live.release) else {
+            return Ok(false);
+        };
+        Ok(own.is_aside
+            && shown.release.precedes(own)
+            && self.objections(&live.key(), held.digest())?.is_empty())
+    }
+
+    /// Returns the failure for a request that names no version of an asset whose releases are all set aside.
+    pub fn nothing_on_offer(&self, asset: &EntryKey) -> Failure {
+        let name = self.name(asset);
+        Failure::new(
+            ErrorCode::NotFound,
+            msg!("error-not_found-offer", ref = name),
+        )
+        .hint(msg!("hint-not_found-version", ref = name))
     }
 
     /// Returns why the release of `wanted` must not be taken: an objection to it, or an open

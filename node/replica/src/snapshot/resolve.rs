@@ -5,6 +5,7 @@ use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::reference::Reference;
+use kreisnetz_entries::release::Release;
 use kreisnetz_entries::{EntryKey, Slug, county};
 use kreisnetz_home::store::{needs_identity, read_failure};
 use kreisnetz_identity::PublisherId;
@@ -225,6 +226,21 @@ impl Snapshot {
             resolved,
             self.with_release(live, self.listed_release(&key, &manifest)?)?,
         )
+    }
+
+    /// Returns the key of the entry or the release that `resolved` names. An ID needs no listed release,
+    /// because a block deletes that.
+    pub fn named_key(&self, resolved: &Resolved) -> Result<EntryKey, Failure> {
+        let Some(pin) = resolved.pin() else {
+            return Ok(resolved.named.clone());
+        };
+        let asset = resolved.named.asset();
+        let known = self.known_releases(&asset)?;
+        let id = match pin.parse() {
+            Ok(id) if Release::named(&known.all, &pin).is_empty() => id,
+            _ => known.select(&pin)?.id(),
+        };
+        Ok(asset.of_release(id))
     }
 
     /// Returns the leaf of an entry, whatever has become of it. Fails if no stored catalog has its name.

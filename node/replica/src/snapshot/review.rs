@@ -91,25 +91,36 @@ impl LocalReleases {
         Ok(())
     }
 
-    /// Gives each entry that we use at least one local release, and returns these entries.
+    /// Gives each entry that we use at least one local release. Returns these entries, and those in which
+    /// we are only interested.
     pub(super) fn add_used(&mut self, snapshot: &Snapshot) -> BTreeSet<EntryKey> {
         let derived = &snapshot.derived;
         let own = snapshot.membership.own;
 
         let rows = derived.model.catalog(own);
         let mut used: BTreeSet<_> = rows.flat_map(|row| derived.bases_of(row)).collect();
+        let mut considered = BTreeSet::new();
         for (entry_key, adoption) in derived.adoptions_by(own) {
-            if adoption.stage != Stage::Ended && !adoption.names_product() {
+            if adoption.stage == Stage::Ended || adoption.names_product() {
+                continue;
+            }
+            // Interest means no release, whereas an unknown release would attract every recall.
+            if adoption.stage == Stage::Interest && !snapshot.has_no_releases(entry_key) {
+                considered.insert(entry_key.clone());
+            } else {
                 used.insert(entry_key.clone());
             }
         }
-        used.retain(|EntryKey { publisher, .. }| *publisher != own);
+        for entries in [&mut used, &mut considered] {
+            entries.retain(|EntryKey { publisher, .. }| *publisher != own);
+        }
 
         for entry_key in &used {
             if !self.0.contains_key(entry_key) && self.of_entry(entry_key, derived).is_empty() {
                 self.add(entry_key, &LocalRelease::default());
             }
         }
+        used.extend(considered);
         used
     }
 }

@@ -1,9 +1,9 @@
-//! The confirmations that `--yes` does not give: for suspected secrets, an older version, and an
-//! incomplete tree.
+//! The confirmations that `--yes` does not give: for suspected secrets, a repeated version or release,
+//! an incomplete tree, and a lower version as the latest.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{Problem, ProblemKind, ProblemLevel, terminal};
+use kreisnetz_api::{Problem, ProblemKind, ProblemLevel, PublishData, terminal};
 
 use super::input::Input;
 use crate::render::problem;
@@ -46,7 +46,7 @@ pub(super) fn ask(
         errors.partition(|problem| is_secret(problem));
     if !session.is_interactive()
         || failure.code() != ErrorCode::DraftInvalid
-        || others.iter().any(|problem| !is_older(problem))
+        || others.iter().any(|problem| !is_repeat(problem))
     {
         return Err(with_flags(failure));
     }
@@ -60,9 +60,9 @@ pub(super) fn ask(
         }
         session.confirm(msg!("publish-secrets-go-on"))?;
     }
-    for older in &others {
-        let statement = format!("{}\n", session.say(&older.message));
-        session.confirm_statement(&statement, msg!("publish-older-go-on"))?;
+    for repeat in &others {
+        let statement = format!("{}\n", session.say(&repeat.message));
+        session.confirm_statement(&statement, msg!("publish-repeat-go-on"))?;
     }
 
     for draft in &mut input.request.drafts {
@@ -72,7 +72,29 @@ pub(super) fn ask(
             _ => None,
         });
         draft.allow_secrets.extend(paths);
-        draft.allow_older |= others.iter().any(|older| older.file == draft.path);
+        draft.allow_repeat |= others.iter().any(|repeat| repeat.file == draft.path);
+    }
+    Ok(())
+}
+
+/// Asks whether each release that `planned` sets aside should be the latest, and records that in `input`.
+pub(super) fn ask_latest(
+    session: &mut Session<'_>,
+    input: &mut Input,
+    planned: &PublishData,
+) -> Result<(), Failure> {
+    if !session.is_interactive() {
+        return Ok(());
+    }
+    for draft in &mut input.request.drafts {
+        let mut problems = planned.problems.iter();
+        let set_aside = problems.find(|problem| {
+            problem.kind == Some(ProblemKind::SetAside) && problem.file == draft.path
+        });
+        if let Some(set_aside) = set_aside {
+            session.show(&problem::line(set_aside, session.screen));
+            draft.latest = Some(session.ask(Some(false), msg!("publish-latest-instead"))?);
+        }
     }
     Ok(())
 }
@@ -87,8 +109,8 @@ pub(super) fn with_flags(failure: Failure) -> Failure {
     };
     if has(is_secret) {
         failure.hint(msg!("hint-draft_invalid-secrets"))
-    } else if has(is_older) {
-        failure.hint(msg!("hint-draft_invalid-older"))
+    } else if has(is_repeat) {
+        failure.hint(msg!("hint-draft_invalid-repeat"))
     } else {
         failure
     }
@@ -98,6 +120,6 @@ fn is_secret(problem: &Problem) -> bool {
     matches!(problem.kind, Some(ProblemKind::Secret { .. }))
 }
 
-fn is_older(problem: &Problem) -> bool {
-    problem.kind == Some(ProblemKind::OlderVersion)
+fn is_repeat(problem: &Problem) -> bool {
+    problem.kind == Some(ProblemKind::Repeat)
 }

@@ -177,7 +177,7 @@ pub(super) fn next_step(data: &ShowData) -> Message {
         msg!("next-answer", ref = name)
     } else if entry.is_joinable() && entry.is_offered() && !is_adopted {
         msg!("next-join", ref = name)
-    } else if entry.files.is_some() && !entry.recalled {
+    } else if entry.files.is_some() && data.can_download() {
         msg!("next-download", ref = name)
     } else if entry.is_outside() && entry.is_offered() && !entry.is_document() && !is_adopted {
         msg!("download-next", ref = name)

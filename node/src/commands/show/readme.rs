@@ -28,7 +28,7 @@ const BYTES_MAX: u64 = 4 * 1024 * 1024;
 pub(super) fn excerpt(data: &ShowData, screen: &Screen) -> String {
     let hint = command(screen, msg!("view-readme", ref = data.pinned_reference()));
     let Some(readme) = &data.readme else {
-        let can_be_fetched = data.readme_path().is_some() && !data.entry.recalled;
+        let can_be_fetched = data.readme_path().is_some() && data.can_download();
         return if can_be_fetched { hint } else { String::new() };
     };
 

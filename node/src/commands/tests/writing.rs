@@ -42,6 +42,7 @@ fn plan() -> ApiResponse<PublishData> {
         is_alone: false,
         profile_contact: None,
         contact_details: Vec::new(),
+        offers: Vec::new(),
         lapsing: Vec::new(),
         dry_run: true,
         publisher: county("uelzen", "Uelzen", "03360"),

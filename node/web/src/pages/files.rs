@@ -75,7 +75,7 @@ impl<'a> FileList<'a> {
         let listed = &listed[..listed.len().min(limit)];
 
         // Every link would lead to a refusal.
-        if data.entry.recalled {
+        if !data.can_download() {
             return Self::new(ui, reference, &[]);
         }
         let mut list = Self::new(ui, reference, listed);

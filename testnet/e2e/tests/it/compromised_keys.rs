@@ -133,15 +133,15 @@ fn everything_that_a_thief_erased_is_recovered() {
         other.stop();
         other.snapshot()
     };
-    for source in [
-        &[][..],
-        &["--from", backup["data"]["file"].as_str().unwrap()],
+    // From a backup, the erasures would stay without an answer.
+    let backup = backup["data"]["file"].as_str().unwrap();
+    for flags in [
+        &["--stolen"][..],
+        &["--stolen", "--from", backup, "--keep", "honest@1.0.0,lotse"],
     ] {
         other.start();
         other.wait_ready();
-        // Without an answer, the erasure of a release would stay.
-        let flags = ["--stolen", "--keep", "honest@1.0.0"];
-        owner.recover(&[source, &flags].concat()).ok();
+        owner.recover(flags).ok();
         assert!(crate::retention::has_file(owner, "1.0.0"));
         owner.listen();
         owner.start();

@@ -146,7 +146,7 @@ fn all_spellings_name_the_same_release() {
             let line = command.replace("REF", &format!("03360/{name}"));
             let mut answer = data(node, &line);
             // These fields are about the other releases.
-            for field in ["offered", "recorded"] {
+            for field in ["offered", "offers", "recorded"] {
                 answer[field].take();
             }
             let answer = answer.to_string();

@@ -1,6 +1,9 @@
 //! A release is a set of files. Which one is on offer, and who is warned of which.
 
 mod copies;
+mod latest;
+mod repeats;
+mod theft;
 
 use std::fs;
 
@@ -103,25 +106,6 @@ fn recover_from_theft(town: &mut Town, flags: &[&str]) {
 }
 
 #[test]
-fn recall_puts_the_earlier_release_on_offer() {
-    let town = adopted(&["1.0", "2.0"]);
-    recall(&town.nodes[0], "2.0").ok();
-    settle(&town);
-
-    for node in &town.nodes {
-        assert_eq!(saved_text(node, "uelzen/leitfaden@1.0"), "1.0");
-        assert_eq!(saved_text(node, GUIDE), "1.0");
-        run_line(node, "download uelzen/leitfaden@2.0 --json").fails(5, "recalled");
-    }
-
-    let user = &town.nodes[1];
-    assert_eq!(messages(user, "earlier_version")[0]["version_after"], "1.0");
-    assert!(announced(user).is_empty());
-    let updated = run_line(user, "adopt uelzen/leitfaden --update").ok();
-    assert_says(&updated, &["going back"]);
-}
-
-#[test]
 fn pages_hand_out_the_release_on_offer() {
     let mut town = Town::founded(1);
     let [staff, public] = [free_port(), free_port()];
@@ -142,7 +126,12 @@ fn pages_hand_out_the_release_on_offer() {
     share(node, "Birke", "--version 2.0").ok();
     share(node, "Zeder", "--version 3.0").ok();
     recall(node, "3.0").ok();
+    for port in [staff, public] {
+        let file = format!("/entries/{GUIDE}/files/leitfaden.txt");
+        assert_ne!(get(port, &file, &[]).0, 200);
+    }
 
+    latest::make_latest(node, "2.0").ok();
     for port in [staff, public] {
         let body = |path: &str| get(port, &format!("/entries/{GUIDE}{path}"), &[]).2;
         assert_eq!(body("/files/leitfaden.txt"), "Birke");
@@ -153,7 +142,7 @@ fn pages_hand_out_the_release_on_offer() {
             "3.0",
             "RECALLED",
             "2.0",
-            "current",
+            "on offer",
             "1.0",
             "earlier version",
         ]
@@ -314,7 +303,7 @@ fn update_ends_the_doubt_about_the_release_in_use() {
 fn thief_who_reuses_a_version_does_not_taint_its_files() {
     let mut town = adopted(&["1.0"]);
     let mut thief = steal_key(&mut town);
-    share(&thief, "vergiftet", "--version 1.0 --allow-older").ok();
+    share(&thief, "vergiftet", "--version 1.0 --allow-repeat").ok();
     wait_for("the thief's release", || {
         announced(&town.nodes[1]) == ["1.0"]
     });
@@ -346,7 +335,7 @@ fn adopter_of_a_mistyped_version_hears_of_later_releases() {
 #[test]
 fn candidate_follows_a_beta() {
     let town = adopted(&["2.0.0-beta.4"]);
-    for version in ["2.0.0-rc.1", "2.0.0", "2.4-rc2", "2.4.0"] {
+    for version in ["2.0.0-rc.1", "2.0.0", "2.4.0"] {
         release(&town.nodes[0], version).ok();
         settle(&town);
         assert_eq!(announced(&town.nodes[1]), [version]);
@@ -542,29 +531,13 @@ fn recalled_files_do_not_return_under_a_later_version() {
 
     recall(node, "1.0").ok();
     assert_refused(&share(node, "falsch", "--version 1.2"), RECALLED_FILES);
-    share(node, "anders", "--version 1.0.1 --allow-older").ok();
+    share(node, "anders", "--version 1.0.1 --latest").ok();
     assert_eq!(saved_text(node, GUIDE), "anders");
     node.withdraw("leitfaden", "mistake");
     assert_refused(&share(node, "falsch", "--version 1.2"), RECALLED_FILES);
 
     data(node, "recall leitfaden --all-clear Fehlalarm");
     share(node, "falsch", "--version 1.2").ok();
-}
-
-#[test]
-fn versions_are_compared_by_their_leading_numbers() {
-    let town = Town::started(1);
-    let node = &town.nodes[0];
-    for (version, lower) in [
-        ("1.3.3", "1.2.1"),
-        ("2.5.0-ue47", "2.4.0-ue48"),
-        ("3.1.2044", "3.1.9"),
-        ("3.2.0", "3.1.2045"),
-    ] {
-        release(node, version).ok();
-        assert_refused(&release(node, lower), &["--allow-older"]);
-    }
-    release(node, "Herbst").ok();
 }
 
 #[test]
@@ -627,7 +600,7 @@ fn recall_must_name_its_releases() {
         &[
             "covers version Sommer",
             "version Herbst",
-            "Winter is on offer",
+            "Winter of leitfaden stays on offer",
         ],
     );
 }

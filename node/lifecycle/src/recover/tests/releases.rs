@@ -2,7 +2,8 @@
 //!
 //! A catalog is written as a list of names. `plan` is an asset, `plan@1` one of its releases, and
 //! `recall` a recall, which becomes `cleared` by an all-clear. `plan2` and `recall2` are other texts
-//! under the same slugs. The prefix `-` stands for a withdrawal, and `!` for an erasure.
+//! under the same slugs. The prefix `-` stands for a withdrawal, and `!` for an erasure. A release with
+//! the suffix `~` is set aside.
 
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::release::ReleaseId;
@@ -18,6 +19,7 @@ fn entry(name: &str) -> Entry {
     let text = || map([("de", name.replace("cleared", "recall").into())]);
     let (kind, slug, body) = match (name, name.strip_prefix("plan@")) {
         (_, Some(version)) => {
+            let version = version.trim_end_matches('~');
             let digest = Digest::of(version.as_bytes());
             let manifest = map([
                 ("digest", digest.into()),
@@ -25,7 +27,7 @@ fn entry(name: &str) -> Entry {
                 ("files", Tree::Uint(1)),
             ]);
             let body = map([
-                ("number", Tree::Uint(1)),
+                ("number", Tree::Uint(version.parse().unwrap())),
                 ("version", version.into()),
                 ("manifest", manifest),
             ]);
@@ -48,7 +50,8 @@ fn entry(name: &str) -> Entry {
         ("modified", "2026-11-20".into()),
         ("body", body),
     ]);
-    Entry::from_root(root).unwrap()
+    let entry = Entry::from_root(root).unwrap();
+    entry.with_aside(name.ends_with('~')).unwrap()
 }
 
 fn leaf(name: &str) -> (Leaf, Vec<u8>) {
@@ -84,7 +87,8 @@ impl Heads {
     }
 
     /// Checks the recovered catalog, and returns the slugs of the changes that stay unconfirmed.
-    /// `input` has the user's patterns, or the answer to the questions.
+    /// `input` has the user's patterns, or the answer to the questions. It begins with `current` unless
+    /// the trusted catalog is a backup.
     #[track_caller]
     fn check(&self, [trusted, newest, input, expected]: [&str; 4]) -> Vec<String> {
         let case = format!("{trusted} | {newest} | {input}");
@@ -99,11 +103,18 @@ impl Heads {
             "yes" => Some(true),
             "no" => Some(false),
             "no-for-releases" if change.slug != "plan" => Some(false),
+            "current yes-for-assets" if change.slug == "plan" => Some(true),
             _ => None,
+        };
+        let age = if input.starts_with("current") {
+            BaseAge::Current
+        } else {
+            BaseAge::Earlier
         };
 
         let mut selection = Selection::new(
             Some(&trusted),
+            age,
             &[&trusted, &newest],
             &patterns("drop="),
             &patterns("keep="),
@@ -143,14 +154,66 @@ fn unconfirmed_release_must_be_in_both_catalogs() {
 }
 
 #[test]
-fn unconfirmed_erasure_of_files_stays() {
+fn unconfirmed_erasure_stays() {
     check_all(&[
-        ["plan plan@1", "plan !plan@1", "", "wordless !plan@1"],
+        ["plan plan@1", "wordless !plan@1", "", "wordless !plan@1"],
         ["plan", "plan !plan@1", "", "plan !plan@1"],
         ["plan !plan@1", "plan plan@1", "", "plan !plan@1"],
         ["plan plan@1", "!plan !plan@1", "", "!plan !plan@1"],
-        // Other entries return, because the erasure may be the thief's.
-        ["bus", "!bus", "", "bus"],
+        ["bus", "!bus", "", "!bus"],
+        ["", "!bus", "", "!bus"],
+        ["cleared", "!recall", "", "!recall"],
+        ["bus", "!bus", "no", "bus"],
+        ["bus", "!bus", "keep=bus", "bus"],
+    ]);
+}
+
+#[test]
+fn current_catalog_gets_only_new_recalls() {
+    let ours = "plan plan@1 bus";
+    check_all(&[
+        [ours, "!plan !plan@1 !bus", "current", ours],
+        [ours, "plan -plan@1 plan@2 -bus", "current", ours],
+        [ours, "plan plan@1~ bus", "current", ours],
+        [ours, "cleared", "current", "plan plan@1 bus recall"],
+        [
+            ours,
+            "plan plan@1 !bus",
+            "current drop=bus",
+            "plan plan@1 !bus",
+        ],
+        [
+            ours,
+            "!plan !plan@1 bus",
+            "current yes-for-assets",
+            "!plan !plan@1 bus",
+        ],
+    ]);
+}
+
+#[test]
+fn words_of_another_release_are_removed() {
+    let both = "plan plan@1 plan@2";
+    check_all(&[
+        [
+            "plan plan@1",
+            "plan2 plan@1 plan@2",
+            "yes",
+            "wordless plan@1 plan@2",
+        ],
+        [
+            both,
+            "plan2 plan@1 plan@2~",
+            "yes",
+            "wordless plan@1 plan@2~",
+        ],
+        [both, "plan2 plan@1 plan@2~", "", both],
+        [
+            "plan plan@1",
+            "plan2 plan@1 plan@2~",
+            "yes",
+            "plan plan@1 plan@2~",
+        ],
     ]);
 }
 
@@ -161,6 +224,7 @@ fn unconfirmed_recall_stays_open() {
         ["", "cleared", "", "recall"],
         ["recall", "", "", "recall"],
         ["recall", "-recall", "", "recall"],
+        ["recall", "!recall", "", "recall"],
         ["recall", "cleared", "", "recall"],
         ["recall", "recall2", "", "recall"],
         ["cleared", "recall", "", "cleared"],
@@ -193,7 +257,7 @@ fn kept_release_keeps_its_asset() {
         ["", "plan plan@1", "no", ""],
         ["", "plan plan@1 plan@2", "keep=plan@2", "plan plan@2"],
         ["-plan", "plan2 plan@1", "yes", "plan2 plan@1"],
-        ["plan", "plan2 plan@1", "keep=plan@1", "plan plan@1"],
+        ["plan", "plan2 plan@1", "keep=plan@1", "wordless plan@1"],
         ["plan plan@1", "!plan !plan@1", "keep=plan@1", "plan plan@1"],
         [
             "plan plan@1",
@@ -211,7 +275,7 @@ fn patterns_answer_for_releases() {
     let both = "plan plan@1 plan@2";
     check_all(&[
         ["plan", both, "keep=plan@*", both],
-        ["plan", both, "keep=* drop=plan@2", "plan plan@1"],
+        ["plan", both, "keep=* drop=plan@2", "wordless plan@1"],
         ["plan", both, "keep=plan", "plan"],
         ["plan", "-plan plan@1", "keep=*", "-plan plan@1"],
         ["plan plan@1", "plan -plan@1", "keep=*", "plan -plan@1"],

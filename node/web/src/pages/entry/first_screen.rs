@@ -33,7 +33,7 @@ impl FirstScreen {
         tags.extend(recommendation.and_then(|value| Tag::of_recommendation(ui, value)));
 
         let download = match download {
-            Some(link) if !entry.recalled => Some(download_button(ui, data, link)),
+            Some(link) if data.can_download() => Some(download_button(ui, data, link)),
             _ => None,
         };
         let steps = has_steps.then(|| Link::new(steps_title(ui, data), "#next".to_owned()));

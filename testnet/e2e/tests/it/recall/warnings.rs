@@ -412,7 +412,7 @@ fn updated_service_loses_its_mark() {
 }
 
 #[test]
-fn update_follows_the_order_of_publication() {
+fn update_follows_the_choice_of_the_maker() {
     let town = Town::started(2);
     let [maker, user] = &town.nodes[..] else {
         unreachable!()
@@ -422,7 +422,7 @@ fn update_follows_the_order_of_publication() {
     let draft = fs::read_to_string(maker.draft("kuubu")).unwrap();
     maker.write_draft("kuubu", &draft.replace("1.3.3", "1.2.1"));
     fs::write(maker.home.join("drafts/kuubu/data.txt"), "1.2.1").unwrap();
-    maker.publish_with(&["--yes", "--allow-older"]).ok();
+    maker.publish_with(&["--yes", "--latest"]).ok();
     settle(&town);
 
     assert_eq!(data(user, "adoptions")["items"][0]["newer"], true);

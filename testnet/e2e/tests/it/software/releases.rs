@@ -216,13 +216,17 @@ fn one_version_can_be_recalled_alone() {
 }
 
 #[test]
-fn older_version_needs_confirmation() {
+fn older_tag_is_set_aside() {
     let (town, source) = released(1);
-    assert_refused(
-        &release(&town.nodes[0], &source, "0.9.1"),
-        &["lower than the last version, 1.0.0", "--allow-older"],
+    assert_says(
+        &release(&town.nodes[0], &source, "0.9.1").ok(),
+        &[
+            "0.9.1 is lower than 1.0.0",
+            "1.0.0 of deichwart stays on offer",
+        ],
     );
-    run(&town.nodes[0], &source, "publish . --allow-older --yes").ok();
+    let offered = run(&town.nodes[0], &source, "publish . --latest --yes").ok();
+    assert_says(&offered, &["0.9.1 of deichwart is on offer"]);
 }
 
 #[test]
