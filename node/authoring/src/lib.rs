@@ -222,7 +222,7 @@ impl PlanSources {
         Ok(History::new(releases, recalled))
     }
 
-    /// Warns if our assets other than `assets` list one of the releases `ids`.
+    /// Warns if our entries other than `assets` have the files of one of the releases `ids`.
     fn same_files_warning(
         &self,
         assets: &BTreeSet<Slug>,
@@ -236,9 +236,14 @@ impl PlanSources {
         let mut others = BTreeSet::new();
         for leaf in leaves.iter().filter(|leaf| leaf.entry().is_some()) {
             let slug = leaf.slug();
-            if slug.release_id().is_some_and(|id| ids.contains(&id))
-                && !assets.contains(&slug.asset())
-            {
+            let files = match slug.release_id() {
+                Some(id) => Some(id),
+                None => {
+                    let attachments = self.signed(slug)?.as_ref().and_then(Entry::manifest);
+                    attachments.map(|files| ReleaseId::of(&files.digest()))
+                }
+            };
+            if files.is_some_and(|id| ids.contains(&id)) && !assets.contains(&slug.asset()) {
                 others.insert(slug.asset().to_string());
             }
         }

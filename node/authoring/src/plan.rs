@@ -12,7 +12,6 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::{EntryKind, Kind};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_entries::reference::EntryName;
-use kreisnetz_entries::release::Release;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::{EntryKey, Slug, Vouch, schema};
 use kreisnetz_home::store::{read_failure, revision_failure};
@@ -199,13 +198,10 @@ impl ChangeSet {
         Ok(shown)
     }
 
-    /// Says what is on offer afterwards for each asset whose releases or recalls change, or whose draft
-    /// lists a release that is not on offer.
+    /// Says what is on offer afterwards for each asset that has a draft, or whose releases or recalls change.
     fn offers(&self, sources: &PlanSources) -> Result<Vec<OfferChange>, Failure> {
-        let changed: BTreeSet<_> = self.changes.iter().filter_map(EntryChange::asset).collect();
-        let drafted = self.files.keys().filter(|slug| slug.release_id().is_some());
-        let mut assets = changed.clone();
-        assets.extend(drafted.map(Slug::asset));
+        let mut assets: BTreeSet<_> = self.changes.iter().filter_map(EntryChange::asset).collect();
+        assets.extend(self.files.keys().map(Slug::asset));
 
         let mut offers = Vec::new();
         for slug in assets {
@@ -216,10 +212,7 @@ impl ChangeSet {
             let before = sources.history(&slug, &[])?;
             let after = sources.history(&slug, &self.changes)?;
             let has_releases = !before.releases().is_empty() || !after.releases().is_empty();
-            let is_drafted =
-                |offer: &Release| self.files.contains_key(&slug.of_release(offer.id()));
-            let is_news = changed.contains(&slug) || !after.offer().is_some_and(is_drafted);
-            if is_live && has_releases && is_news {
+            if is_live && has_releases {
                 offers.push(offer_change(&slug, &before, &after));
             }
         }

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, msg};
-use kreisnetz_api::{Difference, DraftText, Problem, ProblemLevel};
+use kreisnetz_api::{Difference, DraftText, Problem, ProblemKind, ProblemLevel};
 use kreisnetz_catalog::{Content, Position};
 use kreisnetz_entries::draft::{self, Context, Draft, order};
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
@@ -182,7 +182,7 @@ impl<'a> Planner<'a> {
             entry = None;
         }
         if entry.is_some() && !is_release_only && parts.iter().all(Part::is_unchanged) {
-            problems.clear();
+            problems.retain(|problem| problem.kind == Some(ProblemKind::Repeat));
         }
         Ok(Checked {
             entry,

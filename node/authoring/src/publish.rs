@@ -136,8 +136,13 @@ impl<N: Announce> Authoring<N> {
         wait: Option<u64>,
     ) -> Result<ApiResponse<PublishData>, Failure> {
         let head = signed.as_ref().map(|signed| &signed.head);
-        let held_by = match (head, wait) {
-            (Some(head), Some(wait)) => self.require_holders(head, wait).await?,
+        let before = plan.snapshot.derived.head(&plan.snapshot.own_id());
+        let held_by = match (head, before, wait) {
+            (Some(head), _, Some(wait)) => self.require_holders(head, wait).await?,
+            // A script that repeats a run still needs to know whether the change has been delivered.
+            (None, Some(head), Some(wait @ 1..)) if !dry_run => {
+                self.require_holders(head, wait).await?
+            }
             _ => Vec::new(),
         };
 
@@ -171,7 +176,6 @@ impl<N: Announce> Authoring<N> {
             no_room = no_room_warning(&plan, &visits);
         }
 
-        let before = plan.snapshot.derived.head(&plan.snapshot.own_id());
         let seq_before = before.map_or(0, |head| head.seq);
         let seq_planned = if changes.is_empty() {
             seq_before

@@ -148,9 +148,10 @@ fn revert(sources: &PlanSources, replaced: &Replaced, set: &mut ChangeSet) -> Re
             .derived
             .is_recalled(&entry_key, slug.release_id(), &snapshot.membership)
     {
-        set.warnings.push(Warning::new(
-            msg!("warning-undo_recalled", where = %entry_key.slug),
-        ));
+        let warning = Warning::new(msg!("warning-undo_recalled", where = %entry_key.slug));
+        if !set.warnings.contains(&warning) {
+            set.warnings.push(warning);
+        }
     }
     if let Ok(manifest) = Manifest::new(sources.published_files(Some(&before))) {
         set.files.insert(slug, (manifest, None));

@@ -114,7 +114,16 @@ pub(crate) fn plan(
 /// Removes the search words of an asset if they come from its `release`.
 fn clear_words(sources: &PlanSources, release: &Slug, set: &mut ChangeSet) -> Result<(), Failure> {
     let slug = release.asset();
-    let is_latest = sources.history(&slug, &[])?.latest().map(Release::id) == release.release_id();
+    // The words of a blocked release stay until another one is published.
+    let is_latest = [
+        sources.releases(&slug)?,
+        sources.releases_with_blocked(&slug)?,
+    ]
+    .iter()
+    .any(|listed| {
+        let latest = listed.all.iter().rfind(|release| !release.is_aside);
+        latest.map(Release::id) == release.release_id()
+    });
     if is_latest
         && let Some(asset) = sources.signed(&slug)?
         && let Some(cleared) = asset.without(FieldName::Words)
@@ -185,7 +194,7 @@ fn named_leaf(sources: &PlanSources, snapshot: &Snapshot, name: &str) -> Result<
     let Some(pin) = resolved.pin() else {
         return snapshot.require_leaf(&resolved);
     };
-    let id = sources.release_id(slug, &sources.releases(slug)?, &pin)?;
+    let id = sources.release_id(slug, &sources.releases_with_blocked(slug)?, &pin)?;
     Ok(sources
         .leaf(&slug.of_release(id))?
         .ok_or(ErrorCode::NotFound)?)

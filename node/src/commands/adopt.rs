@@ -8,7 +8,7 @@ use kreisnetz_api::{
     AdoptData, AdoptRequest, ApiResponse, ApiResult, FetchData, HeldRelease, Resolution,
     ResolveRequest, ShowData, Update, terminal,
 };
-use kreisnetz_entries::vocabulary::{OPERATING_MODEL, STAGE};
+use kreisnetz_entries::vocabulary::{OPERATING_MODEL, STAGE, Stage};
 use kreisnetz_wording::adopters;
 use kreisnetz_wording::recalls::short_name;
 use kreisnetz_wording::text::line;
@@ -72,8 +72,8 @@ struct Fetched {
     files: FetchData,
 }
 
-pub(super) async fn run(session: &mut Session<'_>, mut args: AdoptArgs) -> Result<u8, Failure> {
-    let to = args.to.take();
+pub(super) async fn run(session: &mut Session<'_>, args: AdoptArgs) -> Result<u8, Failure> {
+    let to = args.to.clone();
     let request = build_request(session, args)?;
     sign(session, async |session, node| {
         // Afterwards, the earlier version is no longer known.
@@ -182,7 +182,21 @@ impl Dialogue<AdoptRequest> for Adoption {
     }
 
     fn render(&self, data: &AdoptData, outcome: &Outcome, screen: &Screen) -> String {
-        render(
+        let mut text = String::new();
+        if let Some(offered) = &data.offered
+            && self.update.is_some()
+            && data.update.is_none()
+        {
+            text = message_line(
+                screen,
+                msg!(
+                    "adopt-ahead",
+                    version = data.release.name(),
+                    offered = offered.name()
+                ),
+            );
+        }
+        text + &render(
             data,
             self.saved.as_ref(),
             !outcome.was_previewed,
@@ -218,6 +232,9 @@ async fn ask_whether_gone(
 }
 
 fn build_request(session: &mut Session<'_>, args: AdoptArgs) -> Result<AdoptRequest, Failure> {
+    // Mere interest needs no files.
+    let is_interest = args.stage.as_deref() == Some(Stage::Interest.value());
+    let no_files = args.no_files || (is_interest && args.to.is_none() && !args.update);
     Ok(AdoptRequest {
         reference: session.reference(&args.reference)?,
         summary: args.summary,
@@ -233,7 +250,7 @@ fn build_request(session: &mut Session<'_>, args: AdoptArgs) -> Result<AdoptRequ
         effort_days: args.effort_days,
         update: args.update,
         despite_recall: args.despite_recall,
-        no_files: args.no_files,
+        no_files,
         shown: None,
         lang: session.lang(),
         dry_run: session.global.dry_run,

@@ -168,7 +168,7 @@ async fn show_entry(
 ) -> Result<u8, Failure> {
     drop(backend);
     if args.readme {
-        return readme::print(session, response).await;
+        return readme::print(session, response, args.despite_recall).await;
     }
 
     let reference = response.data.pinned_reference();

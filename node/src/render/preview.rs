@@ -3,7 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::i18n::{Message, Value, msg, size};
-use kreisnetz_api::{ApiResponse, Change, Operation, PlannedFile, Problem, PublishData, terminal};
+use kreisnetz_api::{
+    ApiResponse, Change, OfferChange, Operation, PlannedFile, Problem, PublishData, terminal,
+};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_wording::labels;
 use kreisnetz_wording::plan::{self, is_new_mirror, is_own_asset, new_words};
@@ -51,19 +53,21 @@ pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> S
     text + &lapsing(&data.lapsing, screen)
 }
 
-/// Says what is on offer afterwards. For several new assets, that would only repeat their list.
+/// Says what is on offer afterwards. Of several assets, it leaves out those that are new or keep their offer.
 fn offers(data: &PublishData, screen: &Screen) -> String {
     let added = data
         .changes
         .iter()
         .filter(|change| change.op == Operation::Add);
     let added: BTreeSet<&str> = added.map(slug).collect();
+    let is_news =
+        |offer: &OfferChange| offer.before != offer.after && !added.contains(offer.slug.as_str());
 
     let mut text = String::new();
     for offer in &data.offers {
         if offer.after.is_none() {
             text += &marked_line(screen, Mark::Warning, offer.message());
-        } else if data.offers.len() == 1 || !added.contains(offer.slug.as_str()) {
+        } else if data.offers.len() == 1 || is_news(offer) {
             text += &message_line(screen, offer.message());
         }
     }

@@ -64,5 +64,6 @@ field_names! {
     Url => "url",
     Uses => "uses",
     ValidUntil => "valid_until",
+    Version => "version",
     Words => "words",
 }

@@ -1,3 +1,4 @@
+adopt-ahead = Sie behalten die { $version }, weil die angebotene { $offered } nicht neuer ist.
 adopt-earlier = Weiterhin als vorhanden vermerkt: { $version }
 adopt-earlier-warned = Für { $version } bleibt die Warnung offen
 adopt-files =

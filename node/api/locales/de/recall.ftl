@@ -21,6 +21,7 @@ recall-row-saved = { $count ->
 recall-row-used = Sie nutzen diese Version
 recall-steps =
     1. Angebotene Version abrufen: { $kreisnetz } herunterladen { QUOTE($ref) }
+       Nennt der Herausgeber eine andere als Abhilfe, ergänzen Sie @VERSION.
     2. Diese einspielen und die betroffene Version entfernen.
     3. Warnung beenden: { $kreisnetz } erledigen { QUOTE($ref) } --gone
     Soll die betroffene Version im Einsatz bleiben, geben Sie stattdessen --keep an.

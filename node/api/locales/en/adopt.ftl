@@ -1,3 +1,4 @@
+adopt-ahead = You keep { $version }. On offer is { $offered }, which is not newer.
 adopt-earlier = Still recorded as present: { $version }
 adopt-earlier-warned = The warning about { $version } stays open
 adopt-files =

@@ -305,7 +305,7 @@ error-terminated = ended by the system
 error-timeout = the answer did not come in time
 error-timeout-download = the download did not finish within { $seconds } s; { $held } of { $total } are here and are kept
 
-error-timeout-held_by = it is published: the head is signed and kept; { $held_by } of { $wait } nodes hold it so far
+error-timeout-held_by = the change is signed and stored here, but only { $held_by } of { $wait } other nodes have it so far
 error-timeout-invitation = no node of the invitation was reached; nothing was stored
 error-timeout-leave = no other member has confirmed that it holds your last catalog and its files, so the keys were kept
 error-timeout-private = no other node answered, and private addresses such as { $address } are dialled only if network.private_ranges allows them; nothing was changed

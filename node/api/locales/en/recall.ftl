@@ -21,6 +21,7 @@ recall-row-saved = { $count ->
 recall-row-used = You use this version
 recall-steps =
     1. Get the version on offer: { $kreisnetz } download { QUOTE($ref) }
+       If the publisher names another version as the fix, add @VERSION.
     2. Install it and remove the affected version.
     3. End the warning: { $kreisnetz } resolve { QUOTE($ref) } --gone
     If you decide to go on using the affected version, give --keep instead.

@@ -70,17 +70,16 @@ impl Planner<'_> {
             self.set.warnings.push(Warning::new(message));
         }
 
-        let mut parts = Vec::new();
-        if self.sources.history(slug, &[])?.latest() != Some(release) {
-            let words = if has_files {
-                self.read_words(&asset, &entry)?
-            } else {
-                None
-            };
-            let asset = asset.with_field(FieldName::Words, words.map(Tree::from));
-            parts.push(self.part(asset.map_err(Failure::internal)?, None)?);
-        }
-        parts.push(self.part(entry.with_aside(false).map_err(Failure::internal)?, None)?);
+        let words = if has_files {
+            self.read_words(&asset, &entry)?
+        } else {
+            None
+        };
+        let asset = asset.with_field(FieldName::Words, words.map(Tree::from));
+        let mut parts = vec![
+            self.part(asset.map_err(Failure::internal)?, None)?,
+            self.part(entry.with_aside(false).map_err(Failure::internal)?, None)?,
+        ];
         parts.extend(self.set_aside_after(slug, release)?);
         for part in parts {
             self.add_part(part, None);

@@ -2,21 +2,21 @@
 
 use std::collections::BTreeMap;
 
-use kreisnetz_api::failure::Failure;
+use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{DraftText, Problem, ProblemKind, ProblemLevel};
 use kreisnetz_entries::draft::{Draft, Resolved};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Manifest;
-use kreisnetz_entries::release::{AsideReason, History, Release, ReleaseId};
+use kreisnetz_entries::release::{AsideReason, History, Release, ReleaseId, is_pre_release};
 use kreisnetz_entries::schema::{FieldName, Path};
 use kreisnetz_entries::vocabulary::PACKAGE_ROLE;
 use kreisnetz_entries::{EntryKey, Slug};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::{EntryState, load_revision};
 
-use super::{Part, Planner};
+use super::{Part, Planner, has_errors};
 use crate::files::located;
 use crate::files::remarks::enumerate;
 use crate::inherit::earlier_identities;
@@ -49,6 +49,8 @@ pub(super) type Retractions = BTreeMap<(ReleaseId, Slug), Retraction>;
 struct Placement<'a> {
     release: &'a Release,
     history: &'a History,
+    /// The releases of `history`, and those that the charter blocks.
+    all: &'a [Release],
     /// The published release with the same files.
     known: Option<&'a Release>,
     /// What its author has asked for.
@@ -95,23 +97,26 @@ impl Planner<'_> {
         let numbered = self.sources.releases_with_blocked(slug)?.all;
         let (mut asset, release_entry) = drafted.split(&numbered).map_err(Failure::internal)?;
         let history = self.sources.history(slug, &[])?;
-        let release = release_entry.as_ref().and_then(Release::from_entry);
-        let (Some(release_entry), Some(release)) = (release_entry, release) else {
-            return self.without_release(draft, asset, resolved, &history);
+        let Some(release_entry) = release_entry else {
+            return self.without_release(draft, asset, resolved, &history, input);
         };
+        let mut problems = Vec::new();
+        let release_entry = self.keep_name(draft, release_entry, input, &mut problems)?;
+        let release = Release::from_entry(&release_entry).ok_or(ErrorCode::Internal)?;
 
         let mut listed = history.releases().iter();
         let placement = Placement {
             known: listed.find(|other| other.manifest == release.manifest),
             release: &release,
             history: &history,
+            all: &numbered,
             wants_latest: input.latest,
         };
         let is_aside = placement.is_aside();
         let flagged = release_entry.with_aside(is_aside);
         let release_part = self.part(flagged.map_err(Failure::internal)?, resolved.manifest())?;
 
-        let mut problems = self.check_release(draft, drafted, &placement, &release_part, input)?;
+        problems.extend(self.check_release(draft, drafted, &placement, &release_part, input)?);
         if is_aside {
             asset = asset.without(FieldName::Words).unwrap_or(asset);
         }
@@ -121,15 +126,15 @@ impl Planner<'_> {
         let is_release_only =
             !placement.becomes_latest() && !placement.was_shown() && asset_part.before.is_some();
         let mut parts = Vec::new();
-        if is_release_only {
+        if !is_release_only {
+            parts.push(asset_part);
+        } else if !has_errors(&problems) {
             let label = self.sources.releases(slug)?.label(&release);
             let message = msg!(
                 "problem-release_only",
                 release = format!("{slug}@{}", label.pin())
             );
             problems.push(Problem::new(ProblemLevel::Note, draft.file(), message));
-        } else {
-            parts.push(asset_part);
         }
         parts.push(release_part);
         if placement.becomes_latest() {
@@ -144,12 +149,45 @@ impl Planner<'_> {
         })
     }
 
-    fn without_release(
+    /// Returns the drafted `release`, unless that would take a good name from published files.
+    ///
+    /// They keep their version if the draft has none. A final release stays as it is if the draft is for a
+    /// pre-release, because one commit often has both tags, and scripts publish them in either order.
+    fn keep_name(
         &self,
+        draft: &Draft,
+        release: Entry,
+        input: &DraftText,
+        problems: &mut Vec<Problem>,
+    ) -> Result<Entry, Failure> {
+        let Some(published) = self.sources.signed(release.slug())? else {
+            return Ok(release);
+        };
+        let version_of = |entry: &Entry| Release::from_entry(entry)?.version;
+        match (version_of(&published), version_of(&release)) {
+            (Some(before), None) => {
+                let named = release.with_field(FieldName::Version, Some(before.into()));
+                named.map_err(Failure::internal)
+            }
+            (Some(before), Some(actual))
+                if is_pre_release(&actual) && !is_pre_release(&before) && !input.allow_repeat =>
+            {
+                let message = msg!("problem-files_final", before, actual);
+                let problem = Problem::new(ProblemLevel::Warning, "", message);
+                problems.push(at(draft, "version", problem.with_kind(ProblemKind::Repeat)));
+                Ok(published)
+            }
+            _ => Ok(release),
+        }
+    }
+
+    fn without_release(
+        &mut self,
         draft: &Draft,
         entry: Entry,
         resolved: &Resolved,
         history: &History,
+        input: &DraftText,
     ) -> Result<Split, Failure> {
         let mut problems = Vec::new();
         // Readers would still be offered the latest release.
@@ -159,6 +197,12 @@ impl Planner<'_> {
         }
 
         let part = self.part(entry, resolved.manifest().or(resolved.pictures()))?;
+        if let Some(files) = part.entry.manifest()
+            && part.before.as_ref().and_then(Entry::manifest) != Some(files)
+            && let Some(message) = self.retraction(draft.slug(), ReleaseId::of(&files.digest()))?
+        {
+            problems.push(at(draft, "files", repeat(message, input)));
+        }
         Ok(Split {
             joined: part.entry.clone(),
             parts: vec![part],
@@ -227,6 +271,14 @@ impl Planner<'_> {
                 ));
             }
         } else {
+            let key = EntryKey::new(self.snapshot.own_id(), slug.of_release(release.id()));
+            if placement
+                .all
+                .iter()
+                .any(|blocked| blocked.manifest == release.manifest)
+            {
+                self.snapshot.require_unblocked(&key)?;
+            }
             repeats.extend(
                 self.retraction(slug, release.id())?
                     .map(|message| ("files", message)),
@@ -240,14 +292,8 @@ impl Planner<'_> {
         }
         repeats.extend(used_version(placement).map(|message| ("version", message)));
 
-        let level = if input.allow_repeat {
-            ProblemLevel::Warning
-        } else {
-            ProblemLevel::Error
-        };
         for (key, message) in repeats {
-            let problem = Problem::new(level, "", message).with_kind(ProblemKind::Repeat);
-            problems.push(at(draft, key, problem));
+            problems.push(at(draft, key, repeat(message, input)));
         }
         Ok(problems)
     }
@@ -405,6 +451,16 @@ fn at(draft: &Draft, key: &str, problem: Problem) -> Problem {
     located(draft, &Path::from_key(key), problem)
 }
 
+/// Returns a problem that is an error unless the author of `input` has allowed repeats.
+fn repeat(message: Message, input: &DraftText) -> Problem {
+    let level = if input.allow_repeat {
+        ProblemLevel::Warning
+    } else {
+        ProblemLevel::Error
+    };
+    Problem::new(level, "", message).with_kind(ProblemKind::Repeat)
+}
+
 /// Says why a new release is set aside, unless its author has decided.
 fn why_set_aside(placement: &Placement<'_>) -> Option<Message> {
     if placement.wants_latest.is_some() {
@@ -423,7 +479,7 @@ fn why_set_aside(placement: &Placement<'_>) -> Option<Message> {
 /// Says so if the release gets a version that other files have.
 fn used_version(placement: &Placement<'_>) -> Option<Message> {
     let actual = placement.release.version.as_deref()?;
-    let mut listed = placement.history.releases().iter();
+    let mut listed = placement.all.iter();
     let is_used = listed.any(|other| other.version.as_deref() == Some(actual));
     (is_used && placement.has_new_version()).then(|| msg!("problem-version_used", actual))
 }

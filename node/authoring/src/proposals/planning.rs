@@ -71,13 +71,9 @@ pub(super) fn preview(
     let mut plan = make_plan(sources, next).map_err(with_input)?;
     let changes = entry_changes(sources, &plan)?;
 
-    // The preview of an edit shows the new version itself.
-    let is_edit = matches!(
-        record.summary.action,
-        Action::New { .. } | Action::Change { .. }
-    );
+    let is_new = matches!(record.summary.action, Action::New { .. });
     for offer in &plan.offers {
-        if !is_edit || offer.after.is_none() {
+        if !is_new && (offer.before != offer.after || offer.after.is_none()) {
             plan.set.warnings.push(Warning::new(offer.message()));
         }
     }

@@ -207,6 +207,15 @@ async fn latest_release_brings_its_words() {
 }
 
 #[tokio::test]
+async fn known_files_keep_a_version_that_the_draft_omits() {
+    let node = maker_of(&["1.0", "2.0"]).await;
+    draft(&node, "Ahorn", "1.0");
+    edit(&node, "version = \"1.0\"", "");
+    publish(&node).await.unwrap();
+    assert_eq!(numbered(&node), ["1: 1.0", "2: 2.0"]);
+}
+
+#[tokio::test]
 async fn used_version_needs_consent() {
     let node = maker_of(&["1.0", "2.0"]).await;
     draft(&node, "Zeder", "2.0");

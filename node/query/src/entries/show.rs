@@ -38,6 +38,10 @@ impl QueryView {
             response.data.pinned = found.release_id().map(|id| id.to_string());
         }
 
+        if !response.data.entry.recalled && !response.data.can_download() {
+            response = response.warn(msg!("warning-no_offer", where = found.reference()));
+        }
+
         let is_silent = response.data.entry.silent_since.is_some();
         let mut response = self.warn_if_out_of_touch(response, is_silent);
         if found.entry.mirror().is_some() {
@@ -150,9 +154,11 @@ impl QueryView {
         }
 
         if response.data.entry.recalled {
-            response
-                .warnings
-                .push(Warning::recalled(&found.reference()));
+            let mut name = found.reference().to_string();
+            if let Some(version) = found.release.as_ref().and(found.entry.content_version()) {
+                name = format!("{name}@{version}");
+            }
+            response.warnings.push(Warning::recalled(&name));
         }
         Ok(response)
     }

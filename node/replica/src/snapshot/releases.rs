@@ -338,11 +338,15 @@ impl Snapshot {
 
         let name = || self.name(entry_key);
         let refusal = match disowning.or(objections.first()) {
-            Some(Objection::Recall(_)) => Failure::new(
-                ErrorCode::Recalled,
-                msg!("error-recalled-ref", ref = name()),
-            )
-            .hint(msg!("hint-recalled-release", ref = name())),
+            Some(Objection::Recall(_)) => {
+                // Without a version, the name would mean the latest release, which may be fine.
+                let name = match self.recall_id(entry_key, wanted.digest())? {
+                    Some(_) => format!("{}@{}", name(), self.label(entry_key, wanted)?.pin()),
+                    None => name().to_string(),
+                };
+                Failure::new(ErrorCode::Recalled, msg!("error-recalled-ref", ref = name))
+                    .hint(msg!("hint-recalled-release", ref = name))
+            }
             Some(Objection::Erasure) => Failure::new(
                 ErrorCode::Withdrawn,
                 msg!("error-withdrawn-copy", ref = name()),

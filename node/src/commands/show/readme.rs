@@ -68,10 +68,11 @@ fn lines(readme: &Readme, columns: usize) -> Vec<String> {
 pub(super) async fn print(
     session: &mut Session<'_>,
     mut response: ApiResponse<ShowData>,
+    despite_recall: bool,
 ) -> Result<u8, Failure> {
     let readme = match response.data.readme.take() {
         Some(held) => held,
-        None => load(session, &response.data.pinned_reference()).await?,
+        None => load(session, &response.data.pinned_reference(), despite_recall).await?,
     };
     let text = lines(&readme, session.screen.columns()).join("\n");
     response.data.readme = Some(readme);
@@ -82,10 +83,15 @@ pub(super) async fn print(
     Ok(0)
 }
 
-async fn load(session: &mut Session<'_>, reference: &str) -> Result<Readme, Failure> {
+async fn load(
+    session: &mut Session<'_>,
+    reference: &str,
+    despite_recall: bool,
+) -> Result<Readme, Failure> {
     let client = connect_synced(session).await?;
     let mut request = FetchRequest {
         reference: reference.to_owned(),
+        despite_recall,
         dry_run: true,
         ..FetchRequest::default()
     };
@@ -108,7 +114,7 @@ async fn load(session: &mut Session<'_>, reference: &str) -> Result<Readme, Fail
         manifest: fetched.manifest,
         reference: reference.to_owned(),
         path,
-        ..FileRequest::default()
+        despite_recall,
     };
     let reader = client
         .as_owner()

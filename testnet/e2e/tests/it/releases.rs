@@ -56,14 +56,14 @@ fn saved_text(node: &Node, reference: &str) -> String {
 }
 
 /// Returns the path of a new backup.
-fn back_up(node: &Node) -> String {
+pub(crate) fn back_up(node: &Node) -> String {
     let backup = data(node, "backup create .");
     let file = node.home.with_file_name(backup["file"].as_str().unwrap());
     file.display().to_string()
 }
 
 /// Stops the node, and replaces its home with `backup`.
-fn restore(node: &mut Node, backup: &str) {
+pub(crate) fn restore(node: &mut Node, backup: &str) {
     node.stop();
     fs::remove_dir_all(&node.home).unwrap();
     node.run(&["backup", "restore", backup, "--yes"]).ok();

@@ -339,3 +339,47 @@ fn mirror_cannot_get_files() {
         &["cannot have files"],
     );
 }
+
+#[test]
+fn candidate_does_not_rename_its_final_release() {
+    let town = published(&["1.0"]);
+    let maker = &town.nodes[0];
+    for _ in 0..2 {
+        share(maker, "2.0", "--version 2.0").ok();
+        assert_says(
+            &share(maker, "2.0", "--version 2.0-rc1").ok(),
+            &["stays as it is"],
+        );
+        release(maker, "3.0-alpha1").ok();
+    }
+    assert_eq!(shown(maker)["version"], "2.0");
+
+    share(maker, "2.0", "--version 2.0-rc1 --allow-repeat").ok();
+    assert_eq!(shown(maker)["version"], "2.0-rc1");
+}
+
+#[test]
+fn erasing_a_blocked_release_clears_its_words() {
+    let mut town = Town::unfounded(0);
+    found(&mut town, &["uelzen"]);
+    let maker = &town.nodes[0];
+    release(maker, "1.0").ok();
+    share(maker, "Mustermann", "--version 2.0").ok();
+    maker.wait_hits("Mustermann", &[GUIDE]);
+    amend(maker, "--block uelzen/leitfaden@2.0");
+
+    maker.withdraw("leitfaden@2.0", "personal-data");
+    maker.wait_hits("Mustermann", &[]);
+}
+
+#[test]
+fn repeated_run_waits_for_a_holder_too() {
+    let town = Town::started(2);
+    release(&town.nodes[0], "1.0").ok();
+    let repeated = share(&town.nodes[0], "1.0", "--version 1.0 --wait 1 --json").ok();
+    assert_eq!(repeated.json()["data"]["changes"], Value::Array(Vec::new()));
+    assert_eq!(
+        repeated.json()["data"]["held_by"][0]["slug"],
+        "luechow-dannenberg"
+    );
+}

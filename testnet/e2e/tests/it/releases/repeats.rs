@@ -3,7 +3,7 @@
 use super::{GUIDE, recall, release, saved_text, share};
 use crate::charter::run_line;
 use crate::software::{assert_refused, assert_says, run, sh};
-use crate::town::{CommandOutput, Node, Town};
+use crate::town::{CommandOutput, Node, Town, service};
 
 /// Publishes the same file as [`share`] in another entry.
 fn share_copy(node: &Node, text: &str, flags: &str) -> CommandOutput {
@@ -123,4 +123,24 @@ fn erasure_names_what_stays_public() {
     );
     let preview = run_line(node, "withdraw leitfaden --reason legal --dry-run").ok();
     assert_says(&preview, &["same files", "kopie"]);
+}
+
+#[test]
+fn recalled_files_do_not_return_as_an_attachment() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    release(node, "1.0").ok();
+    recall(node, "1.0").ok();
+
+    let files = "files = [{ path = 'leitfaden.txt', role = 'documentation' }]";
+    node.write_draft("bus", &format!("{files}\n{}", service("Rufbus")));
+    std::fs::write(format!("{}/leitfaden.txt", node.drafts()), "1.0").unwrap();
+    assert_refused(
+        &node.publish_draft("bus", &["--yes"]),
+        &["recalled", "--allow-repeat"],
+    );
+
+    node.publish_draft("bus", &["--yes", "--allow-repeat"]).ok();
+    let preview = run_line(node, "withdraw leitfaden --reason legal --dry-run").ok();
+    assert_says(&preview, &["same files", "bus"]);
 }
