@@ -51,10 +51,9 @@ fn main() {
     for vouches in [5, VOUCHES_MAX] {
         let register = germany(vouches);
         println!(
-            "{vouches} vouches per county: {} members in {:.1?}; critical vouchers of the last county in {:.1?}",
+            "{vouches} vouches per county: {} members in {:.1?}",
             register.admit().members().count(),
             median(|| register.admit()),
-            median(|| register.critical_vouchers(&id(COUNTIES - 1))),
         );
     }
 }

@@ -584,6 +584,9 @@ pub struct WithdrawRequest {
     pub slugs: Vec<String>,
     /// Also withdraws all entries mirrored from this software directory.
     pub source: Option<String>,
+    /// Also withdraws this county's vouch for this publisher, which must be pending, blocked by the
+    /// charter or listed in it. `slugs` cannot name a vouch.
+    pub vouch: Option<String>,
     /// Reason code.
     #[schemars(transform = one_of(vocabulary::WITHDRAW_REASON.values()))]
     pub reason: String,

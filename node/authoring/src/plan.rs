@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
-    ContactInfo, Difference, OfferChange, Operation, PlannedFile, Problem, Publisher, Warning,
+    ContactInfo, Difference, OfferChange, Operation, PlannedFile, Problem, Warning,
 };
 use kreisnetz_catalog::{Change, Leaf, LeafTree, Position, Revision};
 use kreisnetz_entries::entry::Entry;
@@ -13,7 +13,7 @@ use kreisnetz_entries::kind::{EntryKind, Kind};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::tree::{Tree, TreeMap};
-use kreisnetz_entries::{EntryKey, Slug, Vouch, schema};
+use kreisnetz_entries::{EntryKey, Slug, schema};
 use kreisnetz_home::store::{read_failure, revision_failure};
 use kreisnetz_identity::Digest;
 use kreisnetz_replica::derived::LocalRelease;
@@ -236,8 +236,6 @@ pub(crate) struct Plan {
     pub(crate) offers: Vec<OfferChange>,
     /// Binds a confirmation to the changes that the user saw.
     pub(crate) digest: String,
-    /// The publishers that would lose their membership through this plan.
-    pub(crate) lapsing: Vec<Publisher>,
     /// Merkle root of the resulting catalog.
     pub(crate) root: String,
     pub(crate) count: u64,
@@ -263,14 +261,12 @@ impl Plan {
         let revision = Revision::next(head, &LeafTree::new(&leaves), set.catalog_changes(), floor);
         let revision = revision.map_err(revision_failure)?;
 
-        let lapsing = lapsing(&snapshot, &set.changes);
         Ok(Self {
-            digest: digest(&set, &lapsing),
+            digest: digest(&set),
             shown: set.shown(sources)?,
             offers: set.offers(sources)?,
             root: revision.root().to_string(),
             count: revision.count() as u64,
-            lapsing,
             snapshot,
             next,
             set,
@@ -420,38 +416,10 @@ pub(crate) fn has_form(kind: &str) -> bool {
         || schema::by_name(kind).is_some_and(|schema| schema.origin == schema::Origin::Draft)
 }
 
-/// Returns our vouches after applying `changes`, in slug order.
-pub(crate) fn vouches_after(snapshot: &Snapshot, changes: &[EntryChange]) -> Vec<Vouch> {
-    let own = snapshot.own_id();
-    let current = snapshot.derived.vouches.by_author(&own);
-    let mut vouches: BTreeMap<_, _> = current.map(|(slug, vouch)| (slug, *vouch)).collect();
-    for change in changes {
-        vouches.remove(change.slug());
-        if let Some(vouch) = change.after.as_ref().and_then(Vouch::from_entry) {
-            vouches.insert(change.slug(), vouch);
-        }
-    }
-    vouches.into_values().collect()
-}
-
-/// Returns the publishers that would lose their membership if `changes` were published.
-///
-/// Even adding a vouch can end a membership. Only a limited number of our vouches count, so a new
-/// one may displace an existing one.
-fn lapsing(snapshot: &Snapshot, changes: &[EntryChange]) -> Vec<Publisher> {
-    let after = vouches_after(snapshot, changes);
-    if after == vouches_after(snapshot, &[]) {
-        return Vec::new();
-    }
-    snapshot
-        .membership
-        .lapsing_with_vouches(&snapshot.derived, &after)
-}
-
 /// Returns a digest of the changes and of the entries that they replace.
 ///
 /// It leaves out what can change while the user reads the preview: the date and the node's addresses.
-fn digest(set: &ChangeSet, lapsing: &[Publisher]) -> String {
+fn digest(set: &ChangeSet) -> String {
     let content = |entry: &Option<Entry>| {
         entry
             .as_ref()
@@ -476,9 +444,8 @@ fn digest(set: &ChangeSet, lapsing: &[Publisher]) -> String {
             )
         })
         .collect();
-    let lapsing: Vec<_> = lapsing.iter().map(|publisher| &publisher.id).collect();
 
-    let text = format!("{:?}", (changes, versions, lapsing));
+    let text = format!("{:?}", (changes, versions));
     Digest::of(text.as_bytes()).to_string()
 }
 

@@ -128,6 +128,10 @@ impl<'a> Planner<'a> {
     ) -> Result<Checked, Failure> {
         let mut problems = Vec::new();
         let before = self.sources.published(draft.slug())?;
+        let kinds = [draft.kind(), before.as_ref().and_then(Entry::kind)];
+        if kinds.contains(&Some(Kind::Vouch)) {
+            problems.push(Problem::error(draft.file(), msg!("problem-draft_vouch")));
+        }
         let public = self.sources.published_files(before.as_ref());
         self.supplied = match &folder {
             Some(folder) => files::admit(draft, input, folder, &public, &mut problems)?,

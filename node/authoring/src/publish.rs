@@ -204,7 +204,6 @@ impl<N: Announce> Authoring<N> {
             offers: plan.offers,
             shown: plan.digest,
             problems: plan.set.problems,
-            lapsing: plan.lapsing,
             is_alone: self.sources.snapshot().membership.is_alone(),
             held_by,
         });

@@ -125,6 +125,15 @@ fn coverage(listed: &KnownReleases, ids: &BTreeSet<ReleaseId>, is_range: bool) -
     warnings
 }
 
+/// Warns if another identity of our county is a member. Nodes then keep the two apart.
+fn unreached_holders(snapshot: &Snapshot, own: &KnownPublisher) -> Option<Warning> {
+    let members = snapshot.membership.admission.with_ags(own.identity.ags()?);
+    let other = members.iter().find(|id| **id != snapshot.own_id())?;
+    Some(Warning::new(
+        msg!("warning-recall_earlier_identity", where = %other),
+    ))
+}
+
 /// Says which releases the lifted recall `entry` names, and why they were recalled.
 fn lifted(listed: &KnownReleases, entry: &Entry) -> Option<Warning> {
     let recall = entry.recall()?;
@@ -175,6 +184,7 @@ pub(super) fn plan(
             let warnings = &mut change_set.warnings;
             warnings.extend(coverage(&listed, &ids, request.before.is_some()));
             warnings.extend(sources.same_files_warning(&[slug.clone()].into(), &ids)?);
+            warnings.extend(unreached_holders(&snapshot, own));
             warnings.push(Warning::new(msg!("warning-backup_advised")));
 
             let about = EntryRef::new(snapshot.own_id(), slug).with_ags(own.identity.ags());

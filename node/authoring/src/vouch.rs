@@ -6,9 +6,9 @@
 use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
-use kreisnetz_api::{ApiResponse, IssuedVouch, Operation, VouchData, VouchRequest};
-use kreisnetz_catalog::Position;
-use kreisnetz_catalog::admission::VouchStatus;
+use kreisnetz_api::{ApiResponse, IssuedVouch, VouchData, VouchRequest};
+use kreisnetz_catalog::admission::{Policy, Register};
+use kreisnetz_catalog::{Membership, Position};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::EntryName;
@@ -19,20 +19,20 @@ use kreisnetz_identity::{Class, PublisherId};
 use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::naming_failure;
 
-use super::plan::{Plan, vouches_after};
+use super::plan::Plan;
 use super::{Announce, Authoring, PlanSources};
 use crate::plan::ChangeSet;
 use kreisnetz_query::vouch_items;
 use kreisnetz_replica::derived::{KnownPublisher, NamingError};
 
-/// Number of hex digits of a partner's ID to use in a slug.
+/// Number of hex digits of a publisher's ID to use in a slug.
 const SLUG_ID_DIGITS: usize = 16;
 
 impl<N: Announce> Authoring<N> {
     /// Publishes a vouch, which states that another publisher's identity is genuine. A dry run only
     /// returns the plan.
     ///
-    /// Replaces our previous vouch for the same county.
+    /// A vouch for an earlier identity of the same county stays.
     ///
     /// # Errors
     ///
@@ -72,40 +72,39 @@ fn plan(
 
     let id = known.identity.publisher();
     let vouch = Vouch::new(id, known.identity.class(), known.identity.ags());
-    let slug = slug_for(&snapshot, &vouch)?;
-    let reference = EntryName::new(&own.slug(), &slug);
-    let before = sources.published(&slug)?;
-    let earlier = before.as_ref().and_then(Vouch::from_entry);
-    if before.is_some() && !earlier.is_some_and(|earlier| has_same_subject(&earlier, &vouch)) {
-        return Err(Failure::new(
-            ErrorCode::Exists,
-            msg!("error-exists-entry", ref = reference),
-        ));
-    }
-
-    let entry = build_entry(&slug, &vouch, sources.clock.today())?;
+    let mut given = snapshot.derived.vouches.by_author(&snapshot.membership.own);
+    let existing = given.find(|(_, existing)| **existing == vouch);
     let mut change_set = ChangeSet::default();
-    if before.as_ref().map(Entry::body) != Some(entry.body()) {
-        change_set.put(&entry, before.as_ref());
-    }
-    require_capacity(&snapshot, &vouch, &change_set.changes)?;
+    let mut undo = None;
+    let slug = if let Some((slug, _)) = existing {
+        slug.clone()
+    } else {
+        let mut register = network_register(&snapshot);
+        add_vouch(&mut register, snapshot.own_id(), vouch)?;
+        if register.admit().membership(&id) != Membership::Admitted {
+            undo = Some(SuggestedCommand::new([
+                "vouch",
+                &unique_name(&snapshot, known),
+                "--withdraw",
+            ]));
+        }
+
+        let slug = free_slug(sources, &vouch)?;
+        change_set.put(&build_entry(&slug, &vouch, sources.clock.today())?, None);
+        slug
+    };
     let plan = Plan::new(sources, snapshot.clone(), next, change_set)?;
 
-    let replaces = earlier
-        .map(|earlier| earlier.publisher())
-        .filter(|earlier| *earlier != id);
+    let members = known
+        .identity
+        .ags()
+        .map(|ags| snapshot.membership.admission.with_ags(ags));
+    let held_by = members.into_iter().flatten().find(|member| **member != id);
     let seq_before = plan.snapshot.own_rank().map_or(0, |rank| rank.seq);
     let seq_after = if plan.set.changes.is_empty() {
         seq_before
     } else {
         next.seq
-    };
-    let (op, undo) = if earlier.is_some() {
-        let undo = replaces.map(|old| SuggestedCommand::new(["vouch", &old.to_string()]));
-        (Operation::Change, undo)
-    } else {
-        let undo = SuggestedCommand::new(["vouch", &unique_name(&snapshot, known), "--withdraw"]);
-        (Operation::Add, Some(undo))
     };
 
     let issued = IssuedVouch {
@@ -113,10 +112,8 @@ fn plan(
         shown: plan.digest.clone(),
         publisher: snapshot.membership.publisher(known),
         check_digits: id.check_digits().to_string(),
-        op,
-        reference,
-        replaces: replaces.map(|id| id.to_string()),
-        lapsing: plan.lapsing.clone(),
+        reference: EntryName::new(&own.slug(), &slug),
+        held_by: held_by.map(ToString::to_string),
         epoch: next.epoch,
         seq_before,
         seq_after,
@@ -193,21 +190,69 @@ fn check_eligible(
     Ok(())
 }
 
-/// Whether two vouches are for the same county or partner organisation.
-fn has_same_subject(one: &Vouch, other: &Vouch) -> bool {
-    one.ags() == other.ags() && (one.ags().is_some() || one.publisher() == other.publisher())
+/// Returns the input of admission as other nodes have it, so that no local block hides a member.
+fn network_register(snapshot: &Snapshot) -> Register {
+    snapshot
+        .derived
+        .register(&snapshot.membership.charter, Policy::default())
 }
 
-/// Returns the slug for `vouch`. An existing vouch for the same organisation keeps its slug.
-fn slug_for(snapshot: &Snapshot, vouch: &Vouch) -> Result<Slug, Failure> {
-    let own = snapshot.own_id();
-    let mut existing = snapshot.derived.vouches.by_author(&own);
-    match existing.find(|(_, existing)| has_same_subject(existing, vouch)) {
-        Some((slug, _)) => Ok(slug.clone()),
-        None => format!("vouch-{}", subject(vouch))
-            .parse()
-            .map_err(Failure::internal),
+/// Returns the slugs of our vouches for the publisher `name`.
+///
+/// # Errors
+///
+/// `not_found` if there are none, and `usage` if that publisher is a member only by its vouches.
+pub(crate) fn withdrawable(snapshot: &Snapshot, name: &str) -> Result<Vec<Slug>, Failure> {
+    // The subject of a vouch need not be known here.
+    let id = match name.parse() {
+        Ok(id) => id,
+        Err(_) => resolve(snapshot, name)?.identity.publisher(),
+    };
+    let given = snapshot.derived.vouches.by_author(&snapshot.membership.own);
+    let slugs: Vec<_> = given
+        .filter(|(_, vouch)| vouch.publisher() == id)
+        .map(|(slug, _)| slug.clone())
+        .collect();
+    if slugs.is_empty() {
+        let message = msg!("error-not_found-vouch", county = name);
+        return Err(Failure::new(ErrorCode::NotFound, message).hint(msg!("hint-not_found-vouch")));
     }
+
+    if network_register(snapshot).admit().membership(&id) == Membership::Admitted {
+        let name = snapshot.derived.slug_of(&id);
+        let failure = Failure::new(ErrorCode::Usage, msg!("error-usage-vouch_member", name));
+        return Err(failure.hint(msg!("hint-usage-vouch_member", name)));
+    }
+    Ok(slugs)
+}
+
+/// Fails if our entry `slug` is a vouch that counts.
+pub(crate) fn require_no_vouch(snapshot: &Snapshot, slug: &Slug) -> Result<(), Failure> {
+    let mut given = snapshot.derived.vouches.by_author(&snapshot.membership.own);
+    let Some((_, vouch)) = given.find(|(other, _)| *other == slug) else {
+        return Ok(());
+    };
+    let id = vouch.publisher();
+    let known = snapshot.derived.publisher(&id);
+    let name = known.map_or_else(|| id.to_string(), |known| unique_name(snapshot, known));
+    let failure = Failure::new(ErrorCode::Usage, msg!("error-usage-withdraw_vouch", %slug));
+    Err(failure.hint(msg!("hint-usage-withdraw_vouch", name)))
+}
+
+/// Returns an unused slug for `vouch`. That of a county's second identity also has its ID.
+fn free_slug(sources: &PlanSources, vouch: &Vouch) -> Result<Slug, Failure> {
+    let plain = format!("vouch-{}", subject(vouch));
+    let with_id = format!("{plain}-{:.SLUG_ID_DIGITS$}", vouch.publisher().to_string());
+    for slug in [&plain, &with_id] {
+        let slug = slug.parse().map_err(Failure::internal)?;
+        if sources.signed(&slug)?.is_none() {
+            return Ok(slug);
+        }
+    }
+    Err(Failure::new(
+        ErrorCode::Exists,
+        msg!("error-exists-entry", ref = with_id),
+    ))
 }
 
 /// Returns a label for the subject of a vouch: its AGS or its shortened ID.
@@ -254,26 +299,14 @@ fn build_entry(slug: &Slug, vouch: &Vouch, today: Date) -> Result<Entry, Failure
     Entry::parse(&Tree::Map(root).encode()).map_err(Failure::internal)
 }
 
-/// Fails if adding `vouch` would exceed the limit on our vouches.
-fn require_capacity(
-    snapshot: &Snapshot,
-    vouch: &Vouch,
-    changes: &[crate::plan::EntryChange],
-) -> Result<(), Failure> {
-    let own = snapshot.own_id();
-    let mut register = snapshot.membership.current_register(&snapshot.derived);
-    let mut over_limit = |changes| {
-        register.set_vouches(own, vouches_after(snapshot, changes));
-        let evaluated = register.vouch_statuses(&own).into_iter();
-        let over = evaluated.filter(|(_, counting)| *counting == VouchStatus::OverLimit);
-        over.map(|(vouch, _)| vouch).collect::<Vec<_>>()
-    };
-    let before = over_limit(&[]);
-    let after = over_limit(changes);
-    if after.len() <= before.len() && !after.contains(vouch) {
-        return Ok(());
+/// Adds `vouch` to those of `author`. Fails if there is no place for it, because it could displace another.
+fn add_vouch(register: &mut Register, author: PublisherId, vouch: Vouch) -> Result<(), Failure> {
+    let vouches = [register.vouches_by(&author), &[vouch]].concat();
+    let limit = register.vouches_max(&author);
+    if vouches.len() > limit {
+        let message = msg!("error-vouch_limit-counties", %limit);
+        return Err(Failure::new(ErrorCode::VouchLimit, message));
     }
-
-    let message = msg!("error-vouch_limit-counties", limit = %register.vouches_max(&own));
-    Err(Failure::new(ErrorCode::VouchLimit, message))
+    register.set_vouches(author, vouches);
+    Ok(())
 }

@@ -16,7 +16,7 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::{Scope, Snapshot};
 
 use crate::plan::{ChangeSet, EntryChange, Plan, has_form};
-use crate::{Announce, Authoring, PlanSources};
+use crate::{Announce, Authoring, PlanSources, vouch};
 
 /// The reason for a withdrawal that leaves the releases of an asset listed.
 const REPLACED: &str = "replaced";
@@ -27,7 +27,7 @@ impl<N: Announce> Authoring<N> {
     /// # Errors
     ///
     /// - `withdrawn` if a named entry is already withdrawn. It can still be erased.
-    /// - `usage` for an unknown reason.
+    /// - `usage` for an unknown reason, or a vouch on which a membership may rest.
     /// - `not_found`, and the errors of [`publish`](Self::publish).
     pub async fn withdraw(
         &self,
@@ -211,7 +211,9 @@ fn select(
     let mut selected = Vec::new();
     for name in &request.slugs {
         if !name.contains('*') {
-            selected.push(named_leaf(sources, snapshot, name)?);
+            let leaf = named_leaf(sources, snapshot, name)?;
+            vouch::require_no_vouch(snapshot, leaf.slug())?;
+            selected.push(leaf);
             continue;
         }
 
@@ -228,6 +230,11 @@ fn select(
             return Err(Failure::new(ErrorCode::NotFound, message));
         }
         selected.extend(found);
+    }
+    if let Some(name) = &request.vouch {
+        for slug in vouch::withdrawable(snapshot, name)? {
+            selected.extend(sources.leaf(&slug)?);
+        }
     }
     if let Some(source) = &request.source {
         selected.extend(mirrors_from(sources, source)?);

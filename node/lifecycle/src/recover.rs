@@ -81,6 +81,10 @@ pub trait Operator {
     /// Asks whether this machine was put back to an earlier state. Returns `false` if nobody can be asked.
     fn was_put_back(&mut self) -> Result<bool, Failure>;
 
+    /// Asks whether the county itself has given the vouch that `change` adds. Returns `None` if nobody can be
+    /// asked.
+    fn is_own_vouch(&mut self, change: &RecentChange) -> Result<Option<bool>, Failure>;
+
     /// Asks whether the county itself has made `change`, which is an erasure or concerns a release or a
     /// recall. Returns `None` if the user does not know, or cannot be asked.
     fn is_own_change(&mut self, change: &RecentChange) -> Result<Option<bool>, Failure>;
@@ -166,6 +170,8 @@ pub fn run(
         || (source == CatalogSource::Home && inputs.local_state.has_key && !foreign.is_empty());
     let age = if is_signer && !operator.was_put_back()? {
         BaseAge::Current
+    } else if source == CatalogSource::Network && is_stolen {
+        BaseAge::AfterTheft
     } else {
         BaseAge::Earlier
     };
@@ -180,6 +186,7 @@ pub fn run(
         is_blocked,
         |change| operator.is_own_change(change),
     )?;
+    selection.ask_about_vouches(|change| operator.is_own_vouch(change))?;
 
     // Keepers fetch the last files from the node that the catalog names.
     let kept_transport = if request.leave {

@@ -222,6 +222,7 @@ impl QueryView {
             by_hand: false,
             changes: Vec::new(),
             lapsing: Vec::new(),
+            non_members: Vec::new(),
             other_identity: self.has_other_trustee_with_own_ags(chain),
             is_only_member: self.membership.is_alone(),
         };
@@ -233,6 +234,13 @@ impl QueryView {
             if charter_file::is_founded(current) && !is_predecessor {
                 effect.changes = names.changes(current, chain);
             }
+        }
+
+        if matches!(
+            relation,
+            CharterRelation::Proposal | CharterRelation::Successor
+        ) {
+            effect.non_members = names.non_members(chain);
         }
 
         CharterData {

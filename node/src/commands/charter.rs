@@ -5,14 +5,14 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{
-    AnswerSource, ApiResponse, ApiResult, ApplyCharter, CharterChange, CharterData, CharterEffect,
-    CharterOperation, CharterPredecessor, CharterProposal, CharterRelation, CharterRequest,
-    terminal,
+    AnswerSource, ApiResponse, ApiResult, ApplyCharter, CharterChange, CharterChangeKind,
+    CharterData, CharterEffect, CharterOperation, CharterPredecessor, CharterProposal,
+    CharterRelation, CharterRequest, terminal,
 };
 use kreisnetz_catalog::Chain;
 use kreisnetz_home::{PLAIN_MODE, charter_file, identity_file, replace, require_absent, write_new};
 use kreisnetz_lifecycle::{charter, founding};
-use kreisnetz_wording::charter::{change, name, name_with_digits, names};
+use kreisnetz_wording::charter::{change_with_vouchers, name, name_with_digits, names};
 
 use super::recover::{drop_root_with_sheets, read_sheet};
 use crate::connect::{Backend, open};
@@ -71,6 +71,8 @@ struct ProposeArgs {
     address: Vec<String>,
     #[arg(long, value_name = "COUNTY|REF")]
     block: Vec<String>,
+    #[arg(long, requires = "block")]
+    keep_members: bool,
     #[arg(long, value_name = "COUNTY|REF")]
     unblock: Vec<String>,
     #[arg(long, value_name = "NAME")]
@@ -192,6 +194,7 @@ async fn propose(session: &Session<'_>, args: ProposeArgs) -> ApiResult<CharterD
             .into_iter()
             .map(|name| kreisnetz_entries::reference::from_page_url(&name).unwrap_or(name))
             .collect(),
+        keep_members: args.keep_members,
         unblock: args.unblock,
     };
 
@@ -292,7 +295,7 @@ fn confirm(
     if session.global.yes {
         return Ok(());
     }
-    session.confirm_plan(&render_details(data, session.screen), question)
+    session.confirm_plan(&render_details(data, false, session.screen), question)
 }
 
 /// The `charter` subcommand whose result is being rendered.
@@ -315,7 +318,7 @@ fn render(data: &CharterData, action: Action, screen: &Screen) -> String {
         return message_line(screen, msg!("charter-held", version = data.version));
     }
 
-    let mut out = render_details(data, screen);
+    let mut out = render_details(data, action == Action::Show, screen);
     if action == Action::Show && data.file.is_none() {
         return out;
     }
@@ -346,8 +349,9 @@ fn next_step(data: &CharterData, file: &str) -> Message {
     }
 }
 
-/// Renders the details of a charter version for the user to review.
-fn render_details(data: &CharterData, screen: &Screen) -> String {
+/// Renders the details of a charter version for the user to review. Unless it `lists_all`, it only
+/// counts the members that the version before has listed too.
+fn render_details(data: &CharterData, lists_all: bool, screen: &Screen) -> String {
     if data.trustees.is_empty() && data.predecessor.is_none() {
         return message_line(screen, msg!("charter-unfounded"));
     }
@@ -360,7 +364,7 @@ fn render_details(data: &CharterData, screen: &Screen) -> String {
             Fact::new(screen, msg!("charter-digits"), &data.check_digits),
         ],
     );
-    text += &render_terms(data, screen);
+    text += &render_terms(data, lists_all, screen);
     if let Some(predecessor) = &data.predecessor {
         text += &render_predecessor(predecessor, screen);
         let is_block = |change: &CharterChange| change.kind.starts_block();
@@ -389,9 +393,13 @@ fn render_effect(effect: &CharterEffect, screen: &Screen) -> String {
     let changes = effect
         .changes
         .iter()
-        .map(|one| change(screen.language, one));
+        .map(|one| change_with_vouchers(screen.language, one));
     let mut text = render_list(screen, &heading, changes);
     text += &lapsing(&effect.lapsing, screen);
+    for party in &effect.non_members {
+        let message = msg!("charter-non-member", party = name_with_digits(party));
+        text += &marked_line(screen, Mark::Warning, message);
+    }
 
     if effect.other_identity {
         text += &marked_line(screen, Mark::Warning, msg!("charter-other-identity"));
@@ -402,7 +410,7 @@ fn render_effect(effect: &CharterEffect, screen: &Screen) -> String {
     text
 }
 
-fn render_terms(data: &CharterData, screen: &Screen) -> String {
+fn render_terms(data: &CharterData, lists_all: bool, screen: &Screen) -> String {
     let mut text = screen.bold(&screen.say(msg!("charter-trustees"))) + "\n";
     for trustee in &data.trustees {
         text += &indented(screen, 2, &name_with_digits(&trustee.party));
@@ -411,13 +419,12 @@ fn render_terms(data: &CharterData, screen: &Screen) -> String {
         }
     }
 
-    let former = data.further_members.iter().map(name_with_digits);
+    text += &render_further_members(data, lists_all, screen);
     let blocked = data.blocked.iter().map(name_with_digits);
     let entries = data
         .blocked_entries
         .iter()
         .map(|entry| format!("{}: {}", name(&entry.party), entry.slug));
-    text += &render_list(screen, &screen.say(msg!("charter-former")), former);
     text += &render_list(screen, &screen.say(msg!("charter-blocked")), blocked);
     text += &render_list(
         screen,
@@ -425,6 +432,24 @@ fn render_terms(data: &CharterData, screen: &Screen) -> String {
         entries,
     );
     text
+}
+
+fn render_further_members(data: &CharterData, lists_all: bool, screen: &Screen) -> String {
+    let members = &data.further_members;
+    match &data.predecessor {
+        Some(predecessor) if !lists_all => {
+            let changes = predecessor.changes.iter();
+            let added = changes.filter(|change| change.kind == CharterChangeKind::StartAdded);
+            match members.len().saturating_sub(added.count()) {
+                0 => String::new(),
+                count => message_line(screen, msg!("charter-still-listed", count)),
+            }
+        }
+        _ => {
+            let heading = screen.say(msg!("charter-former"));
+            render_list(screen, &heading, members.iter().map(name_with_digits))
+        }
+    }
 }
 
 fn render_predecessor(predecessor: &CharterPredecessor, screen: &Screen) -> String {
@@ -446,7 +471,7 @@ fn render_predecessor(predecessor: &CharterPredecessor, screen: &Screen) -> Stri
     let changes = predecessor
         .changes
         .iter()
-        .map(|one| change(screen.language, one));
+        .map(|one| change_with_vouchers(screen.language, one));
     let heading = screen.say(msg!(
         "charter-changes",
         version = predecessor.charter.version,

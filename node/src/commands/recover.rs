@@ -217,6 +217,17 @@ impl Operator for Questions<'_, '_> {
         self.session.ask(None, msg!("recover-put-back"))
     }
 
+    fn is_own_vouch(&mut self, change: &RecentChange) -> Result<Option<bool>, Failure> {
+        if !self.can_ask() {
+            return Ok(None);
+        }
+        self.session.show(&render_changes(
+            std::slice::from_ref(change),
+            self.session.screen,
+        ));
+        self.session.ask(None, msg!("recover-own-vouch")).map(Some)
+    }
+
     fn is_own_change(&mut self, change: &RecentChange) -> Result<Option<bool>, Failure> {
         if !self.can_ask() {
             return Ok(None);

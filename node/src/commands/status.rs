@@ -498,12 +498,6 @@ fn membership(members: &kreisnetz_api::Members, screen: &Screen) -> Vec<Fact> {
         };
         rows.push(Fact::new(screen, msg!("status-vouches"), text));
     }
-    if !members.sole_supports.is_empty() {
-        let supports = &members.sole_supports;
-        let names = listed(supports, supports.len());
-        let text = screen.say(msg!("status-supports-names", names));
-        rows.push(Fact::new(screen, msg!("status-supports"), text));
-    }
     if !members.silent.is_empty() {
         rows.push(
             Fact::new(

@@ -1,17 +1,16 @@
 //! `vouch`: gives, lists and withdraws this county's vouches.
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{
-    ApiResponse, IssuedVouch, PublishData, TrustRequest, VouchData, VouchItem, VouchRequest,
-    VouchValidity, VouchesRequest, WithdrawRequest,
+    ApiResponse, IssuedVouch, PublishData, VouchData, VouchItem, VouchRequest, VouchValidity,
+    VouchesRequest, WithdrawRequest,
 };
 use kreisnetz_wording::labels;
 
-use crate::client::Client;
 use crate::connect::open;
 use crate::render::layout::{Fact, facts, marked_line, message_line, next_hint, undo};
-use crate::render::members::{digit_rows, lapsing};
+use crate::render::members::digit_rows;
 use crate::render::screen::{Mark, Screen};
 use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
@@ -77,37 +76,16 @@ impl Dialogue<VouchRequest> for Vouching {
 }
 
 async fn run_withdraw(session: &mut Session<'_>, county: String) -> Result<u8, Failure> {
-    sign(session, async |_, node| {
-        prepare_withdrawal(node, county).await
-    })
-    .await?;
-    Ok(0)
-}
-
-async fn prepare_withdrawal(
-    client: &Client,
-    county: String,
-) -> Result<(WithdrawRequest, Withdrawal), Failure> {
-    let target = client.call(&TrustRequest { county }).await?.data.publisher;
-    let own = client.call(&VouchesRequest::default()).await?.data.items;
-    let slug = own
-        .iter()
-        .find(|vouch| vouch.id == target.id)
-        .map(|vouch| vouch.reference.slug().to_string());
-    let slug = slug.ok_or_else(|| {
-        Failure::new(
-            ErrorCode::NotFound,
-            msg!("error-not_found-vouch", county = %target.slug),
-        )
-        .hint(msg!("hint-not_found-vouch"))
-    })?;
-
     let request = WithdrawRequest {
-        slugs: vec![slug],
+        vouch: Some(county.clone()),
         reason: WITHDRAW_REASON.to_owned(),
         ..WithdrawRequest::default()
     };
-    Ok((request, Withdrawal { name: target.slug }))
+    sign(session, async |_, _| {
+        Ok((request, Withdrawal { name: county }))
+    })
+    .await?;
+    Ok(0)
 }
 
 /// The dialogue that withdraws our vouch for the publisher `name`.
@@ -119,11 +97,10 @@ impl Dialogue<WithdrawRequest> for Withdrawal {
     fn confirm(
         &self,
         session: &mut Session<'_>,
-        planned: &ApiResponse<PublishData>,
+        _: &ApiResponse<PublishData>,
     ) -> Result<(), Failure> {
-        let text = session.screen.say(msg!("vouch-withdraw", name = self.name));
-        let lapsing = lapsing(&planned.data.lapsing, session.screen);
-        session.confirm_statement(&format!("{text}\n{lapsing}"), msg!("vouch-withdraw-go-on"))
+        let text = message_line(session.screen, msg!("vouch-withdraw", name = self.name));
+        session.confirm_statement(&text, msg!("vouch-withdraw-go-on"))
     }
 
     fn render(&self, data: &PublishData, outcome: &Outcome, screen: &Screen) -> String {
@@ -178,11 +155,10 @@ fn render_plan(data: &VouchData, screen: &Screen) -> String {
 }
 
 fn render_consequences(given: &IssuedVouch, screen: &Screen) -> String {
-    let mut text = String::new();
-    if let Some(id) = &given.replaces {
-        text += &marked_line(screen, Mark::Warning, msg!("vouch-replaces", id));
+    match &given.held_by {
+        Some(id) => marked_line(screen, Mark::Warning, msg!("vouch-beside", id)),
+        None => String::new(),
     }
-    text + &lapsing(&given.lapsing, screen)
 }
 
 fn render_list(data: &VouchData, screen: &Screen) -> String {
@@ -216,7 +192,6 @@ fn vouch_row(item: &VouchItem, screen: &Screen) -> Vec<Cell> {
 fn counts(counts: VouchValidity) -> (Message, &'static str) {
     match counts {
         VouchValidity::Yes => (msg!("counts-yes"), "yes"),
-        VouchValidity::Duplicate => (msg!("counts-duplicate"), "duplicate"),
         VouchValidity::OverLimit => (msg!("counts-over_limit"), "over_limit"),
         VouchValidity::Unknown => (msg!("counts-unknown"), "unknown"),
         VouchValidity::Mismatch => (msg!("counts-mismatch"), "mismatch"),

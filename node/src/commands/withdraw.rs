@@ -36,6 +36,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: WithdrawArgs) -> Result
     }
 
     let request = WithdrawRequest {
+        vouch: None,
         slugs,
         source: args.source,
         reason,

@@ -12,7 +12,6 @@ use kreisnetz_wording::plan::{self, is_new_mirror, is_own_asset, new_words};
 use unicode_width::UnicodeWidthStr;
 
 use super::layout::{hanging, marked_line, message_line, padded};
-use super::members::lapsing;
 use super::problem;
 use super::screen::{Layout, Mark, Screen};
 
@@ -49,8 +48,7 @@ pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> S
     if has_values {
         text += &remarks(data, screen);
     }
-    text += &offers(data, screen);
-    text + &lapsing(&data.lapsing, screen)
+    text + &offers(data, screen)
 }
 
 /// Says what is on offer afterwards. Of several assets, it leaves out those that are new or keep their offer.

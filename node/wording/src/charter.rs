@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kreisnetz_api::i18n::{Language, msg};
+use kreisnetz_api::i18n::{Language, Value, msg};
 use kreisnetz_api::{CharterChange, CharterChangeKind, CharterNotice, CharterParty};
 
 use super::labels;
@@ -33,6 +33,16 @@ pub fn change(language: Language, change: &CharterChange) -> String {
         name_with_digits
     };
     describe_change(language, change, describe)
+}
+
+/// Like [`change`], but also says who vouches for a newly listed member.
+pub fn change_with_vouchers(language: Language, described: &CharterChange) -> String {
+    let change = change(language, described);
+    if described.vouchers.is_empty() {
+        return change;
+    }
+    let vouchers = Value::list(described.vouchers.iter().map(|voucher| &voucher.slug));
+    language.say(msg!("charter-change-vouched", change, vouchers))
 }
 
 fn describe_change(
@@ -137,6 +147,7 @@ mod tests {
                 publisher: None,
             }),
             value: Some("/ip4/192.0.2.1/tcp/4480".to_owned()),
+            vouchers: Vec::new(),
         };
         let kinds = [
             CharterChangeKind::AddressRemoved,

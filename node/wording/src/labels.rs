@@ -23,7 +23,12 @@ pub fn vouch_title(language: Language, kind: &str, slug: &str) -> Option<String>
     if kind != Kind::Vouch.name() {
         return None;
     }
-    let ags = slug.strip_prefix("vouch-")?.parse().ok()?;
+    let ags = slug
+        .strip_prefix("vouch-")?
+        .split('-')
+        .next()?
+        .parse()
+        .ok()?;
     let county = county::by_ags(ags).filter(|county| county.ags() == ags)?;
     Some(language.say(msg!("vouch-title", name = county.full_name())))
 }

@@ -76,6 +76,7 @@ pub(crate) fn warning(
         (None, InboxKind::Blocked) => {
             event.unwrap_or_else(|| language.say(msg!("recall-blocked", entry)))
         }
+        (None, InboxKind::Unavailable) => language.say(msg!("notice-unavailable", entry)),
         (None, InboxKind::Unlisted) => {
             let name = item
                 .publisher
@@ -125,8 +126,9 @@ fn names(recall: &RecallInfo, release: &ReleaseLabel) -> bool {
 /// Returns how to end the open warning of `item`, if it has one.
 pub fn steps(item: &InboxItem) -> Option<Message> {
     let unresolved = item.unresolved.as_ref()?;
-    // After a block, nothing from that publisher is known to be a fix.
-    let has_fix = unresolved.offered.is_some() && item.what() != InboxKind::Blocked;
+    // After a block or a lapse, nothing from that publisher is known to be a fix.
+    let has_fix = unresolved.offered.is_some()
+        && !matches!(item.what(), InboxKind::Blocked | InboxKind::Unavailable);
     Some(if has_fix {
         msg!("recall-steps", ref = item.reference)
     } else {

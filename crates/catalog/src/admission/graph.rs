@@ -1,8 +1,6 @@
 //! Computes the least fixed point of the membership rule by breadth-first search from the starting
 //! points.
 
-use std::collections::BTreeSet;
-
 use kreisnetz_identity::{Class, PublisherId};
 
 use super::members::{Admission, Membership, MembershipReason, Row};
@@ -33,8 +31,7 @@ struct Support {
     tally: Tally,
     /// Indices of the members that vouch for the publisher, and whose vouches count.
     vouchers: Vec<usize>,
-    /// Number of vouches that the publisher had when it was admitted. `None` if not admitted.
-    admitted_with: Option<usize>,
+    is_admitted: bool,
 }
 
 impl Node {
@@ -52,7 +49,7 @@ impl Node {
 
 impl Graph {
     pub(super) fn admit(&self) -> Admission {
-        let (members, supports) = self.search(None, None);
+        let (members, supports) = self.search();
         let is_member = self.within_capacity(members);
 
         let mut rows = Vec::with_capacity(self.nodes.len());
@@ -94,7 +91,7 @@ impl Graph {
         match &node.fixed_status {
             Some(blocked @ MembershipReason::Blocked { .. }) => blocked.clone(),
             fixed_status if is_member => fixed_status.clone().unwrap_or(MembershipReason::Vouched),
-            _ if support.admitted_with.is_some() => MembershipReason::Pending {
+            _ if support.is_admitted => MembershipReason::Pending {
                 unmet: vec![UnmetRequirement::Capacity],
             },
             _ => MembershipReason::Pending {
@@ -103,73 +100,26 @@ impl Graph {
         }
     }
 
-    /// Returns the members without which `publisher` would lose its membership.
-    pub(super) fn critical_vouchers(&self, publisher: &PublisherId) -> Vec<PublisherId> {
-        let Ok(target) = self.nodes.binary_search_by_key(publisher, |node| node.id) else {
-            return Vec::new();
-        };
-
-        // Only a member that took part in admitting the target, directly or not, can be critical.
-        let (_, supports) = self.search(None, Some(target));
-        let mut derivation = BTreeSet::new();
-        let mut stack = vec![target];
-        while let Some(index) = stack.pop() {
-            let support = &supports[index];
-            let vouchers = &support.vouchers[..support.admitted_with.unwrap_or(0)];
-            for &voucher in vouchers {
-                if derivation.insert(voucher) {
-                    stack.push(voucher);
-                }
-            }
-        }
-
-        let is_needed = |removed: &usize| {
-            let (_, supports) = self.search(Some(*removed), Some(target));
-            supports[target].admitted_with.is_none()
-        };
-        derivation
-            .into_iter()
-            .filter(is_needed)
-            .map(|index| self.nodes[index].id)
-            .collect()
-    }
-
     /// Finds the members by breadth-first search over the vouches. Returns their indices and each
     /// node's `Support`.
-    ///
-    /// Vouches made by the node `ignored` are skipped. If `target` is set, the search stops once
-    /// that node is admitted, so the result may be incomplete.
-    fn search(&self, ignored: Option<usize>, target: Option<usize>) -> (Vec<usize>, Vec<Support>) {
+    fn search(&self) -> (Vec<usize>, Vec<Support>) {
         let mut supports = vec![Support::default(); self.nodes.len()];
         let mut members: Vec<usize> = (0..self.nodes.len())
             .filter(|index| self.nodes[*index].is_starting_point())
             .collect();
         for index in &members {
-            supports[*index].admitted_with = Some(0);
+            supports[*index].is_admitted = true;
         }
 
         let mut visited = 0;
-        while let Some(&author) = members.get(visited)
-            && target.is_none_or(|target| supports[target].admitted_with.is_none())
-        {
+        while let Some(&author) = members.get(visited) {
             visited += 1;
-            if Some(author) == ignored {
-                continue;
-            }
             let voucher = &self.nodes[author];
             let Some(county) = voucher.profile.and_then(|profile| profile.county()) else {
                 continue;
             };
 
             for &index in &voucher.vouches_for {
-                let node = &self.nodes[index];
-                // Only counties vouch, so no other node can help to admit the target.
-                let is_relevant =
-                    target.is_none_or(|target| target == index) || node.class() == Class::County;
-                if !is_relevant {
-                    continue;
-                }
-
                 let support = &mut supports[index];
                 let is_counted = support.tally.add(county, voucher.is_trustee);
                 if !is_counted {
@@ -177,8 +127,8 @@ impl Graph {
                 }
 
                 support.vouchers.push(author);
-                if self.can_admit(node, support) {
-                    support.admitted_with = Some(support.vouchers.len());
+                if self.can_admit(&self.nodes[index], support) {
+                    support.is_admitted = true;
                     members.push(index);
                 }
             }
@@ -188,7 +138,7 @@ impl Graph {
 
     /// Whether `node` is still undecided and now has enough vouches.
     fn can_admit(&self, node: &Node, support: &Support) -> bool {
-        let is_undecided = node.fixed_status.is_none() && support.admitted_with.is_none();
+        let is_undecided = node.fixed_status.is_none() && !support.is_admitted;
         is_undecided && support.tally.unmet(self.trustee_majority).count() == 0
     }
 }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kreisnetz_entries::Vouch;
-use kreisnetz_identity::{Ags, PublisherId};
+use kreisnetz_identity::PublisherId;
 
 use super::graph::{Graph, Node};
 use super::members::{Admission, MembershipReason};
@@ -20,9 +20,6 @@ const MISSING_FOUNDERS_MAX: usize = 32;
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum VouchStatus {
     Effective,
-    /// The author has another vouch for the same organisation. Only the vouch whose slug sorts
-    /// first counts.
-    Duplicate,
     /// The author has more vouches than allowed. The ones that count are chosen in slug order.
     OverLimit,
     /// The author may not give this vouch. Only counties can vouch, and not for themselves.
@@ -73,7 +70,7 @@ impl Register {
         self.trustees = trustees.into_iter().collect();
     }
 
-    /// Returns for how many counties and partners `author` can vouch.
+    /// Returns how many vouches of `author` can count.
     pub fn vouches_max(&self, author: &PublisherId) -> usize {
         if self.trustees.contains(author) {
             TRUSTEE_VOUCHES_MAX
@@ -171,27 +168,11 @@ impl Register {
         self.graph().admit()
     }
 
-    /// Returns the counties and partners that are no members only because the trustees are not
-    /// `former_trustees` any more. Leaves out the `dropped` ones, and those that depend on them.
-    pub fn lapsed_with_trustees(
-        &self,
-        former_trustees: impl IntoIterator<Item = PublisherId>,
-        dropped: &[PublisherId],
-    ) -> Vec<PublisherId> {
-        let now = self.admit();
-        let mut before = self.clone();
-        before.set_trustees(former_trustees);
-        before
-            .blocked
-            .extend(dropped.iter().filter(|id| !now.membership(id).is_member()));
-
-        before.admit().lapsed_in(&now)
-    }
-
-    /// Returns the members on which the membership of `publisher` depends, sorted by id. Losing any
-    /// one of them would end that membership.
-    pub fn critical_vouchers(&self, publisher: &PublisherId) -> Vec<PublisherId> {
-        self.graph().critical_vouchers(publisher)
+    /// Computes the members without the `dropped` ones, and without those that depend on their vouches.
+    pub fn admit_without(&self, dropped: &[PublisherId]) -> Admission {
+        let mut register = self.clone();
+        register.blocked.extend(dropped);
+        register.admit()
     }
 
     /// Returns each vouch of `author` with its status.
@@ -200,24 +181,21 @@ impl Register {
     /// learning the subject's identity later could push another vouch over the limit.
     fn evaluate_vouches(&self, author: &PublisherId) -> impl Iterator<Item = (Vouch, VouchStatus)> {
         let county = self.identity(author).and_then(Profile::county);
-        // A subject is identified by its AGS, or by its id if it has none.
-        let mut subjects: BTreeSet<Result<Ags, PublisherId>> = BTreeSet::new();
+        let limit = self.vouches_max(author);
 
-        self.vouches_by(author).iter().map(move |vouch| {
-            let is_new_subject = subjects.insert(vouch.ags().ok_or(vouch.publisher()));
-            if !is_new_subject {
-                return (*vouch, VouchStatus::Duplicate);
-            }
-
-            let status = if subjects.len() > self.vouches_max(author) {
-                VouchStatus::OverLimit
-            } else if county.is_none() || vouch.publisher() == *author {
-                VouchStatus::NotEligible
-            } else {
-                self.status_by_identity(vouch)
-            };
-            (*vouch, status)
-        })
+        self.vouches_by(author)
+            .iter()
+            .enumerate()
+            .map(move |(place, vouch)| {
+                let status = if place >= limit {
+                    VouchStatus::OverLimit
+                } else if county.is_none() || vouch.publisher() == *author {
+                    VouchStatus::NotEligible
+                } else {
+                    self.status_by_identity(vouch)
+                };
+                (*vouch, status)
+            })
     }
 
     /// Compares what `vouch` claims about its subject with the subject's identity.
@@ -242,16 +220,21 @@ impl Register {
         ids.sort();
         ids.dedup();
 
-        let node = |id: &PublisherId| Node {
-            id: *id,
-            profile: self.identity(id).copied(),
-            fixed_status: self.fixed_status(id),
-            is_trustee: self.trustees.contains(id),
-            vouches_for: self
-                .evaluate_vouches(id)
-                .filter(|(_, status)| *status == VouchStatus::Effective)
-                .filter_map(|(vouch, _)| ids.binary_search(&vouch.publisher()).ok())
-                .collect(),
+        let node = |id: &PublisherId| {
+            // A trustee must not reach a majority by repeating its vouch.
+            let mut subjects = BTreeSet::new();
+            Node {
+                id: *id,
+                profile: self.identity(id).copied(),
+                fixed_status: self.fixed_status(id),
+                is_trustee: self.trustees.contains(id),
+                vouches_for: self
+                    .evaluate_vouches(id)
+                    .filter(|(_, status)| *status == VouchStatus::Effective)
+                    .filter_map(|(vouch, _)| ids.binary_search(&vouch.publisher()).ok())
+                    .filter(|subject| subjects.insert(*subject))
+                    .collect(),
+            }
         };
 
         let has_trustees = !self.trustees.is_empty();

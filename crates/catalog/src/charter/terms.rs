@@ -39,8 +39,7 @@ pub struct Terms {
     pub name: String,
     /// The trustees, sorted by id once they are part of a [`Charter`](super::Charter).
     pub trustees: Vec<Trustee>,
-    /// Further members that need no vouches: former trustees, and those whose vouches stopped being
-    /// enough when the trustees changed.
+    /// The other members that need no vouches. Only a later charter can end their membership.
     pub further_members: BTreeSet<PublisherId>,
     /// Publishers that are never members.
     pub blocked: BTreeSet<PublisherId>,
@@ -79,6 +78,15 @@ impl Terms {
         self.further_members.remove(&trustee.publisher());
         self.trustees.push(trustee);
         self.trustees.sort_by_key(Trustee::publisher);
+    }
+
+    /// Lists those of `members` that are neither trustees nor blocked.
+    pub fn list_members(&mut self, members: impl IntoIterator<Item = PublisherId>) {
+        for member in members {
+            if self.trustee(&member).is_none() && !self.blocked.contains(&member) {
+                self.further_members.insert(member);
+            }
+        }
     }
 
     /// Demotes a trustee to a former trustee. It remains a member without needing vouches.

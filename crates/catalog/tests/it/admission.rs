@@ -126,13 +126,22 @@ fn dropping_members_also_drops_those_they_admitted() {
         net.vouch(&FOUNDERS[..1], name);
     }
     net.vouch(&admitted, indirect);
+    net.register.set_trustees(sorted(&FOUNDERS[..1]));
+    let without = net.register.admit_without(&sorted(&["08336"]));
+    assert_eq!(
+        net.register.admit().lapsed_in(&without),
+        sorted(&["08336", indirect])
+    );
+}
+
+#[test]
+fn repeated_vouch_of_a_trustee_counts_once() {
+    let mut net = Network::founded_by(&FOUNDERS);
     net.register.set_trustees(sorted(&FOUNDERS));
-    let lapsed = |dropped| {
-        net.register
-            .lapsed_with_trustees(sorted(&FOUNDERS[..1]), &sorted(dropped))
-    };
-    assert_eq!(lapsed(&[]), sorted(&["08336", "09374", "12069", indirect]));
-    assert_eq!(lapsed(&["08336"]), sorted(&["09374", "12069"]));
+    net.register.set_identity(id_of("08336"), profile("08336"));
+    net.register
+        .set_vouches(id_of(FOUNDERS[0]), [vouch_for("08336"); 3]);
+    assert_ne!(net.unmet("08336"), []);
 }
 
 #[test]
@@ -179,7 +188,7 @@ fn endorsements_over_the_limit_are_ignored() {
     refused.retain(|(_, status)| *status != VouchStatus::Effective);
     let expected = [
         (vouch_for("09024"), VouchStatus::OverLimit),
-        (vouch_for("09000/new"), VouchStatus::Duplicate),
+        (vouch_for("09000/new"), VouchStatus::OverLimit),
     ];
     assert_eq!(refused, expected);
 }
@@ -197,15 +206,6 @@ fn blocking_a_founder_revokes_its_endorsements() {
     let after = net.register.admit();
     assert_eq!(after.membership(&id_of("05558")), Membership::Blocked);
     assert_eq!(before.lapsed_in(&after), sorted(&["05558", "08336"]));
-}
-
-#[test]
-fn finds_endorsers_that_a_member_indirectly_depends_on() {
-    let mut net = Network::founded_by(&["03360", "03354", "05558", "07231"]);
-    net.vouch(&FOUNDERS, "08336");
-    net.vouch(&["03360", "03354", "07231", "08336"], "09374");
-    let supports = net.register.critical_vouchers(&id_of("09374"));
-    assert_eq!(supports, sorted(&["03360", "03354"]));
 }
 
 #[test]

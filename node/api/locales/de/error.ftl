@@ -161,12 +161,18 @@ error-missing_input-edit_files = Diese Dateien würden aus diesem Ordner überno
 error-missing_input-editor = Der Editor benötigt ein Terminal
 error-missing_input-flag = { $flag } fehlt
 error-missing_input-incomplete = Andere erhielten eine unvollständige Kopie, und dafür genügt --yes nicht; es wurde nichts veröffentlicht
+error-missing_input-lapsing =
+    { $count ->
+        [one] Mit dieser Sperre würde auch ein anderer Herausgeber die Mitgliedschaft verlieren
+       *[other] Mit dieser Sperre würden auch { $count } andere Herausgeber die Mitgliedschaft verlieren
+    }
 error-missing_input-like = Dieser Datenordner gehört zu keinem Kreis; für „andere“ fehlt daher der Kreis
 error-missing_input-neighbours = Dieser Datenordner gehört zu keinem Kreis; für „nachbarn“ fehlt daher der Kreis
 error-missing_input-network = Dieser Rechner ist noch mit keinem Netz verbunden
 
 error-missing_input-recall_versions = Bitte geben Sie an, welche Versionen betroffen sind
 error-missing_input-spreadsheet = Von { $names } würden alle Zeilen und Blätter öffentlich, auch ausgeblendete
+error-missing_input-vouches = Diese Bürgschaften können von Ihnen oder von einem Angreifer stammen; Sie müssen über jede entscheiden
 error-moved = der Kreis ist auf einen anderen Rechner umgezogen; dieser signiert nichts mehr
 
 error-network_mismatch = Der Ordner gehört zu einem anderen Netz
@@ -188,6 +194,7 @@ error-node_starting = Der Knoten wird gerade gestartet oder beendet
 error-node_starting-stopping = Der Knoten wird gerade beendet
 
 error-not_admitted = Der Herausgeber ist nicht aufgenommen
+error-not_admitted-copy = Der Herausgeber von { $ref } ist kein Mitglied mehr; ein Rückruf dieser Dateien würde Sie nicht erreichen
 error-not_admitted-publisher = { $publisher } ist nicht aufgenommen
 
 error-not_found = Unter diesem Namen wurde nichts gefunden
@@ -453,12 +460,13 @@ error-usage-values =
        *[other] { $flag }
     }; erlaubt: { $allowed }
 error-usage-vouch_class = Nur Kreise können bürgen, Partner nicht
+error-usage-vouch_member = { $name } ist durch Bürgschaften Mitglied, und eine Mitgliedschaft können nur die Treuhänder beenden
 error-usage-vouch_self = Für sich selbst oder den eigenen AGS können Sie weder bürgen noch eine Regel eintragen
+error-usage-withdraw_vouch = { $slug } ist eine Bürgschaft, auf der eine Mitgliedschaft beruhen kann
 error-usage-wrong_proxy = --proxy { $value } ist keine Adresse eines Proxys
 
 error-vouch_limit = Die Höchstzahl an Bürgschaften ist erreicht
-error-vouch_limit-counties = Ein Kreis kann für höchstens { $limit } Kreise und Partner bürgen
-
+error-vouch_limit-counties = Ein Kreis kann höchstens { $limit } Bürgschaften abgeben
 error-withdrawn = Der Eintrag wurde zurückgezogen
 error-withdrawn-copy = { $ref } wurde vom Herausgeber aus Rechts- oder Datenschutzgründen zurückgezogen
 error-withdrawn-proposal = Der Eintrag wurde zurückgezogen und lässt sich nicht mehr ändern. Sie können einen neuen anlegen.

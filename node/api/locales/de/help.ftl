@@ -10,7 +10,7 @@ help-check-copies_full = Der Knoten soll mehr Dateien für andere verwahren, als
 help-check-copies_refused = Andere volle Knoten verlassen sich darauf, dass dieser die Dateien aufbewahrt. Fehlt auch dort der Platz und nimmt der Herausgeber keine Verbindungen an, kann niemand sie abrufen.
 help-check-disk_full = { help-slug-disk_full }
 help-check-disk_low = Der Knoten warnt, wenn weniger als 2 GiB frei sind oder assets.free_min unterschritten ist. Wird der Platz knapper, nimmt er erst keine Dateien und dann keine Kataloge anderer mehr an. Sie können weiter veröffentlichen und zurückziehen. Sobald wieder Platz ist, holt der Knoten das Fehlende von selbst nach.
-help-check-disputed = Zwei Mitglieder haben denselben AGS: nach einem Wechsel der Identität oder weil sich jemand als der Kreis ausgibt. Beide sind überall als umstritten gekennzeichnet. Die Bürgen rufen den Kreis an und bürgen für die echte Identität; das beendet ihre Bürgschaft für die andere. Ist die falsche Identität Treuhänder oder sind ihre Bürgen nicht erreichbar, sperren die Treuhänder sie in der Satzung.
+help-check-disputed = Zwei Mitglieder haben denselben AGS: nach einem Wechsel der Identität oder weil sich jemand als der Kreis ausgibt. Beide sind überall als umstritten gekennzeichnet. Beenden können das nur die Treuhänder: Sie rufen den Kreis an und sperren die alte oder falsche Identität in der Satzung. Vor der Sperre seiner alten Identität übernimmt der Kreis deren Einträge. Bis zur Sperre erreichen seine Rückrufe niemanden, der die Dateien der alten Identität hat.
 help-check-entry_blocked = Eine Mehrheit der Treuhänder hat diese Einträge gesperrt; die anderen Knoten haben sie gelöscht. Ihr Knoten und seine Sicherungen bewahren sie verborgen auf, und sie erscheinen wieder, wenn die Treuhänder die Sperre aufheben. Fragen Sie einen Treuhänder nach dem Grund. Ist die Sperre berechtigt, ziehen Sie die Einträge zurück; damit sind sie auch hier gelöscht.
 help-check-erasure_overdue = Um gelöschte Einträge zu vernichten, kopiert der Knoten seine Datenbank in eine neue Datei. Das ist fehlgeschlagen, meist aus Platzmangel. Der Grund steht im Protokoll unter erasure_overdue.
 help-check-files_damaged = Der Knoten liest alle Dateien einmal in vier Wochen und holt beschädigte Stücke von anderen Knoten. Hat sie niemand, hilft eine Sicherung. Fehlt auch die, veröffentlichen Sie eine neue Version Ihres Eintrags, oder aktualisieren oder beenden Sie die Nachnutzung.
@@ -431,11 +431,12 @@ help-command-vouch =
 
     Ohne KREIS listet es Ihre Bürgschaften auf. Sonst zeigt es zwei Ziffernreihen,
     fragt, ob sie am Telefon verglichen wurden, und veröffentlicht die
-    Bürgschaft. Sie gilt bis zur Rücknahme und ersetzt Ihre Bürgschaft für eine
-    frühere Identität desselben AGS. Wer dadurch ausscheidet, wird vorher genannt.
-    Höchstens: 24 Kreise und Partner (als Treuhänder 400).
+    Bürgschaft. Die für eine frühere Identität desselben AGS bleibt bestehen.
+    Möglich sind 24 Bürgschaften (als Treuhänder 400). Eine Mitgliedschaft können
+    nur die Treuhänder beenden.
 
-      --withdraw           die Bürgschaft für KREIS zurücknehmen
+      --withdraw           die Bürgschaft zurücknehmen, sofern KREIS noch kein
+                           Mitglied ist oder die Satzung ihn aufführt oder sperrt
 help-command-web =
     kreisnetz web: nennt die Adresse der Seite für alle Beschäftigten
 
@@ -605,7 +606,7 @@ help-slug-outcome_unknown = Der Auftrag wurde an den Knoten gesendet, aber die A
 help-slug-partial = Ein Teil des Auftrags ließ sich nicht ausführen. Erledigtes bleibt erhalten und wird nicht wiederholt.
 help-slug-permission_denied = Der Zugriff richtet sich nach den Dateirechten des Sockets, der Schlüsseldatei oder des Ordners. Schlüsseldateien, die andere lesen können, werden abgelehnt.
 help-slug-quota = Eine Grenze für Speicherplatz ist erreicht. Die Meldung nennt sie.
-help-slug-recalled = Ein Rückruf warnt vor einem Fehler. Die Dateien gibt es dann nur noch mit --despite-recall. Ist die Version bei Ihnen gespeichert oder im Einsatz, bleibt eine Warnung, bis Sie sie beenden: berichtigte Version herunterladen, einspielen und `{ $kreisnetz } erledigen EINTRAG --gone` aufrufen. Eine Löschung oder Sperre löst dieselbe Warnung aus.
+help-slug-recalled = Ein Rückruf warnt vor einem Fehler. Die Dateien gibt es dann nur noch mit --despite-recall. Ist die Version bei Ihnen gespeichert oder im Einsatz, bleibt eine Warnung, bis Sie sie beenden: berichtigte Version herunterladen, einspielen und `{ $kreisnetz } erledigen EINTRAG --gone` aufrufen. Eine Löschung, eine Sperre oder das Ausscheiden des Herausgebers löst dieselbe Warnung aus.
 help-slug-seq_exhausted = Der neueste Stand dieses Kreises trägt die höchstmögliche Nummer. Im normalen Betrieb wird sie nie erreicht: Jemand anderes besitzt den Signierschlüssel. `{ $kreisnetz } recover` widerruft diesen Schlüssel.
 help-slug-signature_invalid = Die Daten sind nicht mit dem angegebenen Schlüssel signiert. Sie wurden nicht gespeichert.
 help-slug-signatures_missing = Eine neue Fassung der Satzung benötigt die Unterschriften von mehr als der Hälfte der Treuhänder. Die vorhandenen bleiben gültig; geben Sie die Datei an die übrigen Treuhänder weiter.
@@ -617,7 +618,7 @@ help-slug-too_large = Ein Eintrag hat höchstens 32 KiB, eine Datei oder eine An
 help-slug-unknown_command = Befehle können Sie auf Englisch oder Deutsch eingeben, etwa search oder suchen, publish oder veröffentlichen. Eine Übersicht zeigt `kreisnetz hilfe`.
 help-slug-unknown_field = Die Anfrage enthält einen Parameter, den es an dieser Stelle nicht gibt. Die Meldung zählt die vorhandenen auf.
 help-slug-usage = Eine Option oder Angabe fehlt, ist unbekannt oder ungültig. Es wurde nichts geändert.
-help-slug-vouch_limit = Zum Schutz vor Missbrauch bürgt ein Kreis für höchstens 24 Kreise und Partner (als Treuhänder für 400).
+help-slug-vouch_limit = Um Missbrauch zu begrenzen, gibt ein Kreis höchstens 24 Bürgschaften ab (ein Treuhänder 400). Bürgschaften für Mitglieder, die die Satzung aufführt, werden nicht mehr benötigt und lassen sich zurücknehmen.
 help-slug-withdrawn = Der Herausgeber hat den Eintrag zurückgezogen. Ein Hinweis mit dem Grund bleibt 180 Tage sichtbar. Wenn Sie eine Nachnutzung beenden, führen Sie `{ $kreisnetz } adopt EINTRAG --stage ended` aus. Geht es um personenbezogene Daten oder rechtliche Gründe, blendet der Knoten die nachgenutzten Dateien aus und löscht sie mit dem Ende der Nachnutzung. Löschen Sie auch selbst gespeicherte Kopien, etwa Ordner aus adopt --to.
 
 help-subcommand-backup-create =
@@ -647,13 +648,15 @@ help-subcommand-charter-propose =
 
     Sie gilt erst, wenn mehr als die Hälfte der Treuhänder unterzeichnet hat. Ein
     Treuhänder ohne Adresse erhält die Adressen, die sein Knoten veröffentlicht hat.
+    Der Entwurf führt alle Mitglieder auf, sofern er keine neue Sperre enthält.
 
       -o DATEI                  die Datei für den Entwurf
       --trustee KREIS|DATEI     neuer Treuhänder; DATEI ist seine identity.cbor
       --remove-trustee KREIS    er bleibt Mitglied ohne Bürgschaften
-      --drop KREIS              dieses Mitglied braucht Bürgschaften
+      --drop KREIS              dieses Mitglied und von ihm abhängige weglassen
       --address KREIS=HOST      ersetzt die Adressen eines Treuhänders; mehrfach
       --block KREIS|EINTRAG     sperrt Herausgeber, Eintrag oder EINTRAG@VERSION
+      --keep-members            führt trotz --block alle übrigen Mitglieder auf
       --unblock KREIS|EINTRAG   hebt diese Sperre auf
       --name NAME               der Name des Netzes
 help-subcommand-charter-show =
@@ -773,9 +776,10 @@ help-topic-admission =
     fünf Bürgschaften, damit Sie von keiner einzelnen abhängen. Was fehlt, zeigt
     { $kreisnetz } pending. Suchen und nachnutzen können Sie schon vorher.
 
-    Wer zu wenige Bürgen behält, scheidet aus; sein Katalog wird ausgeblendet.
-    Mit neuen Bürgschaften erscheint er wieder. Zwei Mitglieder mit demselben
-    AGS gelten als umstritten: kreisnetz hilfe disputed.
+    Jede neue Satzung führt die Mitglieder auf; ihre Mitgliedschaft können nur die
+    Treuhänder beenden. Wer noch nicht aufgeführt ist und durch einen Angriff Bürgen
+    verliert, wird ausgeblendet. Zwei Mitglieder mit demselben AGS gelten als
+    umstritten: kreisnetz hilfe disputed.
 help-topic-all =
     Alle Befehle, mit deutschem und englischem Namen
 
@@ -935,11 +939,12 @@ help-topic-recovery =
 
     Zu jeder abweichenden Version, jedem Rückruf und jeder Löschung werden Sie
     gefragt. Ohne Antwort bleiben neue Rückrufe bestehen, nach dem Einspielen einer
-    Sicherung oder eines Snapshots auch Löschungen.
+    Sicherung oder eines Snapshots auch Löschungen. Über spätere Bürgschaften müssen
+    Sie dann selbst entscheiden, auf Nachfrage oder mit --keep und --drop.
     Prüfen Sie die Liste von recover: Sie kann Einträge des Diebes enthalten.
 
     Blatt verloren oder gestohlen: Führen Sie in einem leeren Datenordner
     { $kreisnetz } init EINLADUNG --new-identity aus. Übernehmen Sie Ihre Einträge mit
     { $kreisnetz } veröffentlichen --from KREIS, und bitten Sie Ihre Bürgen, für die
-    neue statt für die alte Identität zu bürgen.
+    neue Identität zu bürgen, und danach die Treuhänder, die alte zu sperren.
 help-topic-tasks = Aufgaben: wofür ein Kreis Software oder einen Dienst braucht. Bei --task gilt jede der beiden Spalten.

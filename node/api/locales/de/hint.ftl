@@ -152,6 +152,9 @@ hint-missing_input-incomplete = veröffentlichen Sie ein Archiv eines frischen, 
 hint-missing_input-init =
     zum Beispiel: { $kreisnetz } { $start } --county Uelzen --contact digital@kreis.example --sheet /media/usb/blatt.html
     in einem Terminal fragt init diese Angaben ab
+hint-missing_input-lapsing =
+    sind alle Mitglieder echt, nehmen Sie sie in die Satzung auf: --keep-members
+    für jedes, das ein Angreifer erfunden haben könnte: --drop KREIS
 hint-missing_input-like = nennen Sie ihn, etwa: { $kreisnetz } liste andere uelzen
 hint-missing_input-neighbours = nennen Sie ihn, etwa: { $kreisnetz } liste nachbarn uelzen
 hint-missing_input-network =
@@ -164,6 +167,9 @@ hint-missing_input-recall_versions = geben Sie { $ref }@VERSION, --before VERSIO
 hint-missing_input-sheet = die Datei des Wiederherstellungsblatts mit --sheet DATEI angeben oder den Befehl im Terminal ausführen
 
 hint-missing_input-spreadsheet = um alles zu teilen, nennen Sie die Art: --type Datensatz, Vorlage oder Software
+hint-missing_input-vouches =
+    nennen Sie Ihre eigenen mit --keep NAME, sonst können Mitglieder ausscheiden, und die übrigen mit --drop NAME
+    am Terminal werden Sie ohne --yes gefragt
 hint-moved = auf dem anderen Rechner veröffentlichen; soll der Kreis hierher zurück, den Knoten anhalten, dann: { $kreisnetz } recover
 
 hint-network_mismatch = die bisherige Satzung wiederherstellen oder mit --home einen anderen Datenordner wählen
@@ -410,11 +416,14 @@ hint-usage-row = suchen Sie erneut (die Nummern gelten zehn Minuten), oder nenne
 hint-usage-sheet_in_home = einen anderen Speicherort angeben, etwa einen USB-Stick
 hint-usage-sync_dry_run = er ruft nur Daten ab; den bisherigen Stand zeigt: { $kreisnetz } status
 hint-usage-task = Die Aufgaben: kreisnetz hilfe aufgaben
+hint-usage-vouch_member =
+    ist die Identität nicht echt, bitten Sie die Treuhänder um eine Sperre: { $kreisnetz } charter propose --block { QUOTE($name) } -o DATEI
+    sobald die Satzung das Mitglied aufführt oder sperrt, können Sie die Bürgschaft zurücknehmen
+hint-usage-withdraw_vouch = { $kreisnetz } bürgen { QUOTE($name) } --withdraw
 hint-usage-wrong_proxy = zum Beispiel --proxy http://proxy.intern:3128; möglich sind auch env und none
 
 hint-vouch_limit =
-    bitten Sie einen anderen Kreis zu bürgen, oder nehmen Sie eine Bürgschaft
-    zurück: { $kreisnetz } bürgen KREIS --withdraw
-
+    bitten Sie einen anderen Kreis zu bürgen, oder nehmen Sie die Bürgschaft für jemanden zurück, den die Satzung aufführt oder sperrt:
+    { $kreisnetz } bürgen KREIS --withdraw
 hint-withdrawn = { $kreisnetz } suche WORT
 hint-withdrawn-copy = die Kopie aus Ihrer Nachnutzung trotzdem verwenden: --despite-recall

@@ -89,6 +89,7 @@ problem-draft_outdated = { $slug } wurde inzwischen an anderer Stelle geändert.
     .form = { $slug } wurde inzwischen an anderer Stelle geändert.
 problem-draft_too_large = Die Datei hat { $actual } Bytes; erlaubt sind höchstens { $limit }
 problem-draft_twice = { $other } beschreibt ebenfalls den Eintrag { $slug }; nennen Sie nur eine der Dateien
+problem-draft_vouch = Eine Bürgschaft lässt sich durch einen Entwurf weder anlegen noch ändern oder ersetzen
 problem-draft_withdrawn = übersprungen, weil { $slug } zurückgezogen wurde; zum erneuten Veröffentlichen nennen Sie diese Datei einzeln
 problem-empty = Das Feld ist leer; füllen Sie es aus oder entfernen Sie die Zeile
     .form = { problem-missing.form }
@@ -248,8 +249,10 @@ problem-version_preliminary = { $actual } ist eine Vorabversion und wird daher z
 problem-version_unstated = die Tags dieses Commits nennen mehrere Versionen: { $names }. Wählen Sie eine mit --version
     .form = Die Tags dieses Commits nennen mehrere Versionen: { $names }.
 problem-version_used = Version { $actual } wurde bereits mit anderen Dateien veröffentlicht; mit einer neuen Nummer sind beide leichter zu unterscheiden
+problem-vouch_unconfirmed = Bürgschaft für { $subject }
 problem-words_outdated = Bitte prüfen Sie Kurzbeschreibung und Beschreibung; diese Wörter stammen möglicherweise noch aus der früheren Fassung: { $names }
 problem-words_shortened = Der Text wird nur zum Teil oder gar nicht durchsuchbar, weil der dafür vorgesehene Platz in Ihrem Katalog ausgeschöpft ist
+problem-would_lapse = Bürgen: { $vouchers }; Prüfziffern { $digits }
 problem-wrong_type =
     Erwartet ist { $expected ->
         [integer] eine ganze Zahl

@@ -1,13 +1,13 @@
+vouch-beside = Mitglied mit diesem AGS ist eine andere Identität: { $id }. Wird auch diese aufgenommen, gelten beide als umstritten, bis die Treuhänder eine sperren.
 vouch-compare = Rufen Sie den Kreis an. Verwenden Sie nur die Rufnummer von seiner amtlichen Internetseite, keine aus einer E-Mail oder aus diesem Netz. Lassen Sie sich beide Ziffernreihen vorlesen; dort zeigt sie der Befehl „trust self“. Weicht nur die Satzung ab, ist womöglich eine Fassung veraltet: Führen Sie beide „abgleichen“ aus und vergleichen Sie erneut.
 vouch-digits-charter = Prüfziffern der Satzung
 vouch-digits-identity = Prüfziffern der Identität
-vouch-done = Für { $name } gebürgt. Die Bürgschaft gilt, bis Sie sie zurücknehmen.
+vouch-done = Für { $name } gebürgt.
 vouch-entry = Eintrag
 vouch-go-on = Wurden Ihnen genau diese beiden Ziffernreihen vorgelesen? Bürgen? [j/n]
 vouch-next = Weiter: { $kreisnetz } zeige { QUOTE($name) }/
-vouch-plan = Sie bestätigen öffentlich die Identität von { $name }
-vouch-replaces = Damit endet Ihre Bürgschaft für die bisherige Identität dieses AGS: { $id }
+vouch-plan = Sie bestätigen öffentlich die Identität von { $name }. Eine Mitgliedschaft können danach nur die Treuhänder beenden.
 vouch-title = Bürgschaft für { $name }
 vouch-unchanged = Sie bürgen bereits für { $name }; nichts wurde signiert.
-vouch-withdraw = Sie nehmen Ihre Bürgschaft für { $name } öffentlich zurück. Bleiben zu wenige Bürgen, erscheinen die Einträge dieses Herausgebers in keiner Suche mehr.
+vouch-withdraw = Sie nehmen Ihre Bürgschaft für { $name } öffentlich zurück.
 vouch-withdraw-go-on = Bürgschaft zurücknehmen? [j/n]

@@ -56,6 +56,7 @@ warning-out_of_touch = Diesem Knoten liegt von keinem anderen Mitglied etwas Neu
     .form = Diesem Knoten liegt von keinem anderen Mitglied etwas Neueres als vom { $where } vor. Womöglich war er selbst nicht verbunden, und als inaktiv angezeigte Herausgeber sind aktiv.
 warning-profile_unsigned = Ihr Profil wurde nicht signiert: { $where }
 warning-recall_covers = Zurückgerufen wird: { $releases }. Gewarnt werden auch Kreise, deren Fassung unbekannt oder nicht mehr aufgeführt ist
+warning-recall_earlier_identity = Wer die Dateien der anderen Identität Ihres Kreises hat ({ $where }), erhält diesen Rückruf erst, wenn die Treuhänder diese gesperrt haben
 warning-recall_spares = Nicht zurückgerufen wird: { $releases }
 warning-recall_unlimited = dieser Rückruf gilt bis zur Entwarnung für den gesamten Eintrag, auch nach späteren Änderungen
 warning-recall_unlisted = Der Rückruf gilt nur für unbekannte und nicht mehr aufgeführte Fassungen

@@ -161,12 +161,18 @@ error-missing_input-edit_files = these files would be taken from this folder, an
 error-missing_input-editor = the editor needs a terminal
 error-missing_input-flag = { $flag } is missing
 error-missing_input-incomplete = others would get an incomplete copy, and --yes does not confirm that; nothing was published
+error-missing_input-lapsing =
+    { $count ->
+        [one] this block would also end the membership of another publisher
+       *[other] this block would also end the membership of { $count } other publishers
+    }
 error-missing_input-like = this data folder belongs to no county, so "others" needs one
 error-missing_input-neighbours = this data folder belongs to no county, so "neighbours" needs one
 error-missing_input-network = this machine is not connected to a network yet
 
 error-missing_input-recall_versions = please say which versions are affected
 error-missing_input-spreadsheet = every row and every sheet of { $names } would become public, also hidden ones
+error-missing_input-vouches = these vouches may be your own or a thief's, so you have to decide about each
 error-moved = the county has moved to another machine; this one signs nothing
 
 error-network_mismatch = the home belongs to another network
@@ -188,6 +194,7 @@ error-node_starting = the node is starting or stopping
 error-node_starting-stopping = the node is stopping
 
 error-not_admitted = the publisher is not admitted
+error-not_admitted-copy = the publisher of { $ref } is no longer a member, so a recall of these files would not reach you
 error-not_admitted-publisher = { $publisher } is not admitted
 
 error-not_found = nothing was found by this name
@@ -432,12 +439,13 @@ error-usage-unknown_flag = unknown flag "{ $flag }"
 error-usage-value = "{ $value }" is not a valid value for { $flag }
 error-usage-values = "{ $value }" is not a valid value for { $flag }; allowed: { $allowed }
 error-usage-vouch_class = only counties can vouch, partners cannot
+error-usage-vouch_member = { $name } is a member by its vouches, and only the trustees can end a membership
 error-usage-vouch_self = you cannot vouch or set a rule for yourself or your own AGS
+error-usage-withdraw_vouch = { $slug } is a vouch, on which a membership may rest
 error-usage-wrong_proxy = --proxy { $value } is not an address of a proxy
 
 error-vouch_limit = the limit of vouches is reached
-error-vouch_limit-counties = a county can vouch for at most { $limit } counties and partners
-
+error-vouch_limit-counties = a county can give at most { $limit } vouches
 error-withdrawn = the entry was withdrawn
 error-withdrawn-copy = { $ref } was withdrawn by its publisher for legal or data protection reasons
 error-withdrawn-proposal = The entry has been withdrawn and can no longer be changed. You can create a new one.

@@ -10,7 +10,7 @@ help-check-copies_full = The node should keep more copies for others than `asset
 help-check-copies_refused = Other full nodes rely on this one to keep these files. If they have no room either, and the publisher accepts no connections, nobody can download them.
 help-check-disk_full = { help-slug-disk_full }
 help-check-disk_low = The node warns if less than 2 GiB are free, or less than assets.free_min. As the disk fills up, it first refuses the files of others, and then their catalogs. You can still publish and withdraw. The node catches up by itself once there is space again.
-help-check-disputed = Two members have one AGS, after a change of identity or because somebody poses as the county. Both are marked as disputed everywhere. The vouchers call the county and vouch for the genuine identity, which ends their vouch for the other. If the false identity is a trustee or its vouchers are silent, the trustees block it in the charter.
+help-check-disputed = Two members have one AGS, after a change of identity or because somebody poses as the county. Both are marked as disputed everywhere. Only the trustees can end that: they call the county, and block the old or false identity in the charter. A county copies its entries before its old identity is blocked. Until then, its recalls do not reach those who have the files of the old identity.
 help-check-entry_blocked = A majority of the trustees has blocked these entries, and the other nodes have deleted them. Your node and its backups keep them, hidden, and they return when the trustees lift the block. Ask a trustee for the reason. If the block is justified, withdraw the entries, which deletes them here too.
 help-check-erasure_overdue = To destroy deleted entries, the node copies its database into a new file. This has failed, usually for lack of space. The log gives the reason under erasure_overdue.
 help-check-files_damaged = The node reads all its files once in four weeks, and fetches damaged pieces from other nodes. If nobody has them, they must come from a backup. Without one, publish a new version of your own entry, or update or end the adoption.
@@ -417,12 +417,12 @@ help-command-vouch =
     kreisnetz vouch [COUNTY]: publicly confirm that an identity is genuine
 
     Without COUNTY, lists your vouches. Otherwise shows two rows of check digits,
-    asks whether you compared them, and publishes the vouch. It is valid until
-    withdrawn, and replaces your vouch for an earlier identity with the same AGS.
-    Any publishers that would lose membership are listed first. You can vouch for
-    up to 24 counties and partners (400 as a trustee).
+    asks whether you compared them, and publishes the vouch. A vouch for an earlier
+    identity with the same AGS stays. You can give up to 24 vouches (400 as a
+    trustee). Only the trustees can end a membership.
 
-      --withdraw           withdraw your vouch for COUNTY
+      --withdraw           withdraw your vouch for COUNTY, if it is not a member
+                           yet, or if the charter lists or blocks it
 help-command-web =
     kreisnetz web: print the URL of the web interface for your county's staff
 
@@ -591,7 +591,7 @@ help-slug-outcome_unknown = The request was sent to the node, but no response ar
 help-slug-partial = A part of the work could not be done. What was done is kept and is not repeated.
 help-slug-permission_denied = Access follows the file mode of the socket, key file or folder. A key file that others can read is refused.
 help-slug-quota = A limit for storage is reached. The message names which.
-help-slug-recalled = A recall warns of a defect. Nobody gets the recalled files without --despite-recall. If you have saved or use the version, a warning stays until you end it: download a corrected version, install it, and run `{ $kreisnetz } resolve REF --gone`. An erasure or a block raises the same warning.
+help-slug-recalled = A recall warns of a defect. Nobody gets the recalled files without --despite-recall. If you have saved or use the version, a warning stays until you end it: download a corrected version, install it, and run `{ $kreisnetz } resolve REF --gone`. An erasure, a block or the end of the publisher's membership raises the same warning.
 help-slug-seq_exhausted = The newest head of this county has the highest possible number. Normal use never gets there: somebody else has the signing key. `{ $kreisnetz } recover` revokes that key.
 help-slug-signature_invalid = The bytes were not signed by the key they claim. They were not stored.
 help-slug-signatures_missing = A new version of the charter needs the signatures of more than half of the trustees. The signatures that it has stay valid; pass the file on to the other trustees.
@@ -603,7 +603,7 @@ help-slug-too_large = An entry is limited to 32 KiB; files and requests also hav
 help-slug-unknown_command = Commands have English and German names, such as search and suchen. `kreisnetz help` lists them.
 help-slug-unknown_field = The request has a parameter that this endpoint does not know. The message lists those that it does.
 help-slug-usage = A flag or argument is unknown, missing or has an invalid value. Nothing was done.
-help-slug-vouch_limit = To limit abuse, a county vouches for at most 24 counties and partners (a trustee for 400).
+help-slug-vouch_limit = To limit abuse, a county gives at most 24 vouches (a trustee 400). Those for members that the charter lists are no longer needed, and can be withdrawn.
 help-slug-withdrawn = The publisher withdrew the entry. A note with the reason stays visible for 180 days. If you stop using an adopted entry, run `{ $kreisnetz } adopt REF --stage ended`. If the reason is personal data or legal, the node hides the files that you adopted, and deletes them when you end the adoption. Delete the copies that you saved too, such as folders written by adopt --to.
 
 help-subcommand-backup-create =
@@ -632,14 +632,16 @@ help-subcommand-charter-propose =
     kreisnetz charter propose -o FILE: draft the next version of the charter
 
     Nothing changes until a majority of the trustees has signed the file. A trustee
-    without an address gets those that its node has published.
+    without an address gets those that its node has published. The draft lists all
+    current members, so that they need no vouches any more, unless it has a block.
 
       -o FILE                   where to write the draft
       --trustee COUNTY|FILE     add a trustee; FILE is its identity.cbor
       --remove-trustee COUNTY   remove a trustee; it stays a member
-      --drop COUNTY             require vouches from this member
+      --drop COUNTY             leave out this member, and those that depend on it
       --address COUNTY=HOST     replace a trustee's addresses; repeatable
       --block COUNTY|REF        block a publisher, an entry or REF@VERSION
+      --keep-members            list all other members despite --block
       --unblock COUNTY|REF      end that block
       --name NAME               set the network's name
 help-subcommand-charter-show =
@@ -758,8 +760,9 @@ help-topic-admission =
     depend on any one of them. { $kreisnetz } pending shows what is missing. You can
     search and adopt before you are a member.
 
-    A member with too few vouches loses membership, and its catalog is hidden
-    until it gets new ones. Two members with the same AGS are marked as disputed:
+    Each new charter lists the members, which then need no vouches any more. Only
+    the trustees can end a membership. An unlisted member can still lose its vouches
+    to a thief, and is then hidden. Two members with the same AGS are disputed:
     kreisnetz help disputed.
 help-topic-all =
     All commands
@@ -918,9 +921,10 @@ help-topic-recovery =
     You are asked about each release, recall and erasure that differs. Without an
     answer, new recalls stay. From a backup, or on a machine that was put back to
     an earlier state, erasures stay too, and a release must be in both catalogs.
+    From a backup, you must answer for each later vouch, or use --keep or --drop.
     Review the list that recover shows: it may contain entries of the thief.
 
     If the sheet is lost or stolen, run { $kreisnetz } init INVITATION --new-identity in
     an empty data folder. Import your entries with { $kreisnetz } publish --from COUNTY,
-    and ask the counties that vouched for you to vouch for the new identity instead.
+    ask for vouches for the new identity, and then the trustees to block the old.
 help-topic-tasks = Tasks: what a county needs software or a service for. --task takes either column.

@@ -152,6 +152,9 @@ hint-missing_input-incomplete = publish an archive of a fresh, complete clone (t
 hint-missing_input-init =
     for example: { $kreisnetz } { $start } --county Uelzen --contact digital@kreis.example --sheet /media/usb/sheet.html
     in a terminal, init asks for these values
+hint-missing_input-lapsing =
+    if all members are genuine, list them in the charter: --keep-members
+    for each that may be a thief's fake, add: --drop COUNTY
 hint-missing_input-like = name the county, for example: { $kreisnetz } list others uelzen
 hint-missing_input-neighbours = name the county, for example: { $kreisnetz } list neighbours uelzen
 hint-missing_input-network =
@@ -164,6 +167,9 @@ hint-missing_input-recall_versions = give { $ref }@VERSION, --before VERSION or 
 hint-missing_input-sheet = name the file of the recovery sheet with --sheet FILE, or run the command in a terminal
 
 hint-missing_input-spreadsheet = to share it all, say what it is: --type dataset, template or software
+hint-missing_input-vouches =
+    name yours with --keep SLUG, or members may be expelled; name the others with --drop SLUG
+    at a terminal and without --yes, you are asked
 hint-moved = publish on the other machine; to move the county back here, stop the node and run: { $kreisnetz } recover
 
 hint-network_mismatch = put the charter back, or use another --home
@@ -410,11 +416,14 @@ hint-usage-row = search again (numbers are valid for ten minutes), or name the e
 hint-usage-sheet_in_home = name a file elsewhere, such as on a USB stick
 hint-usage-sync_dry_run = it only fetches data; to see how old yours is: { $kreisnetz } status
 hint-usage-task = The tasks: kreisnetz help tasks
+hint-usage-vouch_member =
+    if it is not genuine, ask the trustees for a block: { $kreisnetz } charter propose --block { QUOTE($name) } -o FILE
+    once the charter lists or blocks it, you can withdraw your vouch
+hint-usage-withdraw_vouch = { $kreisnetz } vouch { QUOTE($name) } --withdraw
 hint-usage-wrong_proxy = such as --proxy http://proxy.intern:3128, or env or none
 
 hint-vouch_limit =
-    ask another county to vouch, or withdraw one of your vouches:
+    ask another county to vouch, or withdraw a vouch for a publisher that the charter lists or blocks:
     { $kreisnetz } vouch COUNTY --withdraw
-
 hint-withdrawn = { $kreisnetz } search WORD
 hint-withdrawn-copy = to use the copy that your county adopted all the same: --despite-recall

@@ -1,13 +1,13 @@
+vouch-beside = Another identity is the member with this AGS: { $id }. If this one is admitted too, both are disputed until the trustees block one.
 vouch-compare = Call the county on a number from its official website, never on one from an e-mail or this network. Have them read out both rows, which their command "trust self" shows. If only the charter differs, one of you may have an old version: both run "sync", and compare again.
 vouch-digits-charter = Check digits of the charter
 vouch-digits-identity = Check digits of the identity
-vouch-done = Vouched for { $name }. The vouch holds until you withdraw it.
+vouch-done = Vouched for { $name }.
 vouch-entry = Entry
 vouch-go-on = Did they read out exactly these two rows? Vouch for them? [y/n]
 vouch-next = Next: { $kreisnetz } show { QUOTE($name) }/
-vouch-plan = You publicly confirm that this identity is genuine: { $name }
-vouch-replaces = This ends your vouch for the previous identity of this AGS: { $id }
+vouch-plan = You publicly confirm that this identity is genuine: { $name }. Once it is a member, only the trustees can end that.
 vouch-title = Vouch for { $name }
 vouch-unchanged = You already vouch for { $name }; nothing was signed.
-vouch-withdraw = You will publicly withdraw your confirmation that the identity of { $name } is genuine. If too few others vouch for it, it disappears from all searches.
+vouch-withdraw = You will publicly withdraw your confirmation that the identity of { $name } is genuine.
 vouch-withdraw-go-on = Take the vouch back? [y/n]

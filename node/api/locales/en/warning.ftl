@@ -56,6 +56,7 @@ warning-out_of_touch = this node has nothing newer than { $where } from any othe
     .form = this node has nothing newer than { $where } from any other member. It may have been offline itself, so publishers shown as silent may be active.
 warning-profile_unsigned = your profile was not signed: { $where }
 warning-recall_covers = this recall covers { $releases }. It also warns those whose version is unknown or no longer listed
+warning-recall_earlier_identity = this recall does not reach those who have the files of your county's other identity ({ $where }) until the trustees block that one
 warning-recall_spares = this recall does not cover { $releases }
 warning-recall_unlimited = this recall applies to the entry as a whole, also after later changes, until you give the all-clear
 warning-recall_unlisted = this recall covers only versions that are unknown or no longer listed

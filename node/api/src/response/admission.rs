@@ -5,8 +5,8 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
+use crate::Publisher;
 use crate::i18n::SuggestedCommand;
-use crate::{Operation, Publisher};
 
 /// Response to the `vouch` command.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
@@ -33,23 +33,18 @@ pub struct IssuedVouch {
     pub shown: String,
     /// The publisher's check digits, which the operator must verify.
     pub check_digits: String,
-    /// `add` for a new vouch, or `change` if the vouch replaces an earlier one.
-    pub op: Operation,
     /// The entry that contains the vouch, `county/slug`.
     #[serde(rename = "ref")]
     pub reference: EntryName,
-    /// Id of the identity whose earlier vouch is revoked by this one, if any. Both identities have
-    /// the same AGS.
-    pub replaces: Option<String>,
-    /// Members that lose their membership because of this change.
-    pub lapsing: Vec<Publisher>,
+    /// Id of another member with the same AGS, if any. Both are disputed while both are members.
+    pub held_by: Option<String>,
     /// Epoch of the catalog that contains the vouch.
     pub epoch: u64,
     /// Sequence number of the local catalog before the change.
     pub seq_before: u64,
     /// Sequence number of the local catalog after the change.
     pub seq_after: u64,
-    /// Command that undoes the change.
+    /// Command that undoes the change; `null` if the publisher is then a member by vouches.
     pub undo: Option<SuggestedCommand>,
 }
 
@@ -73,9 +68,6 @@ pub struct VouchItem {
 pub enum VouchValidity {
     /// The vouch is valid while its author is a member.
     Yes,
-    /// The author has another vouch for the same county or partner. Only the first vouch in slug
-    /// order counts.
-    Duplicate,
     /// The author has issued more vouches than allowed. Only the first ones in slug order count.
     OverLimit,
     /// This node does not know the identity of the publisher being vouched for.

@@ -28,7 +28,8 @@ pub enum CharterOperation {
 
 /// Proposed changes to the charter.
 ///
-/// Publishers are given by slug, AGS, name or id.
+/// Publishers are given by slug, AGS, name or id. A proposal lists all current members, unless it has a
+/// block.
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct CharterProposal {
@@ -40,13 +41,16 @@ pub struct CharterProposal {
     pub identities: Vec<String>,
     /// Trustees to remove from office. They remain members.
     pub remove_trustee: Vec<String>,
-    /// Publishers to remove from the charter. They then need vouches to remain members.
+    /// Members to leave out of the charter, together with the unlisted members that depend on them. They
+    /// then need vouches to remain members.
     pub drop: Vec<String>,
     /// New addresses of trustees, each as `TRUSTEE=MULTIADDR`. They replace all previous addresses
     /// of that trustee. `TRUSTEE=` clears the addresses.
     pub address: Vec<String>,
     /// Publishers or entries to block. An entry is written as `PUBLISHER/SLUG`.
     pub block: Vec<String>,
+    /// Whether to list the current members despite a block. They may include a thief's false members.
+    pub keep_members: bool,
     /// Publishers or entries to unblock.
     pub unblock: Vec<String>,
 }
@@ -81,7 +85,7 @@ pub struct CharterData {
     pub check_digits: String,
     /// The current trustees. The list is empty until the network is founded.
     pub trustees: Vec<CharterTrustee>,
-    /// Further members that need no vouches, such as former trustees.
+    /// The other members that need no vouches.
     pub further_members: Vec<CharterParty>,
     pub blocked: Vec<CharterParty>,
     pub blocked_entries: Vec<CharterEntry>,
@@ -154,6 +158,9 @@ pub struct CharterChange {
     pub party: Option<CharterParty>,
     /// The changed network name, address or entry slug.
     pub value: Option<String>,
+    /// The members that vouch for a newly listed publisher, as far as this node knows.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub vouchers: Vec<Publisher>,
 }
 
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
@@ -205,6 +212,8 @@ pub struct CharterEffect {
     pub changes: Vec<CharterChange>,
     /// Members that would lose their membership if the file were applied.
     pub lapsing: Vec<Publisher>,
+    /// The publishers that a later version newly lists, although they are no members on this node.
+    pub non_members: Vec<CharterParty>,
     /// Whether the charter lists this county as a trustee under a different identity.
     pub other_identity: bool,
     /// Whether this county is the only member under its current charter.

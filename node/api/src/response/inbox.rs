@@ -203,7 +203,7 @@ events! {
         /// Email addresses of the entry's other adopters.
         other_users: Vec<UntrustedText>,
     },
-    /// The publisher of an adopted entry is no longer a member, and the entry has no successor.
+    /// The publisher of an adopted or saved entry is no longer a member, and the entry has no successor.
     "unavailable" => Unavailable {
         /// Email addresses of the entry's other adopters.
         other_users: Vec<UntrustedText>,

@@ -33,9 +33,6 @@ pub struct PublishData {
     pub shown: String,
     /// Warnings about the input, and what was left out.
     pub problems: Vec<Problem>,
-    /// Members that lose their membership because the changes revoke vouches.
-    #[serde(default)]
-    pub lapsing: Vec<Publisher>,
     /// Publishers known to have received the new catalog version.
     pub held_by: Vec<Publisher>,
     /// Whether the network has no other member that could receive it.

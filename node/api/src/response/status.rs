@@ -191,9 +191,6 @@ pub struct Members {
     pub vouches: u64,
     /// Recommended number of vouches for the local publisher; `null` if more would not help.
     pub vouches_advised: Option<u64>,
-    /// Members that the local publisher depends on. If any one of them left, the local publisher
-    /// would lose its membership.
-    pub sole_supports: Vec<Publisher>,
 }
 
 /// A member that has neither signed nor been connected for nine days.

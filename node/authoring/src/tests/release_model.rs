@@ -370,6 +370,10 @@ impl Operator for Administrator {
         Ok(false)
     }
 
+    fn is_own_vouch(&mut self, _: &RecentChange) -> Result<Option<bool>, Failure> {
+        Ok(None)
+    }
+
     fn is_own_change(&mut self, change: &RecentChange) -> Result<Option<bool>, Failure> {
         let slug = change.slug.parse().unwrap();
         Ok(match self.answers {

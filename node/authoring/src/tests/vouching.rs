@@ -1,7 +1,6 @@
 //! Tests for vouching and its effect on membership.
 
-use kreisnetz_api::Publisher;
-use kreisnetz_api::{AdmissionCondition, PendingStatus, PublisherRequest, VouchData, VouchRequest};
+use kreisnetz_api::{PublisherRequest, VouchData, VouchRequest};
 use kreisnetz_catalog::Membership;
 use kreisnetz_catalog::admission::VOUCHES_MAX;
 use kreisnetz_identity::PublisherId;
@@ -80,11 +79,13 @@ async fn add_identity(node: &TestNode, ags: &str, name: &str) -> PublisherId {
     id
 }
 
-fn slugs(publishers: &[Publisher]) -> Vec<&str> {
-    publishers
-        .iter()
-        .map(|publisher| publisher.slug.as_str())
-        .collect()
+async fn withdraw_vouch(node: &TestNode, name: &str) -> Result<(), Failure> {
+    let request = WithdrawRequest {
+        vouch: Some(name.to_owned()),
+        reason: "mistake".to_owned(),
+        ..WithdrawRequest::default()
+    };
+    node.authoring.withdraw(request).await.map(drop)
 }
 
 /// Returns three founders and a fourth county that they all vouch for.
@@ -102,90 +103,67 @@ async fn with_fourth_member() -> [TestNode; 4] {
 }
 
 #[tokio::test]
-async fn membership_ends_when_endorsement_is_withdrawn() {
+async fn local_block_does_not_allow_a_withdrawal() {
     let [uelzen, _luechow, _coesfeld, loerrach] = with_fourth_member().await;
-    loerrach.write("buergerbus", SERVICE);
-    let published = loerrach.authoring.publish(loerrach.request()).await;
-    assert!(published.unwrap().data.lapsing.is_empty());
-    loerrach.replicate_to(&uelzen).await;
-    assert_eq!(
-        uelzen.wait_for_hits("Bürgerbus", 1).await,
-        ["loerrach/buergerbus"]
-    );
-    let withdraw = |dry_run| {
-        uelzen.authoring.withdraw(WithdrawRequest {
-            slugs: vec!["vouch-08336".to_owned()],
-            reason: "mistake".to_owned(),
-            dry_run,
-            ..WithdrawRequest::default()
-        })
-    };
-    // The local policy must not mask the effect on other nodes.
     let blocking = Policy::default().blocking([id(&loerrach)]);
     uelzen.authoring.storage.admit(blocking).await.unwrap();
-    let plan = withdraw(true).await.unwrap().data;
-    assert_eq!(slugs(&plan.lapsing), ["loerrach"]);
-    admit(&uelzen).await;
-
-    withdraw(false).await.unwrap();
-    let uelzen = open(uelzen.stop().await);
-    assert!(uelzen.search("Bürgerbus").is_empty());
-    let [item] = &catalogs(&uelzen).pending().data.items[..] else {
-        panic!("expected exactly one pending publisher");
-    };
-    assert_eq!(
-        (
-            item.standing,
-            item.lacks[0].what,
-            item.next.clone().map(String::from).as_deref()
-        ),
-        (
-            PendingStatus::Lapsed,
-            AdmissionCondition::Counties,
-            Some("kreisnetz vouch loerrach")
-        )
-    );
+    let refusal = withdraw_vouch(&uelzen, "loerrach").await.unwrap_err();
+    assert_eq!(refusal.code(), ErrorCode::Usage);
 }
 
 #[tokio::test]
-async fn dry_run_reports_who_would_lose_membership() {
-    let nodes = with_fourth_member().await;
+async fn vouch_for_a_pending_publisher_can_be_withdrawn() {
+    let [_trustee, uelzen] = network(["coesfeld", "uelzen"]);
+    let pending = add_identity(&uelzen, "03351", "Landkreis Celle").await;
+    let issued = vouch(&uelzen, "03351").await.unwrap().given.unwrap();
+    assert!(issued.undo.is_some());
+
+    withdraw_vouch(&uelzen, &pending.to_string()).await.unwrap();
+    let again = withdraw_vouch(&uelzen, "celle").await.unwrap_err();
+    assert_eq!(again.code(), ErrorCode::NotFound);
+}
+
+#[tokio::test]
+async fn draft_cannot_touch_a_vouch() {
     let other = format!(
         "kind = \"vouch\"\ntitle = \"Bürgschaft\"\npublisher = \"{}\"\nclass = \"county\"\n\
          ags = \"08336\"\n",
         "ab".repeat(32)
     );
-    // A vouch with an earlier slug displaces the existing one without modifying it.
-    nodes[0].write("a-vouch", &other);
-    let request = PublishRequest {
-        dry_run: true,
-        ..nodes[0].request()
-    };
-    let plan = nodes[0].authoring.publish(request).await.unwrap().data;
-    assert_eq!(slugs(&plan.lapsing), ["loerrach"]);
+    for (slug, text) in [("a-vouch", other.as_str()), ("vouch-08336", SERVICE)] {
+        let [uelzen, ..] = with_fourth_member().await;
+        uelzen.write(slug, text);
+        let refusal = uelzen
+            .authoring
+            .publish(uelzen.request())
+            .await
+            .unwrap_err();
+        assert_eq!(refusal.problems()[0].slug, "draft_vouch");
+    }
 }
 
 #[tokio::test]
-async fn endorsing_a_new_identity_replaces_the_old_endorsement() {
+async fn vouch_for_a_new_identity_is_added_beside_the_old_one() {
     let nodes = with_fourth_member().await;
     let uelzen = &nodes[0];
-    let old = id(&nodes[3]);
-    let new = add_identity(uelzen, "08336", "Landkreis Lörrach").await;
+    let old = id(&nodes[3]).to_string();
+    let new = add_identity(uelzen, "08336", "Landkreis Lörrach")
+        .await
+        .to_string();
     assert_eq!(
         vouch(uelzen, "loerrach").await.unwrap_err().code(),
         ErrorCode::Ambiguous
     );
-    let done = vouch(uelzen, &new.to_string()).await.unwrap();
+
+    let done = vouch(uelzen, &new).await.unwrap();
     let issued = done.given.unwrap();
-    assert_eq!(issued.reference, "uelzen/vouch-08336");
-    assert_eq!(issued.replaces, Some(old.to_string()));
     assert_eq!(
-        issued.undo.clone().map(String::from),
-        Some(format!("kreisnetz vouch {old}"))
+        issued.reference.as_str(),
+        format!("uelzen/vouch-08336-{}", &new[..16])
     );
-    assert_eq!(slugs(&issued.lapsing), ["loerrach"]);
+    assert_eq!(issued.held_by.as_ref(), Some(&old));
     let ids: Vec<_> = done.items.iter().map(|item| item.id.clone()).collect();
-    assert_eq!(ids, [new.to_string()]);
+    assert_eq!(ids, [old, new]);
 }
 
 #[tokio::test]
@@ -217,9 +195,8 @@ async fn county_claimed_by_two_identities_is_ambiguous() {
         }
     }
 
-    // This replaces the vouch for the rival.
-    vouch(uelzen, &coesfeld.to_string()).await.unwrap();
-    admit(uelzen).await;
+    let blocking = Policy::default().blocking([rival]);
+    uelzen.authoring.storage.admit(blocking).await.unwrap();
     let settled = resolve(&format!("coesfeld-{}", &coesfeld.to_string()[..8])).unwrap();
     assert_eq!(
         (settled.disputed, settled.slug.as_str()),
@@ -304,8 +281,9 @@ async fn enforces_endorsement_limit() {
         assert_eq!(refused.code(), ErrorCode::VouchLimit);
     }
     assert_eq!(uelzen.seq(), seq);
-    let replacement = add_identity(&uelzen, "09900", "Kreis").await;
-    vouch(&uelzen, &replacement.to_string()).await.unwrap();
+    let second = add_identity(&uelzen, "09900", "Kreis").await;
+    let refused = vouch(&uelzen, &second.to_string()).await.unwrap_err();
+    assert_eq!(refused.code(), ErrorCode::VouchLimit);
 }
 
 #[tokio::test]
@@ -347,10 +325,7 @@ async fn endorsement_command_validates_its_arguments() {
     assert_eq!((uelzen.seq(), planned.items.len()), (0, 0));
 
     let issued = vouch(uelzen, "03354").await.unwrap().given.unwrap();
-    assert_eq!(
-        issued.undo.clone().map(String::from).as_deref(),
-        Some("kreisnetz vouch luechow-dannenberg --withdraw")
-    );
+    assert_eq!(issued.undo, None, "the only trustee has admitted it");
     let seq = uelzen.seq();
     let again = vouch(uelzen, "03354").await.unwrap().given.unwrap();
     assert_eq!((uelzen.seq(), again.undo), (seq, None));

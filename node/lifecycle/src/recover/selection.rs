@@ -5,7 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Language, msg};
-use kreisnetz_api::{LeafChange, OfferChange, RecentChange, RecoveredEntry, UntrustedText};
+use kreisnetz_api::{
+    LeafChange, OfferChange, Problem, ProblemLevel, RecentChange, RecoveredEntry, UntrustedText,
+};
 use kreisnetz_catalog::{CatalogLimits, Content, ENTRIES_MAX, Leaf, Ranked, Revision};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
@@ -13,7 +15,7 @@ use kreisnetz_entries::reference::{Parts, Reference};
 use kreisnetz_entries::release::{History, Release};
 use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::tree::Tree;
-use kreisnetz_entries::{Slug, Vouch};
+use kreisnetz_entries::{Slug, Vouch, county};
 use kreisnetz_replica::{KnownReleases, offer_change};
 
 use super::Catalog;
@@ -40,6 +42,8 @@ pub(super) enum BaseAge {
     Current,
     /// It comes from a backup or a snapshot, so the county may have signed more since.
     Earlier,
+    /// It is the newest one for lack of another, so a thief may have signed any part of it.
+    AfterTheft,
 }
 
 /// The catalog entries that a recovery will publish. Dropped entries need no tombstone, because
@@ -51,6 +55,8 @@ pub(super) struct Selection<'a> {
     newest: Leaves<'a>,
     /// The erasures, and the differences about releases and recalls, that the user has not answered.
     unanswered: BTreeSet<&'a Slug>,
+    /// The vouches that only the newest catalog has, and that may be the county's own.
+    open_vouches: BTreeSet<&'a Slug>,
     catalogs: Vec<&'a Catalog>,
     /// The entries that the recovery writes itself.
     added: &'a [(Leaf, Vec<u8>)],
@@ -77,8 +83,15 @@ impl<'a> Selection<'a> {
         is_own: impl FnMut(&RecentChange) -> Result<Option<bool>, Failure>,
     ) -> Result<Self, Failure> {
         let mut selection = Self::unchanged(base, known);
+        if age == BaseAge::AfterTheft {
+            selection.base.retain(|_, leaf| !is_vouch(Some(leaf)));
+        }
         for slug in selection.differing() {
-            if selection.needs_caution(slug) {
+            let [trusted, newest] = selection.sides(slug);
+            if is_vouch(newest) && age != BaseAge::Current {
+                selection.open_vouches.insert(slug);
+            // Even an erasure does not end a vouch, or a thief could expel a member.
+            } else if selection.needs_caution(slug) && !is_vouch(trusted) {
                 selection.choose(slug, selection.default_side(slug, age));
                 selection.unanswered.insert(slug);
             }
@@ -109,6 +122,7 @@ impl<'a> Selection<'a> {
             newest: leaves_of(newest),
             catalogs: base.into_iter().chain(known.iter().copied()).collect(),
             unanswered: BTreeSet::new(),
+            open_vouches: BTreeSet::new(),
             added: &[],
         }
     }
@@ -127,6 +141,12 @@ impl<'a> Selection<'a> {
             // A prefix stands for changes. A release or an erased entry that is named is listed again.
             let is_named = !pattern.ends_with('*') || Reference::split(pattern).version.is_some();
             for slug in self.matching(pattern)? {
+                // A membership may rest on it.
+                let [trusted, _] = self.sides(slug);
+                if !is_named && is_vouch(trusted) {
+                    self.answer(slug, trusted);
+                    continue;
+                }
                 self.apply(action, slug, is_named);
             }
         }
@@ -188,6 +208,36 @@ impl<'a> Selection<'a> {
         Ok(())
     }
 
+    /// Asks about each vouch that only the newest catalog has, unless a pattern has answered.
+    ///
+    /// There is no default. Dropping a vouch may expel a member, and keeping it may admit a thief's fake.
+    pub(super) fn ask_about_vouches(
+        &mut self,
+        mut is_own: impl FnMut(&RecentChange) -> Result<Option<bool>, Failure>,
+    ) -> Result<(), Failure> {
+        let mut problems = Vec::new();
+        for slug in self.open_vouches.clone() {
+            let [trusted, newest] = self.sides(slug);
+            let change = self.change(slug);
+            match is_own(&change)? {
+                Some(is_own) => self.answer(slug, if is_own { newest } else { trusted }),
+                None => {
+                    let subject = change.detail.unwrap_or_default();
+                    let message = msg!("problem-vouch_unconfirmed", subject);
+                    problems.push(Problem::new(ProblemLevel::Warning, slug.as_str(), message));
+                }
+            }
+        }
+        if problems.is_empty() {
+            return self.require_bytes();
+        }
+
+        let failure = Failure::new(ErrorCode::MissingInput, msg!("error-missing_input-vouches"));
+        Err(failure
+            .hint(msg!("hint-missing_input-vouches"))
+            .with_problems(problems))
+    }
+
     /// Takes the erasure of each release that nobody has answered for, if that of its asset is taken.
     fn erase_releases_with_their_assets(&mut self) {
         for slug in self.unanswered.clone() {
@@ -207,6 +257,7 @@ impl<'a> Selection<'a> {
     fn answer(&mut self, slug: &'a Slug, leaf: Option<&'a Leaf>) {
         self.choose(slug, leaf);
         self.unanswered.remove(slug);
+        self.open_vouches.remove(slug);
     }
 
     fn choose(&mut self, slug: &'a Slug, leaf: Option<&'a Leaf>) {
@@ -282,7 +333,7 @@ impl<'a> Selection<'a> {
             }
         }
         match age {
-            BaseAge::Earlier if live(newest).is_none() => newest,
+            BaseAge::Earlier | BaseAge::AfterTheft if live(newest).is_none() => newest,
             _ => trusted,
         }
     }
@@ -621,8 +672,20 @@ fn erasure(leaf: Option<&Leaf>) -> Option<&Leaf> {
     leaf.filter(|leaf| leaf.is_erased())
 }
 
-/// Returns what the maker recognises a release or a recall by.
+fn is_vouch(leaf: Option<&Leaf>) -> bool {
+    live(leaf).is_some_and(|leaf| leaf.kind() == Kind::Vouch.name())
+}
+
+/// Returns what its author recognises a vouch, a release or a recall by.
 fn detail(entry: &Entry) -> Option<UntrustedText> {
+    if let Some(vouch) = Vouch::from_entry(entry) {
+        let digits = vouch.publisher().check_digits();
+        let text = match vouch.ags().and_then(county::by_ags) {
+            Some(county) => format!("{} · {digits}", county.full_name()),
+            None => digits.to_string(),
+        };
+        return Some(text.into());
+    }
     if let Some(recall) = entry.recall() {
         return Some(recall.reason()?.best("de")?.1.into());
     }

@@ -27,6 +27,10 @@ impl Operator for ScriptedOperator {
         Ok(false)
     }
 
+    fn is_own_vouch(&mut self, _: &RecentChange) -> Result<Option<bool>, Failure> {
+        Ok(None)
+    }
+
     fn is_own_change(&mut self, _: &RecentChange) -> Result<Option<bool>, Failure> {
         Ok(None)
     }

@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kreisnetz_address::Contact;
-use kreisnetz_api::CharterProposal;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Message, msg};
+use kreisnetz_api::i18n::{Message, Value, msg};
+use kreisnetz_api::{CharterProposal, Problem, ProblemLevel};
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::charter::ADDRESSES_MAX;
 use kreisnetz_catalog::{Admission, Chain, Terms, Trustee};
@@ -17,6 +17,9 @@ use kreisnetz_identity::{Class, Identity, NetworkId, PublisherId};
 
 use super::report::NameResolver;
 use kreisnetz_replica::derived::{Derived, MembershipView};
+
+/// Maximum number of members that an error lists. A thief can admit thousands.
+const LAPSING_LISTED_MAX: usize = 200;
 
 pub(super) fn propose(
     derived: &Derived,
@@ -52,10 +55,18 @@ pub(super) fn propose(
 
     // The charter is for all nodes, so the local policy must not decide whom it names.
     register.set_policy(Policy::default());
-    draft.names.apply(&terms, &mut register);
-    let trustees = current.county_trustees().map(Trustee::publisher);
-    let lapsed = register.lapsed_with_trustees(trustees, &dropped);
-    terms.further_members.extend(lapsed);
+    let members = register.admit_without(&dropped);
+    // A block may answer a theft, and the thief may have vouched for false members.
+    if request.block.is_empty() || request.keep_members {
+        terms.list_members(members.members());
+    } else {
+        draft.names.apply(&terms, &mut register);
+        let mut lapsing = members.lapsed_in(&register.admit());
+        lapsing.retain(|id| !terms.blocked.contains(id));
+        if !lapsing.is_empty() {
+            return Err(undecided_lapses(&draft.names, &lapsing));
+        }
+    }
 
     if terms == *current.terms() {
         return Err(usage(
@@ -69,6 +80,27 @@ pub(super) fn propose(
             msg!("hint-usage-charter_invalid"),
         )
     })
+}
+
+/// Returns the failure for a block that would also end the membership of the `lapsing` publishers.
+fn undecided_lapses(names: &NameResolver<'_>, lapsing: &[PublisherId]) -> Failure {
+    let problems = lapsing.iter().take(LAPSING_LISTED_MAX).map(|id| {
+        let party = names.party(*id);
+        let name = party.publisher.map_or(party.id, |publisher| publisher.slug);
+        let vouchers = names.vouchers(id).into_iter().map(|voucher| voucher.slug);
+        let message = msg!(
+            "problem-would_lapse",
+            vouchers = Value::list(vouchers),
+            digits = party.check_digits
+        );
+        Problem::new(ProblemLevel::Warning, &name, message)
+    });
+    Failure::new(
+        ErrorCode::MissingInput,
+        msg!("error-missing_input-lapsing", count = lapsing.len()),
+    )
+    .hint(msg!("hint-missing_input-lapsing"))
+    .with_problems(problems.collect())
 }
 
 struct TermsBuilder<'a> {

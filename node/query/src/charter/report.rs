@@ -84,6 +84,23 @@ impl<'a> NameResolver<'a> {
         }
     }
 
+    /// Returns the members that vouch for `id`.
+    pub(super) fn vouchers(&self, id: &PublisherId) -> Vec<kreisnetz_api::Publisher> {
+        let vouchers = self.membership.admission.vouchers(id);
+        self.membership
+            .publishers(&self.derived, vouchers.iter().copied())
+    }
+
+    /// Returns the further members of `terms` that are no members here, unless the charter in force lists them.
+    pub(super) fn non_members(&self, terms: &Terms) -> Vec<CharterParty> {
+        let admission = &self.membership.admission;
+        let listed: BTreeSet<_> = self.membership.charter.starting_points().collect();
+        let new = terms.further_members.difference(&listed);
+        new.filter(|id| !admission.membership(id).is_member())
+            .map(|id| self.party(*id))
+            .collect()
+    }
+
     pub fn describe(&self, chain: &Chain) -> CharterData {
         let parties = |ids: &BTreeSet<PublisherId>| ids.iter().map(|id| self.party(*id)).collect();
         let mut trustees: Vec<&Trustee> = chain.trustees.iter().collect();
@@ -166,6 +183,7 @@ impl<'a> NameResolver<'a> {
                 kind: Change::Name,
                 party: None,
                 value: Some(after.name.clone()),
+                vouchers: Vec::new(),
             });
         }
 
@@ -188,6 +206,10 @@ impl<'a> NameResolver<'a> {
                     kind,
                     party: Some(self.party(*id)),
                     value: value.clone(),
+                    vouchers: match kind {
+                        Change::StartAdded => self.vouchers(id),
+                        _ => Vec::new(),
+                    },
                 });
             }
         }

@@ -84,7 +84,9 @@ impl QueryView {
                 None if shown == Some(release.manifest) => ReleaseState::Offered,
                 None => ReleaseState::Earlier,
                 Some(Objection::Recall(_)) => ReleaseState::Recalled,
-                Some(Objection::Erasure | Objection::Unlisted { .. }) => ReleaseState::Unlisted,
+                Some(Objection::Erasure | Objection::Lapse | Objection::Unlisted { .. }) => {
+                    ReleaseState::Unlisted
+                }
                 Some(Objection::EntryBlock | Objection::PublisherBlock | Objection::Hidden) => {
                     ReleaseState::Blocked
                 }

@@ -1,6 +1,6 @@
 //! Membership queries: `pending`, `trust` and the list of vouches.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::health::{CheckId, Checks};
@@ -178,11 +178,6 @@ impl QueryView {
             silent: self.silent_members(network),
             vouches: admission.vouchers(&membership.own).len() as u64,
             vouches_advised: is_vouched.then_some(possible_vouches.min(VOUCHES_RECOMMENDED) as u64),
-            sole_supports: if is_vouched {
-                membership.publishers(&self.derived, membership.sole_supports().iter().copied())
-            } else {
-                Vec::new()
-            },
         }
     }
 
@@ -228,27 +223,32 @@ impl QueryView {
         checks.report(CheckId::NotAdmitted, message, hint);
     }
 
-    /// Warns if our identity, or one that we vouch for, is disputed.
+    /// Warns the trustees of every dispute, because only they can end it, and a county of its own.
     fn check_disputes(&self, checks: &mut Checks) {
-        let id = self.membership.own;
-        let vouched = self
+        let own = self.membership.own;
+        let is_trustee = self.membership.charter.trustee(&own).is_some();
+        let disputed: Vec<_> = self
             .derived
-            .vouches
-            .by_author(&id)
-            .map(|(_, vouch)| vouch.publisher());
-        let disputed: Vec<_> = std::iter::once(id)
-            .chain(vouched)
-            .filter_map(|id| self.derived.publisher(&id))
-            .filter(|known| known.is_disputed)
+            .publishers
+            .iter()
+            .filter(|(id, known)| known.is_disputed && (is_trustee || **id == own))
+            .map(|(_, known)| known)
             .collect();
-        if let Some(first) = disputed.first() {
-            let names: Vec<_> = disputed.iter().map(|known| known.claim().name()).collect();
-            checks.report(
-                CheckId::Disputed,
-                msg!("check-disputed", names = Value::list(&names)),
-                msg!("check-disputed-hint", first = first.slug()),
-            );
-        }
+        let Some(first) = disputed.first() else {
+            return;
+        };
+
+        let names: BTreeSet<_> = disputed.iter().map(|known| known.claim().name()).collect();
+        let hint = if is_trustee {
+            msg!("check-disputed-hint", first = first.slug())
+        } else {
+            msg!("check-disputed-own-hint")
+        };
+        checks.report(
+            CheckId::Disputed,
+            msg!("check-disputed", names = Value::list(&names)),
+            hint,
+        );
     }
 
     fn vouchers(&self, id: &PublisherId) -> Vec<Publisher> {
@@ -354,8 +354,7 @@ impl QueryView {
 
         match standing {
             PendingStatus::Pending | PendingStatus::Lapsed => {
-                // We vouch for only one identity per AGS. We switch to another identity only if
-                // that county requests it.
+                // A second identity of a county gets a vouch only if that county asks by telephone.
                 let may_vouch = own.identity.class() == Class::County && !self.is_taken(known, own);
                 may_vouch.then(|| SuggestedCommand::new(["vouch", name]))
             }
@@ -427,7 +426,6 @@ pub fn vouch_items(derived: &Derived, membership: &MembershipView) -> Vec<VouchI
         check_digits: vouch.publisher().check_digits().to_string(),
         counts: match counting {
             VouchStatus::Effective => VouchValidity::Yes,
-            VouchStatus::Duplicate => VouchValidity::Duplicate,
             VouchStatus::OverLimit => VouchValidity::OverLimit,
             VouchStatus::Unknown => VouchValidity::Unknown,
             VouchStatus::Mismatch => VouchValidity::Mismatch,

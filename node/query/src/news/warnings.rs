@@ -138,6 +138,9 @@ impl QueryView {
             Objection::Erasure => InboxEvent::Withdrawn {
                 withdrawal_reason: None,
             },
+            Objection::Lapse => InboxEvent::Unavailable {
+                other_users: Vec::new(),
+            },
             Objection::EntryBlock | Objection::PublisherBlock | Objection::Hidden => {
                 InboxEvent::Blocked {
                     blocked_by: None,
@@ -157,7 +160,7 @@ impl QueryView {
 
     /// Returns the local releases that `resolve` means by `text`: those of one version, or else those of
     /// an entry or a publisher that have an open warning. So resolving twice never forgets the fix.
-    /// For a publisher, only the blocks among the causes are meant.
+    /// For a publisher, only the blocks and lapses among the causes are meant.
     ///
     /// # Errors
     ///
@@ -180,7 +183,9 @@ impl QueryView {
         if entry.is_none() {
             for (_, held) in &mut found {
                 held.warning.take_if(|warning| {
-                    warning.causes.retain(Objection::is_block);
+                    warning
+                        .causes
+                        .retain(|cause| cause.is_block() || *cause == Objection::Lapse);
                     warning.causes.is_empty()
                 });
             }

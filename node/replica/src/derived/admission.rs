@@ -1,11 +1,8 @@
 //! Runs admission on the derived state, to find disputes and to preview which members would lapse.
 
-use std::collections::BTreeSet;
-
 use kreisnetz_api::Publisher;
 use kreisnetz_catalog::admission::{Policy, Profile, Register};
 use kreisnetz_catalog::{Admission, Terms};
-use kreisnetz_entries::Vouch;
 use kreisnetz_identity::PublisherId;
 
 use super::{Derived, MembershipView};
@@ -18,20 +15,10 @@ impl MembershipView {
 
     /// Returns the publishers that would lose their membership after `change`.
     pub fn lapsing(&self, derived: &Derived, change: impl FnOnce(&mut Register)) -> Vec<Publisher> {
-        self.publishers(derived, lapsed(self.current_register(derived), change))
-    }
-
-    /// Returns the publishers that would lose their membership if we replaced our vouches with
-    /// `vouches`, under either the default policy or our local one.
-    pub fn lapsing_with_vouches(&self, derived: &Derived, vouches: &[Vouch]) -> Vec<Publisher> {
-        let under = |policy| {
-            lapsed(derived.register(&self.charter, policy), |register| {
-                register.set_vouches(self.own, vouches.iter().copied());
-            })
-        };
-        let policies = [Policy::default(), self.register.policy().clone()];
-        let ids: BTreeSet<_> = policies.into_iter().flat_map(under).collect();
-        self.publishers(derived, ids)
+        let mut register = self.current_register(derived);
+        let before = register.admit();
+        change(&mut register);
+        self.publishers(derived, before.lapsed_in(&register.admit()))
     }
 
     /// Returns the known publishers among `ids`, ordered by slug.
@@ -45,12 +32,6 @@ impl MembershipView {
         publishers.sort_by(|a, b| a.slug.cmp(&b.slug));
         publishers
     }
-}
-
-fn lapsed(mut register: Register, change: impl FnOnce(&mut Register)) -> Vec<PublisherId> {
-    let before = register.admit();
-    change(&mut register);
-    before.lapsed_in(&register.admit())
 }
 
 impl Derived {

@@ -30,6 +30,8 @@ pub enum Objection {
     EntryBlock,
     /// The charter or the local policy blocks the publisher.
     PublisherBlock,
+    /// The publisher is no longer a member, so its recalls do not arrive.
+    Lapse,
     /// The local policy hides the entry.
     Hidden,
     /// The catalog that is signed with these keys does not list the release. New keys make this a new
@@ -42,7 +44,7 @@ impl Objection {
         matches!(self, Self::Recall(_))
     }
 
-    /// Whether the objection does not come from the publisher's catalog.
+    /// Whether the objection can be checked without the publisher's catalog.
     pub const fn is_block(&self) -> bool {
         matches!(self, Self::EntryBlock | Self::PublisherBlock | Self::Hidden)
     }
@@ -172,8 +174,10 @@ impl LocalRelease {
             let is_alarming = match objection {
                 // The administrator knows what she has hidden.
                 Objection::Hidden => false,
-                // A block may answer a backdoor whose recall can no longer arrive.
-                Objection::EntryBlock | Objection::PublisherBlock => self.has_files,
+                // The files may have a backdoor whose recall can no longer arrive.
+                Objection::EntryBlock | Objection::PublisherBlock | Objection::Lapse => {
+                    self.has_files
+                }
                 Objection::Recall(_) | Objection::Erasure => true,
                 Objection::Unlisted { .. } => {
                     // An erasure has said more, unless it may have been a thief's.
@@ -279,6 +283,7 @@ mod tests {
             ("erasure", Objection::Erasure),
             ("entry_block", Objection::EntryBlock),
             ("publisher_block", Objection::PublisherBlock),
+            ("lapse", Objection::Lapse),
             ("hidden", Objection::Hidden),
         ] {
             assert_eq!(serde_json::from_value(name.into()).ok(), Some(objection));

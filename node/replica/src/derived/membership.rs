@@ -1,6 +1,6 @@
 //! This node's view of network membership.
 
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
 use kreisnetz_api::Publisher;
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -24,7 +24,6 @@ pub struct MembershipView {
     pub admission: Admission,
     /// The inputs from which the membership was computed.
     pub register: Arc<Register>,
-    sole_supports: OnceLock<Vec<PublisherId>>,
 }
 
 impl MembershipView {
@@ -36,7 +35,6 @@ impl MembershipView {
             charter,
             admission,
             register,
-            sole_supports: OnceLock::new(),
         }
     }
 
@@ -106,13 +104,6 @@ impl MembershipView {
                 msg!("error-not_admitted-publisher", publisher = slug),
             )
         }
-    }
-
-    /// Returns the members whose vouches we depend on: losing any one of them would end our
-    /// membership. The result is cached because it is expensive to compute.
-    pub fn sole_supports(&self) -> &[PublisherId] {
-        self.sole_supports
-            .get_or_init(|| self.register.critical_vouchers(&self.own))
     }
 
     /// Converts a publisher to its API representation.

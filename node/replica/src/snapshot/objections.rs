@@ -47,12 +47,18 @@ impl Snapshot {
             {
                 objections.insert(Objection::EntryBlock);
             }
-            if self.membership.blocks_catalog(&key.publisher) {
-                objections.insert(Objection::PublisherBlock);
-            }
             if key.is_covered_by(self.membership.hidden()) {
                 objections.insert(Objection::Hidden);
             }
+        }
+
+        // What has become of an earlier identity no longer matters once the new one has the entry.
+        let publisher = self.deciding_key(entry_key)?.publisher;
+        let is_former = self.derived.former.contains_key(&publisher);
+        if self.membership.blocks_catalog(&publisher) {
+            objections.insert(Objection::PublisherBlock);
+        } else if is_former && !self.membership.is_member_or_own(&publisher) {
+            objections.insert(Objection::Lapse);
         }
         Ok(objections)
     }

@@ -357,6 +357,11 @@ impl Snapshot {
                     .hint(msg!("hint-blocked-copy"))
                     .with_cause(Cause::BlockedEntry)
             }
+            Some(Objection::Lapse) => Failure::new(
+                ErrorCode::NotAdmitted,
+                msg!("error-not_admitted-copy", ref = name()),
+            )
+            .hint(msg!("hint-blocked-copy")),
             Some(Objection::Unlisted { .. }) => Failure::new(
                 ErrorCode::Withdrawn,
                 msg!("error-withdrawn-release", ref = name()),

@@ -43,7 +43,6 @@ fn plan() -> ApiResponse<PublishData> {
         profile_contact: None,
         contact_details: Vec::new(),
         offers: Vec::new(),
-        lapsing: Vec::new(),
         dry_run: true,
         publisher: county("uelzen", "Uelzen", "03360"),
         epoch: 1,

@@ -41,7 +41,7 @@ fn wait_searchable(node: &Node) {
 
 #[test]
 #[ignore = "slow: takes five seconds or more"]
-fn membership_lasts_until_an_endorsement_is_withdrawn() {
+fn membership_outlasts_a_silent_voucher() {
     // The fourth trustee never runs its node, so two vouches are no majority.
     let mut town = Town::founded(4);
     town.nodes.pop();
@@ -77,10 +77,6 @@ fn membership_lasts_until_an_endorsement_is_withdrawn() {
     wait_for("the newcomer to see its admission", || {
         pending(stranger).is_none()
     });
-    assert_eq!(
-        slugs(&stranger.status()["members"]["sole_supports"]),
-        ["coesfeld", "luechow-dannenberg", "uelzen"]
-    );
     let status = stranger.run(&["status"]).stdout;
     // There are only four other counties.
     assert!(status.contains("3; 4 are advised"), "{status}");
@@ -89,7 +85,7 @@ fn membership_lasts_until_an_endorsement_is_withdrawn() {
     for node in &mut town.nodes {
         node.stop();
     }
-    let dropped = town.nodes[2].recover(&["--drop", "vouch-*", "--offline", "--dry-run"]);
+    let dropped = town.nodes[2].recover(&["--drop", "vouch-07231", "--offline", "--dry-run"]);
     assert_eq!(slugs(&dropped.ok().json()["data"]["lapsing"]), [STRANGER]);
     town.nodes.remove(2);
     town.advance_days(3_653);
@@ -110,10 +106,14 @@ fn membership_lasts_until_an_endorsement_is_withdrawn() {
     uelzen.run(&block).fails(2, "missing_input");
     let planned = uelzen.run(&[&block[..], &["--dry-run"]].concat()).ok();
     assert_eq!(slugs(&planned.json()["data"]["lapsing"]), [STRANGER]);
-    let withdraw = |flag| luechow.run(&["vouch", STRANGER, "--withdraw", flag]).ok();
-    let planned = withdraw("--dry-run").stdout;
-    assert!(planned.contains("Bernkastel-Wittlich (07231)"), "{planned}");
-    withdraw("--yes");
+
+    town.nodes[1].stop();
+    town.nodes[1].recover(&["--drop", "vouch-07231"]).ok();
+    town.nodes[1].start();
+    town.nodes[1].wait_responsive();
+    let [uelzen, luechow, stranger] = &town.nodes[..] else {
+        unreachable!()
+    };
     for node in [uelzen, luechow] {
         wait_for("the lapse", || {
             pending(node).is_some_and(|item| item["standing"] == "lapsed")

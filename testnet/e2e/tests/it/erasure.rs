@@ -7,6 +7,7 @@ use std::fs;
 use kreisnetz_entries::manifest::Manifest;
 use traces::{contains, count_served, find_on_disk};
 
+use crate::charter::{run_line, sign};
 use crate::compromised_keys::publish_asset;
 use crate::interop::curl;
 use crate::portals::get;
@@ -560,6 +561,15 @@ fn new_identity_takes_over_files_and_erases_only_its_own() {
         "Quirlbeck hat Version 2.1.0 geprüft."
     ));
     vouch(&town, &new_id);
+    run_line(
+        adopter,
+        &format!("charter propose -o block.cbor --block {old_id}"),
+    )
+    .ok();
+    for trustee in &town.nodes[..2] {
+        sign(trustee, "block.cbor");
+    }
+    run_line(adopter, "charter take block.cbor").ok();
     for node in &town.nodes {
         wait_for("the change of identity", || {
             let shown = node

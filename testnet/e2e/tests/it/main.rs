@@ -85,6 +85,7 @@ mod site;
 mod software;
 mod starter;
 mod status_coverage;
+mod staying_a_member;
 mod syncing;
 mod synthetic;
 mod systemd;

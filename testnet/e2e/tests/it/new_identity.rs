@@ -6,6 +6,7 @@ use kreisnetz_daemon::daemon::Timing;
 use serde_json::Value;
 
 use crate::assets::write_asset;
+use crate::charter::{run_line, sign};
 use crate::recipes::Recipe;
 use crate::town::{Node, Town, wait_for};
 
@@ -22,6 +23,7 @@ fn messages(node: &Node) -> Vec<Value> {
         .unwrap()
         .iter()
         .map(|item| item["what"].clone())
+        .filter(|what| what != "charter")
         .collect()
 }
 
@@ -84,8 +86,7 @@ fn new_identity_inherits_entries() {
     fs::remove_dir_all(&old.home).unwrap();
     fs::remove_file(old.sheet()).unwrap();
 
-    // Only members get a former member's files, and a holder's network task learns of an admission
-    // after its store. So the copy waits for a holder, as it does in production.
+    // The copy waits for a holder of the files, as it does in production.
     town.join_with("03351", "celle", |node| {
         node.timing.spread_time = Timing::DEFAULT.spread_time;
     });
@@ -94,27 +95,31 @@ fn new_identity_inherits_entries() {
     wait_for("the old catalog", || {
         new.title(&format!("{old_id}/vouch-03360")).is_some()
     });
-    // The asset is copied later, once the old identity is hidden.
-    let recipe = Recipe::load(MANUAL, "The sheet is lost or stolen").replace("NEW_ID", &new_id);
-    recipe.run(|county, mut words| {
+    let recipe = Recipe::load(MANUAL, "The sheet is lost or stolen")
+        .replace("NEW_ID", &new_id)
+        .replace("OLD_ID", &old_id);
+    recipe.run(|county, words| {
         if county == "celle" {
-            words.extend(["rufbus", "vouch-03360"].map(str::to_owned));
             run(new, &words).ok();
-        } else {
+        } else if words[0] == "vouch" {
             vouch(&town, &words[1]);
+        } else {
+            wait_for("the dispute", || {
+                adopter.status()["members"]["disputed"] == 1
+            });
+            run(adopter, &words).ok();
         }
     });
+    for trustee in &town.nodes[..2] {
+        sign(trustee, "block.cbor");
+    }
+    run_line(adopter, "charter take block.cbor").ok();
     for node in [adopter, new] {
         wait_for("the change of identity", || {
             data(node, &["show", &format!("{old_id}/rufbus")])["publisher"]["id"] == new_id.as_str()
         });
     }
     assert_eq!(data(new, &["show", "rufbus"])["recalled"], true);
-    let taken = new
-        .run(&["publish", "--from", "celle", "--yes", "--json"])
-        .ok()
-        .json();
-    assert_eq!(taken["data"]["changes"][0]["ref"], "celle/kuubu", "{taken}");
     assert_editable(new, "kuubu");
 
     wait_for("the message", || messages(adopter) == ["new_identity"]);

@@ -30,7 +30,6 @@ const UNCHANGED: &[&str] = &[
     "keys.foreign_heads.",
     // Tested in `admission`.
     "members.lapsed",
-    "members.sole_supports",
     "members.vouches",
     // Tested in `administration`.
     "peers.cut_off",
@@ -162,7 +161,7 @@ fn status_fields_and_metrics_are_not_hardcoded() {
     }
     wait_members("disputed", 1);
     wait_members("pending", 0);
-    node.run(&["vouch", &id, "--withdraw", "--yes"]).ok();
+    node.run(&["trust", &id, "--block", "--yes"]).ok();
     wait_members("disputed", 0);
     let founder = uelzen.run(&["status", "--json"]).json()["data"]["publisher"]["id"].take();
     node.run(&["trust", founder.as_str().unwrap(), "--block"])

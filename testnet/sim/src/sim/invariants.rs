@@ -41,6 +41,8 @@ pub(crate) enum Invariant {
     FalseMembers,
     /// An honest county stays a member, except temporarily after a key theft.
     StaysMember,
+    /// Nothing in one member's catalog hides the catalog of a member that the charter lists.
+    ListedStaysVisible,
     /// All running nodes converge on the same charter, members and catalogs.
     Agreement,
     /// For every published entry, at least one running member stores its file.
@@ -75,6 +77,7 @@ impl std::fmt::Display for Invariant {
             Self::Delivery => "delivery (a neighbour has each catalog after 60 s)",
             Self::FalseMembers => "membership (no false member without a quorum)",
             Self::StaysMember => "membership (no honest county lapses)",
+            Self::ListedStaysVisible => "membership (no catalog hides a listed member)",
             Self::Agreement => "agreement (on charter, members and catalogs)",
             Self::Files => "files (those of live entries can be fetched)",
             Self::Script => "script (every step can be carried out)",

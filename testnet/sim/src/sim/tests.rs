@@ -289,6 +289,10 @@ fn ten_year_simulation_detects_injected_bugs() {
     let setup = setup("decade", Some(30));
     for (injected_bug, invariant) in [
         (InjectedBug::IgnoresSilentVouchers, Invariant::StaysMember),
+        (
+            InjectedBug::IgnoresListedMembers,
+            Invariant::ListedStaysVisible,
+        ),
         (InjectedBug::ReplacesNoKeeper, Invariant::Files),
         (InjectedBug::DropsCharters, Invariant::Agreement),
     ] {

@@ -106,7 +106,13 @@ impl Trust {
     pub(crate) fn admit_falsely(&mut self, charter: &Charter, publisher: PublisherId) {
         let mut terms = kreisnetz_catalog::Terms::clone(charter);
         terms.further_members.insert(publisher);
-        self.register.set_charter(&terms);
+        self.misread(&terms);
+    }
+
+    /// Goes by other terms than those of the charter. Tests use this to inject a bug.
+    #[cfg(test)]
+    pub(crate) fn misread(&mut self, terms: &kreisnetz_catalog::Terms) {
+        self.register.set_charter(terms);
     }
 
     /// Recomputes the membership, and returns the previous result.

@@ -31,13 +31,12 @@ pub(crate) fn of(cast: &Cast, subject: NodeId) -> Vouch {
     Vouch::new(identity.publisher(), identity.class(), identity.ags())
 }
 
-/// Returns the change that publishes a vouch for `subject`. It replaces any earlier vouch for the
-/// same AGS.
+/// Returns the change that publishes a vouch for `subject`.
 pub(crate) fn put(cast: &Cast, subject: NodeId) -> Option<Change> {
     let vouch = of(cast, subject);
     let slug = vouch.ags().map_or_else(
         || format!("buergschaft-partner-{}", subject.0),
-        |ags| format!("buergschaft-{ags}"),
+        |ags| format!("buergschaft-{ags}-{}", subject.0),
     );
     let slug: Slug = slug.parse().ok()?;
 

@@ -129,8 +129,10 @@ pub(crate) enum InjectedBug {
     PenalisesAllPeers,
     /// A node treats a fake identity as a member.
     AdmitsFalseIdentity,
-    /// Vouches from counties that have stopped publishing are ignored.
+    /// Vouches from counties that have stopped publishing are ignored, and so is the charter's list.
     IgnoresSilentVouchers,
+    /// The members that the charter lists still need vouches.
+    IgnoresListedMembers,
     /// Keepers that go offline are never replaced.
     ReplacesNoKeeper,
     /// Nodes do not store the charters that peers send.

@@ -67,25 +67,16 @@ impl Statements {
         has_majority || (vouchers.len() >= 3 && laender.len() >= 2)
     }
 
-    /// Returns the vouches by `author`, without duplicates and without those that exceed its quota.
+    /// Returns the vouches by `author`, without those that exceed its quota.
     fn within_limits(&self, author: &PublisherId) -> Vec<Vouch> {
-        let mut distinct: Vec<Vouch> = Vec::new();
-        for vouch in self.vouches.get(author).into_iter().flatten() {
-            let is_same = |earlier: &Vouch| {
-                earlier.ags() == vouch.ags()
-                    && (vouch.ags().is_some() || earlier.publisher() == vouch.publisher())
-            };
-            if !distinct.iter().any(is_same) {
-                distinct.push(*vouch);
-            }
-        }
+        let mut vouches = self.vouches.get(author).cloned().unwrap_or_default();
         let limit = if self.trustees.contains(author) {
             400
         } else {
             24
         };
-        distinct.truncate(limit);
-        distinct
+        vouches.truncate(limit);
+        vouches
     }
 
     fn register(&self) -> Register {
@@ -166,17 +157,5 @@ proptest! {
     fn membership_matches_reference_implementation(statements in statements()) {
         let members: BTreeSet<_> = statements.register().admit().members().collect();
         prop_assert_eq!(members, statements.members());
-    }
-
-    #[test]
-    fn critical_endorsers_match_brute_force_result(statements in statements(), name in select(&NAMES[..])) {
-        let (id, members) = (id_of(name), statements.members());
-        let is_needed = |other: &PublisherId| {
-            let mut without = statements.clone();
-            without.blocked.insert(*other);
-            *other != id && members.contains(&id) && !without.members().contains(&id)
-        };
-        let expected: Vec<_> = members.iter().copied().filter(is_needed).collect();
-        prop_assert_eq!(statements.register().critical_vouchers(&id), expected);
     }
 }

@@ -40,6 +40,7 @@ fn entry(name: &str) -> Entry {
             ("recall", "recall".into(), body)
         }
         ("recall" | "recall2", _) => ("recall", "recall".into(), map([("reason", text())])),
+        ("vouch", _) => ("vouch", "vouch".into(), map([])),
         _ => ("service", name.to_owned(), map([])),
     };
     let root = TreeMap::from_iter([
@@ -122,6 +123,9 @@ impl Heads {
             |change| Ok(answer(change)),
         )
         .unwrap();
+        selection
+            .ask_about_vouches(|change| Ok(answer(change)))
+            .unwrap();
         let added = added_entries(&selection, None, false);
         selection.add(&added).unwrap();
 
@@ -305,4 +309,26 @@ fn preview_names_what_stays_unconfirmed() {
     let newest = "plan plan@1 recall";
     assert_eq!(heads.check(["plan", newest, "", "plan recall"]), ["recall"]);
     assert!(heads.check(["plan", newest, "yes", newest]).is_empty());
+}
+
+#[test]
+fn only_its_name_drops_a_trusted_vouch() {
+    check_all(&[
+        ["vouch", "-vouch", "", "vouch"],
+        ["vouch", "!vouch", "yes", "vouch"],
+        ["vouch", "-vouch", "keep=*", "vouch"],
+        ["vouch", "vouch", "drop=vouch*", "vouch"],
+        ["vouch", "vouch", "drop=vouch", ""],
+    ]);
+}
+
+#[test]
+fn new_vouch_needs_an_answer_unless_the_catalog_is_current() {
+    check_all(&[
+        ["", "vouch", "yes", "vouch"],
+        ["", "vouch", "no", ""],
+        ["-vouch", "vouch", "keep=*", "vouch"],
+        ["", "vouch", "drop=vouch*", ""],
+        ["", "vouch", "current", ""],
+    ]);
 }

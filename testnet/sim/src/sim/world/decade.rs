@@ -6,10 +6,9 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use kreisnetz_catalog::admission::{Profile, VOUCHES_RECOMMENDED};
+use kreisnetz_catalog::admission::{VOUCHES_MAX, VOUCHES_RECOMMENDED};
 use kreisnetz_catalog::{Chain, Change, Membership, Terms};
 use kreisnetz_entries::EntryKey;
-use kreisnetz_entries::Vouch;
 
 use super::operators::{Operators, withdraw_vouches};
 use super::{PARTS, World};
@@ -89,7 +88,7 @@ impl Decade<'_> {
 
         self.restore(period)?;
         self.sign_heads()?;
-        self.change_trustees()?;
+        self.review_charter(period.is_multiple_of(self.plan.periods_per_year))?;
         self.block_entry()?;
 
         for old in self.draw_incidents(self.plan.lost_sheets, &self.operators.running()) {
@@ -220,6 +219,7 @@ impl Decade<'_> {
 
         #[cfg(test)]
         if self.operators.world.injected_bug == Some(super::InjectedBug::IgnoresSilentVouchers) {
+            self.ignore_listed_members()?;
             for silent in self.cast.initial().filter(|node| !running.contains(node)) {
                 for node in &running {
                     self.operators.world.set_vouches(*node, silent, &[]);
@@ -229,8 +229,26 @@ impl Decade<'_> {
         self.operators.expect_members()
     }
 
-    /// Replaces the trustees that are no longer available.
-    fn change_trustees(&mut self) -> Result<(), Violation> {
+    /// Makes all nodes require vouches from the members that the charter has listed since its founding.
+    #[cfg(test)]
+    fn ignore_listed_members(&mut self) -> Result<(), Violation> {
+        let mut terms = self.operators.terms()?;
+        let founding = self
+            .cast
+            .charter
+            .iter()
+            .flat_map(|first| first.starting_points());
+        terms.further_members = founding.collect();
+        for node in &mut self.operators.world.nodes {
+            if let Some(trust) = &mut node.trust {
+                trust.misread(&terms);
+            }
+        }
+        Ok(())
+    }
+
+    /// Replaces the trustees that are no longer available. That, or a new year, also lists all members.
+    fn review_charter(&mut self, is_new_year: bool) -> Result<(), Violation> {
         let cast = Arc::clone(&self.cast);
         let observer = self.operators.observer()?;
         let chain = self.operators.charter(observer)?;
@@ -261,6 +279,9 @@ impl Decade<'_> {
             trustees.push(next);
         }
 
+        if is_new_year || terms != **chain.current() {
+            self.operators.list_members(&mut terms)?;
+        }
         if terms != **chain.current() {
             self.operators.amend(terms)?;
         }
@@ -322,39 +343,19 @@ impl Decade<'_> {
         self.join(new)?;
 
         for voucher in self.operators.running() {
-            self.move_vouch(voucher, old, new)?;
+            let given = self.operators.catalog(voucher, voucher)?;
+            let given = given.vouches();
+            if given.contains(&vouches::of(&cast, old)) && given.len() < VOUCHES_MAX {
+                self.operators.world.vouch(voucher, new);
+            }
         }
+        self.operators.expect_members()?;
         let register = self.operators.world.register(new);
         self.operators
             .secure(register, &[new], "vouches for new identities")?;
         self.operators.counties.insert(new);
         self.operators.world.count("new identities", 1);
         self.operators.expect_members()
-    }
-
-    /// Makes `voucher` vouch for `new` instead of `old`, unless another county would lose its
-    /// membership as a result.
-    fn move_vouch(&mut self, voucher: NodeId, old: NodeId, new: NodeId) -> Result<(), Violation> {
-        let before = vouches::of(&self.cast, old);
-        let after = vouches::of(&self.cast, new);
-        let own = self.operators.catalog(voucher, voucher)?;
-        if !own.vouches().contains(&before) {
-            return Ok(());
-        }
-
-        let moved = |vouch: &Vouch| if *vouch == before { after } else { *vouch };
-        let mut register = self.operators.world.register(voucher);
-        register.set_identity(
-            after.publisher(),
-            Profile::from_identity(&self.cast.part(new).identity),
-        );
-        register.set_vouches(own.head.publisher, own.vouches().iter().map(moved));
-
-        if self.operators.prevent_lapses(voucher, register)? {
-            self.operators.world.vouch(voucher, new);
-            self.operators.expect_members()?;
-        }
-        Ok(())
     }
 
     /// Starts a new node and connects it to the network.
@@ -386,7 +387,12 @@ impl Decade<'_> {
             let entry = entries::slug(u64::MAX).map(|slug| entries::put(slug, FORGED));
             withdraw_vouches(genuine).into_iter().chain(entry).collect()
         })?;
+        #[cfg(test)]
+        if self.operators.world.injected_bug == Some(super::InjectedBug::IgnoresListedMembers) {
+            self.ignore_listed_members()?;
+        }
         self.operators.converge()?;
+        self.operators.expect_listed_members(victim, &genuine)?;
 
         let lapsed = self.operators.lapsed()?;
         let world = &mut *self.operators.world;
@@ -429,6 +435,8 @@ impl Decade<'_> {
         for publisher in &self.to_block {
             terms.block(self.cast.publisher(*publisher));
         }
+        // No thief in this scenario admits false members, so the trustees give `--keep-members`.
+        self.operators.list_members(&mut terms)?;
         if self.operators.amend(terms)? {
             self.to_block.clear();
         }

@@ -150,7 +150,7 @@ impl<'a> Operators<'a> {
             self.world.is_member(admission, *author)
                 && cast.ags(*author) != cast.ags(subject)
                 && given.len() + drafts < VOUCHES_MAX
-                && given.iter().all(|vouch| vouch.ags() != cast.ags(subject))
+                && !given.contains(&vouches::of(cast, subject))
                 && !(needs_land
                     && cast
                         .land(*author)
@@ -204,24 +204,53 @@ impl<'a> Operators<'a> {
         Ok(is_secured)
     }
 
-    /// Publishes extra vouches for the counties that would lose their membership under the new
-    /// register, `changed`. Returns `true` on success.
-    pub(super) fn prevent_lapses(
+    /// Checks that nothing in the catalog of `author` hides a listed member that it has vouched for in
+    /// `genuine`. Each of them that is running publishes a change, as it would a recall.
+    pub(super) fn expect_listed_members(
         &mut self,
-        node: NodeId,
-        changed: Register,
-    ) -> Result<bool, Violation> {
-        let lapsing = self.world.admission(node).lapsed_in(&changed.admit());
-        let lapsing: Vec<NodeId> = lapsing
-            .iter()
-            .filter_map(|id| self.world.cast.number(id))
-            .filter(|county| self.counties.contains(county))
-            .collect();
-        self.secure(
-            changed,
-            &lapsing,
-            "vouches for counties that would have lapsed",
-        )
+        author: NodeId,
+        genuine: &SignedCatalog,
+    ) -> Result<(), Violation> {
+        let cast = Arc::clone(&self.world.cast);
+        let terms = self.terms()?;
+        let is_listed = |county: &NodeId| {
+            terms
+                .starting_points()
+                .any(|id| id == cast.publisher(*county))
+        };
+        let mut listed: Vec<NodeId> = self.counties.iter().copied().filter(is_listed).collect();
+        listed.retain(|county| *county != author);
+
+        for county in &listed {
+            if self.world.node(*county).is_up()
+                && genuine.vouches().contains(&vouches::of(&cast, *county))
+            {
+                self.world.submit(*county, []);
+            }
+        }
+        self.converge()?;
+
+        let observer = self.observer()?;
+        let admission = self.world.admission(observer);
+        for county in listed {
+            let own = self.world.node(county);
+            let held = self.world.node(observer).store.rank(county);
+            let is_current = held.is_some() && (!own.is_up() || held == own.store.rank(county));
+            if !self.world.is_member(&admission, county) || !is_current {
+                return Err(self.world.failure(
+                    Invariant::ListedStaysVisible,
+                    county,
+                    "its catalog is hidden",
+                ));
+            }
+        }
+        Ok(())
+    }
+
+    /// Adds all current members to `terms`, as `charter propose` does.
+    pub(super) fn list_members(&self, terms: &mut Terms) -> Result<(), Violation> {
+        terms.list_members(self.world.admission(self.observer()?).members());
+        Ok(())
     }
 
     /// Restores the membership of honest counties by publishing new vouches. Counties whose catalog
@@ -235,11 +264,8 @@ impl<'a> Operators<'a> {
         self.expect_members()
     }
 
-    /// Amends the charter to `terms` and has the trustees sign it. First publishes vouches for any
-    /// honest counties that would otherwise lose their membership.
-    ///
-    /// Returns `false` if at most half of the trustees are running, or if the vouches are not
-    /// enough.
+    /// Amends the charter to `terms` and has the trustees sign it. Returns `false` if at most half of the
+    /// trustees are running.
     pub(super) fn amend(&mut self, terms: Terms) -> Result<bool, Violation> {
         let cast = Arc::clone(&self.world.cast);
         let chain = self.charter(self.observer()?)?;
@@ -252,12 +278,6 @@ impl<'a> Operators<'a> {
         }
         let signers = self.rng.draw(&signers, chain.trustees.len() / 2 + 1);
         let proposer = signers[0];
-
-        let mut register = self.world.register(proposer);
-        register.set_charter(&terms);
-        if !self.prevent_lapses(proposer, register)? {
-            return Ok(false);
-        }
 
         let keys: Vec<SecretKey> = signers
             .iter()
