@@ -246,6 +246,8 @@ impl Copier<'_> {
         let derived = &self.snapshot.derived;
         match entry.kind() {
             Some(kind) if schema::of(kind).singleton => false,
+            // A thief may have given it, and a copy would let its subject outlast the block.
+            Some(Kind::Vouch) => false,
             Some(Kind::Adoption) => Adoption::from_entry(self.old.identity.publisher(), 0, entry)
                 .is_some_and(|adoption| {
                     let about = derived.current_key(&adoption.target);

@@ -166,12 +166,13 @@ pub fn run(
     )?;
 
     // Only the machine that holds the signing key can know all that the county has signed.
-    let is_signer = source == CatalogSource::Trusted
+    let had_key = source == CatalogSource::Trusted
         || (source == CatalogSource::Home && inputs.local_state.has_key && !foreign.is_empty());
+    let is_signer = had_key && !catalogs.fetched.has_later_epoch(base);
     let age = if is_signer && !operator.was_put_back()? {
         BaseAge::Current
-    } else if source == CatalogSource::Network && is_stolen {
-        BaseAge::AfterTheft
+    } else if source == CatalogSource::Network {
+        BaseAge::Fetched
     } else {
         BaseAge::Earlier
     };
@@ -639,15 +640,11 @@ fn choose_base<'a>(
     let is_newer =
         |theirs: &&Catalog| ours.is_none_or(|ours| theirs.head.rank() > ours.head.rank());
     let newer = fetched.catalog.as_ref().filter(is_newer);
-    // Only the root keys can start an epoch, so a higher epoch cannot come from a stolen signing
-    // key.
-    let has_new_epoch = match (ours, newer) {
-        (Some(ours), Some(newer)) => newer.head.epoch > ours.head.epoch,
-        (None, Some(_)) => true,
-        (_, None) => false,
-    };
+    // Only the root keys can start an epoch, so a later one is no sign of a theft. Its key can have
+    // been stolen too, however.
+    let trusts_epoch = fetched.has_later_epoch(ours) && !is_stolen;
 
-    if local_state.trusted.is_some() && !has_new_epoch {
+    if local_state.trusted.is_some() && !trusts_epoch {
         return Ok((CatalogSource::Trusted, local_state.trusted.as_ref()));
     }
     if fetched.queried > 0 && fetched.responded == 0 && !may_be_alone {
@@ -660,7 +657,7 @@ fn choose_base<'a>(
 
     // A newer head in the same epoch comes from another machine or from a thief. Distrust it, as
     // during an alarm.
-    let distrusts_newer = (local_state.has_key || is_stolen) && !has_new_epoch;
+    let distrusts_newer = (local_state.has_key || is_stolen) && !trusts_epoch;
     match (ours, newer) {
         (Some(ours), Some(_)) if distrusts_newer => Ok((own_source, Some(ours))),
         (_, Some(newer)) => Ok((CatalogSource::Network, Some(newer))),

@@ -192,6 +192,7 @@ fn vouch_row(item: &VouchItem, screen: &Screen) -> Vec<Cell> {
 fn counts(counts: VouchValidity) -> (Message, &'static str) {
     match counts {
         VouchValidity::Yes => (msg!("counts-yes"), "yes"),
+        VouchValidity::Blocked => (msg!("counts-blocked"), "blocked"),
         VouchValidity::OverLimit => (msg!("counts-over_limit"), "over_limit"),
         VouchValidity::Unknown => (msg!("counts-unknown"), "unknown"),
         VouchValidity::Mismatch => (msg!("counts-mismatch"), "mismatch"),

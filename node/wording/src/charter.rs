@@ -83,13 +83,7 @@ pub(super) fn notice(language: Language, notice: &CharterNotice) -> String {
 
 /// Names the most important change of a version, and counts the others.
 pub fn main_change(language: Language, notice: &CharterNotice) -> String {
-    let rank = |change: &&CharterChange| {
-        (
-            change.kind.is_about_address(),
-            !change.kind.is_about_trustee(),
-        )
-    };
-    let change = match notice.changes.iter().min_by_key(rank) {
+    let change = match notice.changes.iter().min_by_key(|change| rank(change)) {
         Some(CharterChange {
             kind,
             party: Some(party),
@@ -106,11 +100,19 @@ pub fn main_change(language: Language, notice: &CharterNotice) -> String {
     }
 }
 
+/// Orders changes by importance. No number of blocks or members may hide a change of the trustees.
+fn rank(change: &CharterChange) -> (bool, bool, bool) {
+    (
+        change.kind.is_about_address(),
+        !change.kind.is_about_trustee(),
+        change.kind == CharterChangeKind::StartAdded,
+    )
+}
+
 /// Returns a line for each of the most important changes. Addresses are left to `charter`.
 fn summarise(language: Language, changes: &[CharterChange]) -> Vec<String> {
-    // No number of blocks may push a change of the trustees out of the message.
     let mut changes: Vec<_> = changes.iter().collect();
-    changes.sort_by_key(|change| !change.kind.is_about_trustee());
+    changes.sort_by_key(|change| rank(change));
 
     let mut lines = Vec::new();
     let mut readdressed = BTreeSet::new();

@@ -1,7 +1,11 @@
 inbox-about-own = Betrifft „{ $title }“.
 inbox-charter = Satzung { $version }
 inbox-charter-next = Einzelheiten: { $kreisnetz } charter
-inbox-charter-others = { $change } und { $count } weitere
+inbox-charter-others =
+    { $change }; { $count ->
+        [one] eine weitere Änderung
+       *[other] { $count } weitere Änderungen
+    }
 inbox-count = { $unread } ungelesen.
 inbox-follow = Umstellen: { $command }
 inbox-held-back =

@@ -144,6 +144,7 @@ connect-private = Die Einladung nennt interne Adressen, die kreisnetz sonst nich
 connect-replace = Ihre Identität und Ihre Einträge bleiben erhalten. Rufen Sie im Zweifel einen Treuhänder an und vergleichen Sie die Prüfziffern. Der anderen Satzung folgen? [j/n]
 connect-would = Das Netz „{ $network }“ wurde gefunden; nichts wurde gespeichert
 
+counts-blocked = nein: die Identität ist gesperrt
 counts-mismatch = nein: die Identität hat einen anderen AGS
 counts-not_eligible = nein: dafür nicht zuständig
 counts-over_limit = nein: Höchstzahl überschritten

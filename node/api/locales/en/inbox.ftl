@@ -1,7 +1,11 @@
 inbox-about-own = Concerns “{ $title }”.
 inbox-charter = Charter { $version }
 inbox-charter-next = Details: { $kreisnetz } charter
-inbox-charter-others = { $change }, and { $count } more
+inbox-charter-others =
+    { $change }; { $count ->
+        [one] 1 other change
+       *[other] { $count } other changes
+    }
 inbox-count = { $unread } unread.
 inbox-follow = To follow: { $command }
 inbox-held-back =

@@ -122,6 +122,7 @@ connect-private = The invitation names internal addresses, which Kreisnetz does 
 connect-replace = Your identity and your entries stay. If in doubt, call a trustee and compare the digits. Follow the other charter? [y/n]
 connect-would = Found the network "{ $network }"; nothing was stored
 
+counts-blocked = no: the identity is blocked
 counts-mismatch = no: the identity has another key
 counts-not_eligible = no: not yours to give
 counts-over_limit = no: over the limit

@@ -68,6 +68,8 @@ pub struct VouchItem {
 pub enum VouchValidity {
     /// The vouch is valid while its author is a member.
     Yes,
+    /// The charter or this node blocks the publisher being vouched for.
+    Blocked,
     /// The author has issued more vouches than allowed. Only the first ones in slug order count.
     OverLimit,
     /// This node does not know the identity of the publisher being vouched for.

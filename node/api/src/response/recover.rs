@@ -34,7 +34,7 @@ pub struct RecoverData {
     pub entries: Vec<RecoveredEntry>,
     /// Slugs left out of the recovered catalog.
     pub dropped: Vec<String>,
-    /// Official codes (AGS) or ids of the publishers that lose this county's vouch.
+    /// Names of the counties, or ids of the other publishers, that lose this county's vouch.
     pub ended_vouches: Vec<String>,
     /// Members that lose their membership because of the recovery; `null` if unknown.
     pub lapsing: Option<Vec<crate::Publisher>>,

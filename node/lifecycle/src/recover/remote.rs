@@ -60,6 +60,12 @@ pub(super) struct Fetched {
 }
 
 impl Fetched {
+    /// Whether the fetched catalog is of a later epoch than `ours`, or is the only one.
+    pub(super) fn has_later_epoch(&self, ours: Option<&Catalog>) -> bool {
+        let epoch = |catalog: &Catalog| catalog.head.epoch;
+        self.catalog.as_ref().map(epoch) > ours.map(epoch)
+    }
+
     /// Adds a catalog received from a peer, keeping only the newest version. If that version
     /// arrived without some of its entries, they are filled in from older versions.
     pub(super) fn add(&mut self, mut catalog: Catalog) {

@@ -42,8 +42,8 @@ pub(super) enum BaseAge {
     Current,
     /// It comes from a backup or a snapshot, so the county may have signed more since.
     Earlier,
-    /// It is the newest one for lack of another, so a thief may have signed any part of it.
-    AfterTheft,
+    /// It is the newest one, and comes from other nodes. A thief may have signed any part of it.
+    Fetched,
 }
 
 /// The catalog entries that a recovery will publish. Dropped entries need no tombstone, because
@@ -83,8 +83,8 @@ impl<'a> Selection<'a> {
         is_own: impl FnMut(&RecentChange) -> Result<Option<bool>, Failure>,
     ) -> Result<Self, Failure> {
         let mut selection = Self::unchanged(base, known);
-        if age == BaseAge::AfterTheft {
-            selection.base.retain(|_, leaf| !is_vouch(Some(leaf)));
+        if age == BaseAge::Fetched {
+            selection.distrust_later_vouches();
         }
         for slug in selection.differing() {
             let [trusted, newest] = selection.sides(slug);
@@ -125,6 +125,24 @@ impl<'a> Selection<'a> {
             open_vouches: BTreeSet::new(),
             added: &[],
         }
+    }
+
+    /// Removes the vouches from a fetched `base` that no older catalog has, so that they need an answer.
+    fn distrust_later_vouches(&mut self) {
+        let ranks = self.catalogs.iter().map(|catalog| catalog.head.rank());
+        let newest = ranks.max();
+        let older = self
+            .catalogs
+            .iter()
+            .filter(|catalog| Some(catalog.head.rank()) < newest);
+        let known: BTreeSet<_> = older
+            .flat_map(|catalog| &catalog.leaves)
+            .filter_map(Leaf::entry)
+            .collect();
+
+        let is_known = |leaf: &Leaf| leaf.entry().is_some_and(|entry| known.contains(&entry));
+        self.base
+            .retain(|_, leaf| !is_vouch(Some(leaf)) || is_known(leaf));
     }
 
     /// Applies the patterns from the least to the most specific, so that the latter wins.
@@ -333,7 +351,7 @@ impl<'a> Selection<'a> {
             }
         }
         match age {
-            BaseAge::Earlier | BaseAge::AfterTheft if live(newest).is_none() => newest,
+            BaseAge::Earlier | BaseAge::Fetched if live(newest).is_none() => newest,
             _ => trusted,
         }
     }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use kreisnetz_api::Publisher;
 use kreisnetz_catalog::Chain;
 use kreisnetz_catalog::admission::Policy;
-use kreisnetz_entries::Vouch;
+use kreisnetz_entries::{Vouch, county};
 use kreisnetz_identity::PublisherId;
 
 use super::selection::Selection;
@@ -26,8 +26,8 @@ pub(super) fn ended(
         .iter()
         .filter(|vouch| !after.contains(vouch))
         .collect();
-    let name = |vouch: &&Vouch| match vouch.ags() {
-        Some(ags) => ags.to_string(),
+    let name = |vouch: &&Vouch| match vouch.ags().and_then(county::by_ags) {
+        Some(county) => county.full_name().to_string(),
         None => vouch.publisher().to_string(),
     };
     let names = ended.iter().map(name).collect();

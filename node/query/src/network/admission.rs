@@ -425,6 +425,7 @@ pub fn vouch_items(derived: &Derived, membership: &MembershipView) -> Vec<VouchI
             .map(|known| membership.publisher(known)),
         check_digits: vouch.publisher().check_digits().to_string(),
         counts: match counting {
+            _ if membership.blocks_catalog(&vouch.publisher()) => VouchValidity::Blocked,
             VouchStatus::Effective => VouchValidity::Yes,
             VouchStatus::OverLimit => VouchValidity::OverLimit,
             VouchStatus::Unknown => VouchValidity::Unknown,

@@ -193,6 +193,14 @@ impl LocalRelease {
         self.seen = objections;
     }
 
+    /// Ends the warning of a lapse, because the publisher's recalls arrive again.
+    pub(crate) fn end_lapse(&mut self) {
+        self.warning.take_if(|warning| {
+            warning.causes.retain(|cause| *cause != Objection::Lapse);
+            warning.causes.is_empty()
+        });
+    }
+
     fn warn(&mut self, cause: Objection, since: Timestamp) {
         let OpenWarning { causes, .. } = self.warning.get_or_insert(OpenWarning {
             since,

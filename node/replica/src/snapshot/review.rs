@@ -28,11 +28,16 @@ impl LocalReleases {
         for (entry_key, all) in &mut self.0 {
             let current = snapshot.derived.current_key(entry_key);
             let is_used = used.contains(&current);
+            let publisher = snapshot.deciding_key(entry_key)?.publisher;
+            let is_member = snapshot.membership.is_member_or_own(&publisher);
             // A use that has ended without saving any files has left nothing behind.
             for local_release in all.iter_mut().filter(|held| is_used || held.has_files) {
                 let objections = snapshot.standing_objections(entry_key, local_release)?;
                 snapshot.record_sighting(entry_key, local_release)?;
                 local_release.notice(objections, now);
+                if is_member {
+                    local_release.end_lapse();
+                }
             }
         }
         Ok(())

@@ -297,7 +297,10 @@ fn only_reachable_node_is_recovered_with_a_members_copy() {
     let warned = run_line(&town.nodes[0], &line).ok();
     assert!(warned.stderr.contains("export bundle"), "{warned:?}");
 
-    follow(&recipe("The only reachable node is lost"), &mut town);
+    // The option stands for the answer to the question about the vouch that the backup lacks.
+    let recipe = recipe("The only reachable node is lost")
+        .replace("--from all.bundle", "--from all.bundle --keep vouch-03353");
+    follow(&recipe, &mut town);
     let uelzen = &town.nodes[0];
     uelzen.wait_title("harburg/bus", "Rufbus");
     wait_error(uelzen, "uelzen/lotse", "withdrawn");

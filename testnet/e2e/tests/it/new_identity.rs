@@ -124,7 +124,10 @@ fn new_identity_inherits_entries() {
 
     wait_for("the message", || messages(adopter) == ["new_identity"]);
     assert_eq!(data(new, &["show", "kuubu"])["adopters"]["in_use"], 1);
-    assert!(adopter.title("celle/vouch-03360").is_some());
+    assert!(
+        new.title("celle/vouch-03360").is_none(),
+        "a vouch may be a thief's"
+    );
     wait_for("one hit", || adopter.search("kuubu") == ["celle/kuubu"]);
     adopter.run(&["adopt", "celle/kuubu", "--yes"]).ok();
     assert!(messages(adopter).is_empty());

@@ -128,11 +128,12 @@ fn recovery_from_a_backup_asks_about_later_vouches() {
     restore(&mut town.nodes[0], &backup);
 
     let uelzen = &town.nodes[0];
-    let refused = uelzen.recover(&["--stolen"]);
-    assert_refused(
-        &refused,
-        &["vouch-03351", "vouch-07231", "--keep", "--drop"],
-    );
+    for flags in [&["--stolen"][..], &[]] {
+        assert_refused(
+            &uelzen.recover(flags),
+            &["vouch-03351", "vouch-07231", "--keep", "--drop"],
+        );
+    }
     assert_refused(
         &uelzen.recover(&["--stolen", "--keep", "vouch-03351"]),
         &["vouch-07231"],
@@ -245,10 +246,11 @@ fn signer_sees_who_is_newly_listed() {
 
 #[test]
 #[ignore = "slow: takes five seconds or more"]
-fn holders_are_warned_of_a_lapse() {
+fn holders_are_warned_while_a_lapse_lasts() {
     let mut town = town();
-    download(&town.nodes[1], BYSTANDERS_GUIDE);
-    download(&town.nodes[4], BYSTANDERS_GUIDE);
+    for holder in [0, 1, 4] {
+        download(&town.nodes[holder], BYSTANDERS_GUIDE);
+    }
     town.nodes[2].stop();
     let by_pattern = town.nodes[2]
         .recover(&["--drop", "vouch-*", "--dry-run"])
@@ -260,7 +262,7 @@ fn holders_are_warned_of_a_lapse() {
     town.nodes[2].recover(&["--drop", "vouch-07231"]).ok();
     start(&mut town.nodes[2..3]);
 
-    let [_, holder, _, _, bystander] = &town.nodes[..] else {
+    let [uelzen, holder, voucher, _, bystander] = &town.nodes[..] else {
         unreachable!()
     };
     wait_for("the warning", || is_warned(holder));
@@ -271,4 +273,26 @@ fn holders_are_warned_of_a_lapse() {
     assert!(!is_warned(bystander));
     data(holder, &format!("resolve {BYSTANDER} --keep"));
     assert!(!is_warned(holder));
+
+    wait_for("the other warning", || is_warned(uelzen));
+    vouch(voucher, bystander);
+    uelzen.wait_title(BYSTANDERS_GUIDE, "Leitfaden");
+    wait_for("the end of the warning", || !is_warned(uelzen));
+}
+
+#[test]
+#[ignore = "slow: takes five seconds or more"]
+fn backup_is_trusted_after_a_theft_despite_a_later_recovery() {
+    let mut town = Town::started(2);
+    town.nodes[0].publish_service("bus", "Rufbus");
+    let backup = back_up(&town.nodes[0]);
+    town.nodes[0].stop();
+    town.nodes[0].recover(&[]).ok();
+    start(&mut town.nodes[..1]);
+    town.nodes[0].publish_service("spam", "Spam");
+    town.nodes[1].wait_title("uelzen/spam", "Spam");
+
+    restore(&mut town.nodes[0], &backup);
+    let preview = town.nodes[0].recover(&["--stolen", "--dry-run"]).ok();
+    assert_eq!(preview.json()["data"]["ignored"][0]["slug"], "spam");
 }
