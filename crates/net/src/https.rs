@@ -13,7 +13,8 @@
 //!
 //! `SESSION` is a random 128-bit number in hexadecimal. `N` is the byte offset in that direction,
 //! which lets the node skip duplicate bytes and discard acknowledged ones. An interrupted request
-//! can therefore be retried without corrupting the stream.
+//! can therefore be retried without corrupting the stream. A long response is the exception: it consists
+//! of many pieces, of which the node keeps only the last, so a cut in it ends the session.
 //!
 //! The tunnel carries the same mutually authenticated TLS 1.3 as any other connection, so a proxy
 //! that intercepts the outer TLS can neither read nor modify the data.
@@ -47,7 +48,8 @@ use tokio::time::{Instant, timeout_at};
 /// The path that the web server forwards to the node.
 const PATH: &str = "/kreisnetz/1";
 
-/// Maximum payload per body. nginx rejects bodies over 1 MiB by default.
+/// Maximum payload of a request, and of one piece of a response. nginx rejects requests over 1 MiB by
+/// default.
 const BODY_MAX: usize = 256 * 1024;
 
 /// Size of a connection's buffer in each direction. It bounds the memory that an unauthenticated

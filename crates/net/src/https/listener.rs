@@ -6,9 +6,10 @@ use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use futures::{StreamExt, TryFutureExt};
-use http_body_util::{BodyExt, Full, Limited};
-use hyper::body::{Bytes, Incoming};
+use futures::{StreamExt, TryFutureExt, stream};
+use http_body_util::combinators::UnsyncBoxBody;
+use http_body_util::{BodyExt, Full, Limited, StreamBody};
+use hyper::body::{Bytes, Frame, Incoming};
 use hyper::header::{CACHE_CONTROL, CONTENT_TYPE, HeaderValue};
 use hyper::server::conn::http1;
 use hyper::service::service_fn;
@@ -22,7 +23,7 @@ use tokio_io_timeout::TimeoutStream;
 use super::client::Hello;
 use super::forwarded::WebServers;
 use super::session::{Refused, Session, SessionStream, Sessions};
-use super::{FORM_MAX, HELD, HTTP_BUFFER_BYTES, PATH};
+use super::{BODY_MAX, FORM_MAX, HELD, HTTP_BUFFER_BYTES, PATH};
 use crate::ip_block::IpBlock;
 use crate::limits::{CONNECTIONS_IN_MAX, PENDING_IN_MAX};
 use crate::slots::Slots;
@@ -55,6 +56,8 @@ const SWEEP_EVERY: Duration = Duration::from_secs(1);
 
 /// Capacity of the accept queue.
 const ARRIVALS_MAX: usize = 16;
+
+type Body = UnsyncBoxBody<Bytes, Infallible>;
 
 /// A new inbound connection.
 #[derive(Debug)]
@@ -240,7 +243,7 @@ async fn handle(
     request: Request<Incoming>,
     sender: IpAddr,
     shared: &Shared,
-) -> Result<Response<Full<Bytes>>, Refused> {
+) -> Result<Response<Body>, Refused> {
     let route = Route::of(&request);
     match route {
         Route::Hello => Ok(hello_response(shared)),
@@ -267,7 +270,7 @@ async fn handle_transfer(
     transfer: Transfer,
     sender: IpAddr,
     shared: &Shared,
-) -> Result<Response<Full<Bytes>>, Refused> {
+) -> Result<Response<Body>, Refused> {
     let session = open_session(sender, transfer.number, transfer.at, shared).await?;
     // The client would not repeat an upload that a refused session has acknowledged.
     session.accepted().await?;
@@ -279,12 +282,28 @@ async fn handle_transfer(
     } else {
         // The headers would keep their read buffer alive for the whole long poll.
         drop(request);
-        let bytes = session.send(transfer.at).await?;
-        Ok(of_type(StatusCode::OK, "application/octet-stream", bytes))
+        let sent = session.send(transfer.at).await;
+        if sent == Err(Refused::Ended) {
+            // The client dials again at once, and must not find its old connection.
+            shared.sessions.forget(transfer.number);
+        }
+        let body = download_body(session, transfer.at, sent?);
+        Ok(of_type(StatusCode::OK, "application/octet-stream", body))
     }
 }
 
-fn refusal(refused: Refused, sender: IpAddr) -> Response<Full<Bytes>> {
+/// Returns a body that begins with `first`, at stream offset `at`. After a full piece it goes on, because
+/// one piece per round trip would limit the rate.
+fn download_body(session: Arc<Session>, at: u64, first: Bytes) -> Body {
+    if first.len() < BODY_MAX {
+        return whole(first);
+    }
+    let rest = session.pieces_from(at + first.len() as u64);
+    let pieces = stream::iter([first]).chain(rest);
+    StreamBody::new(pieces.map(|bytes| Ok(Frame::data(bytes)))).boxed_unsync()
+}
+
+fn refusal(refused: Refused, sender: IpAddr) -> Response<Body> {
     if matches!(refused, Refused::Throttled | Refused::Full) {
         tracing::warn!(event = "https_requests_limited", peer = %sender, %refused, "HTTPS requests are refused; established connections are not affected");
     }
@@ -298,16 +317,16 @@ fn refusal(refused: Refused, sender: IpAddr) -> Response<Full<Bytes>> {
     text(status, refused.to_string())
 }
 
-fn hello_response(shared: &Shared) -> Response<Full<Bytes>> {
+fn hello_response(shared: &Shared) -> Response<Body> {
     of_type(
         StatusCode::OK,
         "application/json",
-        shared.hello.to_json().into(),
+        whole(shared.hello.to_json()),
     )
 }
 
 /// Answers a test request from `doctor` after a delay.
-async fn test_response(request: Request<Incoming>, shared: &Shared) -> Response<Full<Bytes>> {
+async fn test_response(request: Request<Incoming>, shared: &Shared) -> Response<Body> {
     let held = query_number(&request, "held=").map_or(Duration::ZERO, Duration::from_secs);
 
     let mut body = Limited::new(request.into_body(), FORM_MAX);
@@ -392,12 +411,16 @@ fn number_of(session: &str) -> Option<u128> {
     u128::from_str_radix(session, 16).ok()
 }
 
-fn text(status: StatusCode, text: impl Into<Bytes>) -> Response<Full<Bytes>> {
-    of_type(status, "text/plain", text.into())
+fn text(status: StatusCode, text: impl Into<Bytes>) -> Response<Body> {
+    of_type(status, "text/plain", whole(text))
 }
 
-fn of_type(status: StatusCode, kind: &'static str, body: Bytes) -> Response<Full<Bytes>> {
-    let mut reply = Response::new(Full::new(body));
+fn whole(bytes: impl Into<Bytes>) -> Body {
+    Full::new(bytes.into()).boxed_unsync()
+}
+
+fn of_type(status: StatusCode, kind: &'static str, body: Body) -> Response<Body> {
+    let mut reply = Response::new(body);
     *reply.status_mut() = status;
     let headers = reply.headers_mut();
     headers.insert(CONTENT_TYPE, HeaderValue::from_static(kind));
@@ -414,7 +437,9 @@ fn of_type(status: StatusCode, kind: &'static str, body: Bytes) -> Response<Full
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
+    use futures::FutureExt;
     use kreisnetz_address::WebAddress;
+    use tokio::io::{AsyncReadExt, AsyncWriteExt};
     use tokio::task::JoinHandle;
 
     use super::*;
@@ -427,19 +452,29 @@ mod tests {
         (address, listen(socket, hello, WebServers::default()))
     }
 
-    fn post(socket: SocketAddr, session: usize, direction: &str) -> JoinHandle<StatusCode> {
+    /// Sends a request for `path` below [`PATH`], and returns the status and the body of the response.
+    async fn exchange(
+        socket: SocketAddr,
+        path: String,
+        upload: Option<&[u8]>,
+    ) -> (StatusCode, Bytes) {
         let address = WebAddress {
             name: "localhost".to_owned(),
             port: socket.port(),
         };
-        let path = format!("{PATH}/{session:032x}/{direction}?at=0");
-        let body = (direction == "up").then(|| ("b", form("b", b"Uelzen")));
-        let request = request(Method::POST, &address, &path, body);
-        tokio::spawn(async move {
-            let stream = TcpStream::connect(socket).await.unwrap();
-            let mut requests = Requests::handshake(stream).await.unwrap();
-            requests.send_request(request).await.unwrap().status()
-        })
+        let body = upload.map(|bytes| ("b", form("b", bytes)));
+        let request = request(Method::POST, &address, &format!("{PATH}/{path}"), body);
+        let stream = TcpStream::connect(socket).await.unwrap();
+        let mut requests = Requests::handshake(stream).await.unwrap();
+        let response = requests.send_request(request).await.unwrap();
+        let status = response.status();
+        (status, response.collect().await.unwrap().to_bytes())
+    }
+
+    fn post(socket: SocketAddr, session: usize, direction: &str) -> JoinHandle<StatusCode> {
+        let path = format!("{session:032x}/{direction}?at=0");
+        let upload = (direction == "up").then_some(&b"Uelzen"[..]);
+        tokio::spawn(exchange(socket, path, upload).map(|(status, _)| status))
     }
 
     #[tokio::test]
@@ -453,6 +488,27 @@ mod tests {
             assert_eq!(post(socket, session, "up").await.unwrap(), StatusCode::OK);
             held.push((poll, arrival));
         }
+    }
+
+    #[tokio::test]
+    async fn full_response_goes_on_while_bytes_follow() {
+        let (socket, mut arriving) = listening().await;
+        let poll = tokio::spawn(exchange(socket, format!("{:032x}/down?at=0", 7), None));
+        let mut arrival = arriving.recv().await.unwrap();
+        arrival.stream.accept();
+        let sent: Vec<u8> = (0..=250).cycle().take(4 * BODY_MAX).collect();
+        let write = arrival.stream.write_all(&sent);
+        let (status, received) = tokio::select! {
+            response = poll => response.unwrap(),
+            _ = write.then(|_| std::future::pending::<()>()) => unreachable!(),
+        };
+        assert_eq!(status, StatusCode::OK);
+        assert!(received == sent, "{} bytes", received.len());
+
+        // Only the last piece is kept, so the connection cannot go on.
+        let (status, _) = exchange(socket, format!("{:032x}/down?at=1", 7), None).await;
+        assert_eq!(status, StatusCode::GONE);
+        assert_eq!(arrival.stream.read(&mut [0]).await.unwrap(), 0);
     }
 
     #[tokio::test]

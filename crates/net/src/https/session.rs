@@ -8,7 +8,7 @@ use std::task::{Context, Poll};
 use std::time::{Duration, Instant};
 
 use bytes::{Buf, Bytes, BytesMut};
-use futures::{FutureExt, Stream, StreamExt};
+use futures::{FutureExt, Stream, StreamExt, stream};
 use tokio::io::{AsyncRead, AsyncWrite, AsyncWriteExt, ReadBuf};
 use tokio::sync::Notify;
 use tokio::time::timeout;
@@ -24,10 +24,16 @@ const SESSIONS_MAX: usize = 2 * (CONNECTIONS_IN_MAX as usize + PENDING_IN_MAX);
 /// How long a client can still fetch buffered data after its connection has closed.
 const LINGERS: Duration = Duration::from_secs(5);
 
+/// A streamed response ends after this pause, so that a proxy that buffers it passes it on.
+const STREAM_PAUSE_MAX: Duration = Duration::from_millis(250);
+
+/// Maximum duration of a streamed response.
+const STREAM_MAX: Duration = Duration::from_secs(5);
+
 /// Why a request is refused.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub(super) enum Refused {
-    /// The session has ended or never existed.
+    /// The session has ended or never existed, or the requested bytes are no longer kept.
     #[error("this session has ended")]
     Ended,
     /// The stream cannot resume at the requested byte offset.
@@ -125,14 +131,26 @@ struct Up {
 
 #[derive(Debug)]
 struct Down {
-    /// Number of bytes that the client has acknowledged.
-    acknowledged: u64,
-    /// The unacknowledged part of the last response.
+    /// The stream offset of `sent`. Earlier bytes cannot be sent again.
+    offset: u64,
+    /// The unacknowledged part of the last piece.
     sent: Bytes,
-    /// The bytes for the next response.
+    /// The bytes for the next piece.
     kept: BytesMut,
     pipe: PipeReader,
     ended: Option<Instant>,
+}
+
+impl Down {
+    /// Fills `kept`, waiting up to `patience` for the first byte. Cancel-safe.
+    async fn gather_for(&mut self, patience: Duration) {
+        if self.ended.is_none()
+            && let Ok(Ok(false) | Err(_)) =
+                timeout(patience, gather(&mut self.pipe, &mut self.kept)).await
+        {
+            self.ended = Some(Instant::now());
+        }
+    }
 }
 
 impl<T> Direction<T> {
@@ -168,7 +186,7 @@ impl Session {
                 pipe: to_connection,
             }),
             down: Direction::new(Down {
-                acknowledged: 0,
+                offset: 0,
                 sent: Bytes::new(),
                 kept: BytesMut::new(),
                 pipe: from_connection,
@@ -236,26 +254,19 @@ impl Session {
     pub(super) async fn send(&self, at: u64) -> Result<Bytes, Refused> {
         self.touch();
         let sent = self.down.work(async |down| {
-            let taken = at
-                .checked_sub(down.acknowledged)
-                .ok_or(Refused::Misplaced)?;
+            let taken = at.checked_sub(down.offset).ok_or(Refused::Ended)?;
             let taken = usize::try_from(taken).unwrap_or(usize::MAX);
             if taken > down.sent.len() {
                 return Err(Refused::Misplaced);
             }
             // Unlike `advance`, this frees the buffer once all of it is acknowledged.
             down.sent = down.sent.slice(taken..);
-            down.acknowledged = at;
+            down.offset = at;
             if !down.sent.is_empty() {
                 return Ok(down.sent.clone());
             }
 
-            if down.ended.is_none()
-                && let Ok(Ok(false) | Err(_)) =
-                    timeout(HELD, gather(&mut down.pipe, &mut down.kept)).await
-            {
-                down.ended = Some(Instant::now());
-            }
+            down.gather_for(HELD).await;
             if down.kept.is_empty() && down.ended.is_some() {
                 return Err(Refused::Ended);
             }
@@ -266,6 +277,42 @@ impl Session {
         let sent = sent.await;
         self.touch();
         sent
+    }
+
+    /// Continues a response that has reached offset `at`, for as long as more bytes follow.
+    ///
+    /// Only the last piece is kept. If more than that is lost on the way, the session ends.
+    pub(super) fn pieces_from(self: Arc<Self>, at: u64) -> impl Stream<Item = Bytes> + Send {
+        let begun = Instant::now();
+        stream::unfold((self, at), move |(session, at)| async move {
+            if begun.elapsed() > STREAM_MAX {
+                return None;
+            }
+            let piece = session.next_piece(at).await?;
+            let at = at + piece.len() as u64;
+            Some((piece, (session, at)))
+        })
+    }
+
+    /// Returns the piece that begins at `at`, unless none comes in time or a later request has taken over.
+    async fn next_piece(&self, at: u64) -> Option<Bytes> {
+        let later = self.down.later.notified();
+        let mut down = self.down.state.try_lock().ok()?;
+        if down.offset + down.sent.len() as u64 != at {
+            return None;
+        }
+
+        tokio::select! {
+            biased;
+            () = later => return None,
+            () = down.gather_for(STREAM_PAUSE_MAX) => self.touch(),
+        }
+        if down.kept.is_empty() {
+            return None;
+        }
+        down.offset = at;
+        down.sent = std::mem::take(&mut down.kept).freeze();
+        Some(down.sent.clone())
     }
 
     fn touch(&self) {
@@ -325,7 +372,7 @@ impl Sessions {
         Ok((session, Some(connection)))
     }
 
-    /// Removes a session whose connection was refused.
+    /// Removes a session whose connection was refused or cannot go on.
     pub(super) fn forget(&self, number: u128) {
         self.lock().remove(&number);
     }
@@ -387,7 +434,7 @@ mod tests {
         assert_eq!(session.send(2).await.unwrap(), "lzen");
         connection.write_all(b", Coesfeld").await.unwrap();
         assert_eq!(session.send(6).await.unwrap(), ", Coesfeld");
-        assert_eq!(session.send(5).await, Err(Refused::Misplaced), "forgotten");
+        assert_eq!(session.send(5).await, Err(Refused::Ended), "forgotten");
         assert_eq!(
             session.send(17).await,
             Err(Refused::Misplaced),
@@ -414,6 +461,26 @@ mod tests {
         assert_eq!(waiting.await.unwrap(), Err(Refused::Replaced));
         connection.write_all(b"Uelzen").await.unwrap();
         assert_eq!(later.await.unwrap().unwrap(), "Uelzen");
+    }
+
+    #[tokio::test]
+    async fn last_piece_of_a_stream_can_be_sent_again() {
+        let (session, mut connection) = Session::begin();
+        connection.write_all(b"Uelzen").await.unwrap();
+        session.send(0).await.unwrap();
+        connection.write_all(b"Celle").await.unwrap();
+        assert_eq!(session.next_piece(6).await.unwrap(), "Celle");
+        assert_eq!(session.next_piece(11).await, None);
+        assert_eq!(session.send(8).await.unwrap(), "lle");
+    }
+
+    #[tokio::test]
+    async fn broken_stream_does_not_replace_a_later_request() {
+        let (session, mut connection) = Session::begin();
+        let (later, piece, ()) = tokio::join!(session.send(0), session.next_piece(0), async {
+            connection.write_all(b"Uelzen").await.unwrap();
+        });
+        assert_eq!((later, piece), (Ok(Bytes::from("Uelzen")), None));
     }
 
     #[tokio::test]

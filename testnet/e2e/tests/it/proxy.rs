@@ -3,7 +3,7 @@
 use std::fs;
 use std::io::{Read, Write};
 use std::net::SocketAddr;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
@@ -18,6 +18,8 @@ use tokio::runtime::Runtime;
 use tokio_util::compat::{FuturesAsyncReadCompatExt, TokioAsyncReadCompatExt};
 
 use crate::assets::write_asset;
+use crate::durability::{is_intact, publish};
+use crate::software::download;
 use crate::town::{CommandOutput, Node, Town, free_port, wait_for};
 
 /// Host name that only the test proxy can resolve.
@@ -29,15 +31,21 @@ const PASSWORD: &str = "Basic bHVlY2hvdzpnZWhlaW0=";
 struct Proxy {
     runtime: Runtime,
     address: SocketAddr,
-    /// Approximate number of response bytes after which a connection is closed. 0 disables the
+    cuts: Arc<Cuts>,
+}
+
+#[derive(Default)]
+struct Cuts {
+    /// Approximate number of response bytes after which a new connection is closed. 0 disables the
     /// limit.
-    cut_after: Arc<AtomicU64>,
+    after_bytes: AtomicU64,
+    count: AtomicU64,
 }
 
 impl Proxy {
     fn start(node: SocketAddr, authority: &Path) -> Self {
         let tls = tls_acceptor(authority);
-        let cut_after = Arc::new(AtomicU64::new(0));
+        let cuts = Arc::<Cuts>::default();
         let runtime = tokio::runtime::Builder::new_multi_thread()
             .worker_threads(1)
             .enable_all()
@@ -45,7 +53,7 @@ impl Proxy {
             .unwrap();
         let listener = runtime.block_on(TcpListener::bind("127.0.0.1:0")).unwrap();
         let address = listener.local_addr().unwrap();
-        let cut = Arc::clone(&cut_after);
+        let cut = Arc::clone(&cuts);
         runtime.spawn(async move {
             loop {
                 let (client, _) = listener.accept().await.unwrap();
@@ -57,7 +65,7 @@ impl Proxy {
         Self {
             runtime,
             address,
-            cut_after,
+            cuts,
         }
     }
 }
@@ -92,12 +100,7 @@ pub(crate) fn tls_acceptor_with(authority: &Path, server: CertificateParams) -> 
     TlsAcceptor::from(Arc::new(config))
 }
 
-async fn serve_client(
-    mut client: TcpStream,
-    node: SocketAddr,
-    tls: TlsAcceptor,
-    cut_after: &AtomicU64,
-) {
+async fn serve_client(mut client: TcpStream, node: SocketAddr, tls: TlsAcceptor, cuts: &Cuts) {
     let mut head = Vec::new();
     while !head.ends_with(b"\r\n\r\n") {
         let Ok(byte) = client.read_u8().await else {
@@ -123,16 +126,20 @@ async fn serve_client(
     let Ok(node) = TcpStream::connect(node).await else {
         return;
     };
-    let limit = cut_after.load(Ordering::Relaxed);
+    let limit = cuts.after_bytes.load(Ordering::Relaxed);
     if limit == 0 {
         let _ = copy_bidirectional(&mut client.compat(), &mut { node }).await;
-    } else {
-        forward_truncated(client.compat(), node, limit).await;
+    } else if forward_truncated(client.compat(), node, limit).await {
+        cuts.count.fetch_add(1, Ordering::Relaxed);
     }
 }
 
-/// Forwards the request in full, but only `limit` bytes of the response.
-async fn forward_truncated(client: impl AsyncRead + AsyncWrite, node: TcpStream, limit: u64) {
+/// Forwards the request in full, but only `limit` bytes of the responses. Returns whether it cut one.
+async fn forward_truncated(
+    client: impl AsyncRead + AsyncWrite,
+    node: TcpStream,
+    limit: u64,
+) -> bool {
     let (mut from_client, mut to_client) = tokio::io::split(client);
     let (from_node, mut to_node) = node.into_split();
     let mut responses = from_node.take(limit);
@@ -140,6 +147,7 @@ async fn forward_truncated(client: impl AsyncRead + AsyncWrite, node: TcpStream,
         _ = tokio::io::copy(&mut from_client, &mut to_node) => {}
         _ = tokio::io::copy(&mut responses, &mut to_client) => {}
     }
+    responses.limit() == 0
 }
 
 /// Returns the JSON description of the node's only peer.
@@ -152,13 +160,14 @@ fn set(node: &Node, key: &str, value: &str) {
     node.run(&["config", "set", key, value]).ok();
 }
 
-#[test]
-fn works_behind_tls_intercepting_proxy() {
-    let mut town = Town::founded(2);
+/// Returns two stopped nodes, of which the second reaches the first only through the proxy, and the path of
+/// the proxy's CA certificate.
+fn town_with_proxy() -> (Town, Proxy, PathBuf) {
+    let town = Town::founded(2);
     let authority = town.folder().join("authority.pem");
     let https = SocketAddr::from(([127, 0, 0, 1], free_port()));
     let proxy = Proxy::start(https, &authority);
-    let [uelzen, luechow] = &mut town.nodes[..] else {
+    let [uelzen, luechow] = &town.nodes[..] else {
         unreachable!()
     };
     set(uelzen, "network.https_listen", &https.to_string());
@@ -171,6 +180,37 @@ fn works_behind_tls_intercepting_proxy() {
     set(luechow, "network.bootstrap", &address);
     set(luechow, "proxy.url", &format!("http://{}", proxy.address));
     set(luechow, "proxy.password_file", "proxy.txt");
+    fs::write(luechow.home.join("proxy.txt"), "luechow:geheim\n").unwrap();
+    (town, proxy, authority)
+}
+
+#[test]
+fn download_survives_a_cut_in_a_long_response() {
+    const BYTES: usize = 8_000_000;
+    let (mut town, proxy, authority) = town_with_proxy();
+    let [uelzen, luechow] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    proxy.cuts.after_bytes.store(5_000_000, Ordering::Relaxed);
+    set(luechow, "assets.keep_copies", "false");
+    uelzen.start();
+    luechow.spawn_with(&[("SSL_CERT_FILE", authority.to_str().unwrap())]);
+    uelzen.wait_ready();
+    publish(uelzen, "kuubu", BYTES);
+    luechow.wait_responsive();
+    luechow.wait_title("uelzen/kuubu", "kuubu");
+
+    download(luechow, "uelzen/kuubu");
+    assert!(is_intact(luechow, BYTES));
+    assert!(proxy.cuts.count.load(Ordering::Relaxed) > 0);
+}
+
+#[test]
+fn works_behind_tls_intercepting_proxy() {
+    let (mut town, proxy, authority) = town_with_proxy();
+    let [uelzen, luechow] = &mut town.nodes[..] else {
+        unreachable!()
+    };
     fs::write(luechow.home.join("proxy.txt"), "luechow:falsch\n").unwrap();
 
     uelzen.start();
@@ -204,7 +244,7 @@ fn works_behind_tls_intercepting_proxy() {
     });
 
     // Truncate long responses from here on.
-    proxy.cut_after.store(100_000, Ordering::Relaxed);
+    proxy.cuts.after_bytes.store(100_000, Ordering::Relaxed);
     wait_for("kuubu at Lüchow", || !luechow.search("kuubu").is_empty());
     luechow
         .run(&["adopt", "uelzen/kuubu", "--yes", "--no-input", "--json"])
