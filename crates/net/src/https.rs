@@ -8,7 +8,7 @@
 //! |---|---|
 //! | `GET /kreisnetz/1` | returns the node's peer ID, for `doctor` and for operators |
 //! | `POST /kreisnetz/1?held=N` | the same after N seconds, ignoring the body; only for `doctor` |
-//! | `POST /kreisnetz/1/SESSION/up?at=N` | uploads the next bytes, masked, as a multipart file |
+//! | `POST /kreisnetz/1/SESSION/up?at=N` | uploads the next bytes, in base64, as a multipart file |
 //! | `POST /kreisnetz/1/SESSION/down?at=N` | long-polls for the next bytes; empty after 25 s |
 //!
 //! `SESSION` is a random 128-bit number in hexadecimal. `N` is the byte offset in that direction,
@@ -57,7 +57,7 @@ const BODY_MAX: usize = 256 * 1024;
 const PIPE_BYTES: usize = 16 * 1024;
 
 /// Maximum size of a multipart request body, including its framing.
-const FORM_MAX: usize = BODY_MAX + PIPE_BYTES + 1024;
+const FORM_MAX: usize = (BODY_MAX + PIPE_BYTES).div_ceil(3) * 4 + 1024;
 
 /// Size of the read buffer of an HTTP connection. It also limits the size of the headers.
 const HTTP_BUFFER_BYTES: usize = 32 * 1024;

@@ -6,6 +6,7 @@ use std::net::SocketAddr;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
+use data_encoding::BASE64;
 use futures_rustls::TlsConnector;
 use futures_rustls::rustls::pki_types::ServerName;
 use futures_rustls::rustls::{self, ClientConfig};
@@ -36,6 +37,9 @@ use crate::proxy::AGENT;
 /// Maximum size of a response body that is buffered in memory. The limit does not apply to
 /// tunnelled data, which is streamed.
 const SMALL_BODY_MAX: usize = 1024;
+
+/// The boundary of every multipart form. Base64 has no hyphen, so the data cannot contain it.
+const BOUNDARY: &str = "kreisnetz-upload";
 
 /// Minimum interval between long polls that return no data.
 const EMPTY_POLL_INTERVAL: Duration = Duration::from_secs(1);
@@ -332,7 +336,7 @@ pub(super) fn request(
     method: Method,
     address: &WebAddress,
     path: &str,
-    form: Option<(&str, Bytes)>,
+    upload: Option<&[u8]>,
 ) -> Request<Full<Bytes>> {
     let host = match address.port {
         PORT_HTTPS => address.name.clone(),
@@ -347,51 +351,31 @@ pub(super) fn request(
         .header(CACHE_CONTROL, "no-store");
 
     let mut body = Bytes::new();
-    if let Some((boundary, form)) = form {
+    if let Some(bytes) = upload {
         request = request.header(
             CONTENT_TYPE,
-            format!("multipart/form-data; boundary={boundary}"),
+            format!("multipart/form-data; boundary={BOUNDARY}"),
         );
-        body = form;
+        body = form(bytes);
     } else if method == Method::POST {
         // The header would otherwise be omitted, and firewalls reject such requests.
         request = request.header(CONTENT_LENGTH, 0);
     }
-    // Cannot fail: host, path and boundary contain only safe ASCII characters.
+    // Cannot fail: host and path contain only safe ASCII characters.
     request.body(Full::new(body)).unwrap_or_default()
 }
 
-/// Encodes `bytes` as a multipart form, so that web application firewalls accept them.
+/// Encodes `bytes` as the only file of a multipart form (RFC 7578), in base64 (RFC 4648 §4).
 ///
-/// The data is XORed with a random mask, which is sent as the first byte. If a request happens to
-/// trigger a firewall rule, the retry has a fresh mask and is likely to pass.
-pub(super) fn form(boundary: &str, bytes: &[u8]) -> Bytes {
-    let mask = masks()
-        .find(|mask| !looks_like_boundary(bytes, *mask))
-        .unwrap_or_default();
+/// Raw bytes may contain a line break followed by `--`, which ModSecurity takes for a false boundary.
+fn form(bytes: &[u8]) -> Bytes {
     let mut form = format!(
-        "--{boundary}\r\nContent-Disposition: form-data; name=\"file\"; filename=\"bytes\"\r\n\
+        "--{BOUNDARY}\r\nContent-Disposition: form-data; name=\"file\"; filename=\"bytes\"\r\n\
          Content-Type: application/octet-stream\r\n\r\n"
-    )
-    .into_bytes();
-    form.push(mask);
-    form.extend(bytes.iter().map(|byte| byte ^ mask));
-    form.extend_from_slice(format!("\r\n--{boundary}--\r\n").as_bytes());
+    );
+    BASE64.encode_append(bytes, &mut form);
+    form += &format!("\r\n--{BOUNDARY}--\r\n");
     form.into()
-}
-
-/// Returns all 256 possible XOR masks, starting at a random one.
-fn masks() -> impl Iterator<Item = u8> {
-    let first = getrandom::u32().unwrap_or_default().to_be_bytes()[0];
-    (0..=u8::MAX).map(move |step| first.wrapping_add(step))
-}
-
-/// Returns whether the masked `bytes` resemble a multipart boundary, which ModSecurity rejects.
-fn looks_like_boundary(bytes: &[u8], mask: u8) -> bool {
-    let line = [b'\n' ^ mask, b'-' ^ mask, b'-' ^ mask];
-    memchr::memmem::find(bytes, &line).is_some()
-        || (mask == b'-' && bytes.first() == Some(&(b'-' ^ mask)))
-        || (mask == b'\n' && bytes.starts_with(&line[1..]))
 }
 
 /// One direction of a connection.
@@ -462,7 +446,7 @@ impl Link {
         &mut self,
         direction: &str,
         at: u64,
-        bytes: Option<&Bytes>,
+        bytes: Option<&[u8]>,
     ) -> io::Result<Response<Incoming>> {
         let path = format!("{PATH}/{}/{direction}?at={at}", self.session);
         let begin = Instant::now();
@@ -491,7 +475,7 @@ impl Link {
     async fn try_once(
         &mut self,
         path: &str,
-        bytes: Option<&Bytes>,
+        bytes: Option<&[u8]>,
     ) -> io::Result<Response<Incoming>> {
         let mut requests = match self.requests.take() {
             Some(requests) if !requests.sender.is_closed() => requests,
@@ -499,12 +483,8 @@ impl Link {
         };
         requests.sender.ready().await.map_err(io::Error::other)?;
 
-        // Use a new boundary for each attempt, so that a retry may avoid a firewall's false
-        // positive.
-        let boundary = format!("{:016x}", getrandom::u64().unwrap_or_default());
-        let form = bytes.map(|bytes| (boundary.as_str(), form(&boundary, bytes)));
         let response = requests
-            .send_request(request(Method::POST, &self.address, path, form))
+            .send_request(request(Method::POST, &self.address, path, bytes))
             .await
             .map_err(io::Error::other)?;
         self.requests = Some(requests);
@@ -517,7 +497,7 @@ mod tests {
     use tokio::io::AsyncReadExt;
     use tokio::net::{TcpListener, TcpSocket, TcpStream};
 
-    use super::{Requests, Web, form, looks_like_boundary};
+    use super::{Requests, Web, form};
     use crate::dial_rules::DialRules;
     use crate::limits::HANDSHAKE_OUT_MAX;
     use crate::proxy::Proxy;
@@ -595,18 +575,7 @@ mod tests {
     }
 
     #[test]
-    fn encoded_upload_contains_no_multipart_boundary() {
-        let bytes = b"--Uelzen\n--Coesfeld\r\n--".repeat(64);
-        for _ in 0..64 {
-            let form = form("uelzen", &bytes);
-            let start = form.windows(4).position(|end| end == b"\r\n\r\n");
-            let file = &form[start.unwrap_or_default() + 4..][..1 + bytes.len()];
-            assert!(!file.starts_with(b"--"));
-            assert!(!file.windows(3).any(|line| line == b"\n--"));
-            let unmasked: Vec<u8> = file[1..].iter().map(|byte| byte ^ file[0]).collect();
-            assert_eq!(unmasked, bytes);
-        }
-        assert!(looks_like_boundary(b"\n--", 0));
-        assert!(looks_like_boundary(&[b'-' ^ b'\n'; 2], b'\n'));
+    fn upload_is_plain_base64() {
+        assert!(form(b"\n--Uelzen").ends_with(b"\r\n\r\nCi0tVWVsemVu\r\n--kreisnetz-upload--\r\n"));
     }
 }

@@ -6,7 +6,8 @@ use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use futures::{StreamExt, TryFutureExt, stream};
+use data_encoding::BASE64;
+use futures::{Stream, StreamExt, TryFutureExt, TryStreamExt, stream};
 use http_body_util::combinators::UnsyncBoxBody;
 use http_body_util::{BodyExt, Full, Limited, StreamBody};
 use hyper::body::{Bytes, Frame, Incoming};
@@ -356,21 +357,28 @@ async fn receive(request: Request<Incoming>, session: &Session, at: u64) -> Resu
             .ok_or(multer::Error::IncompleteStream)
     };
 
-    let mut mask: Option<u8> = None;
-    let bytes = file.try_flatten_stream().map(|bytes| {
-        let bytes = bytes.map_err(io::Error::other)?;
-        // The first byte of the file is the mask for all others.
-        let mut masked = &bytes[..];
-        if mask.is_none()
-            && let Some((first, rest)) = masked.split_first()
-        {
-            mask = Some(*first);
-            masked = rest;
-        }
-        let mask = mask.unwrap_or_default();
-        Ok(masked.iter().map(|byte| byte ^ mask).collect())
-    });
-    session.receive(at, Box::pin(bytes)).await
+    let text = file.try_flatten_stream().map_err(io::Error::other);
+    session.receive(at, Box::pin(decode_base64(text))).await
+}
+
+/// Decodes `text`, whose chunks may end within a group of four characters.
+fn decode_base64(
+    text: impl Stream<Item = io::Result<Bytes>>,
+) -> impl Stream<Item = io::Result<Bytes>> {
+    let start = (Box::pin(text), Vec::new());
+    stream::try_unfold(start, |(mut text, mut pending)| async move {
+        let length = match text.try_next().await? {
+            Some(chunk) => {
+                pending.extend_from_slice(&chunk);
+                pending.len() - pending.len() % 4
+            }
+            None if pending.is_empty() => return Ok(None),
+            None => pending.len(),
+        };
+        let rest = pending.split_off(length);
+        let bytes = BASE64.decode(&pending).map_err(io::Error::other)?;
+        Ok(Some((bytes.into(), (text, rest))))
+    })
 }
 
 /// Looks up or creates a session. A new session is handed to libp2p.
@@ -443,7 +451,8 @@ mod tests {
     use tokio::task::JoinHandle;
 
     use super::*;
-    use crate::https::client::{Requests, form, request};
+    use crate::https::PIPE_BYTES;
+    use crate::https::client::{Requests, request};
 
     async fn listening() -> (SocketAddr, mpsc::Receiver<Arrival>) {
         let socket = TcpListener::bind("127.0.0.1:0").await.unwrap();
@@ -462,8 +471,7 @@ mod tests {
             name: "localhost".to_owned(),
             port: socket.port(),
         };
-        let body = upload.map(|bytes| ("b", form("b", bytes)));
-        let request = request(Method::POST, &address, &format!("{PATH}/{path}"), body);
+        let request = request(Method::POST, &address, &format!("{PATH}/{path}"), upload);
         let stream = TcpStream::connect(socket).await.unwrap();
         let mut requests = Requests::handshake(stream).await.unwrap();
         let response = requests.send_request(request).await.unwrap();
@@ -509,6 +517,36 @@ mod tests {
         let (status, _) = exchange(socket, format!("{:032x}/down?at=1", 7), None).await;
         assert_eq!(status, StatusCode::GONE);
         assert_eq!(arrival.stream.read(&mut [0]).await.unwrap(), 0);
+    }
+
+    #[tokio::test]
+    async fn largest_upload_arrives() {
+        let (socket, mut arriving) = listening().await;
+        let sent: Vec<u8> = (0..=250).cycle().take(BODY_MAX + PIPE_BYTES).collect();
+        let upload = exchange(socket, format!("{:032x}/up?at=0", 7), Some(&sent));
+        let mut received = vec![0; sent.len()];
+        let ((status, _), _arrival) = tokio::join!(upload, async {
+            let mut arrival = arriving.recv().await.unwrap();
+            arrival.stream.accept();
+            arrival.stream.read_exact(&mut received).await.unwrap();
+            arrival
+        });
+        assert_eq!(status, StatusCode::OK);
+        assert!(received == sent);
+    }
+
+    #[tokio::test]
+    async fn base64_may_be_split_anywhere_but_not_cut_off() {
+        let decode = async |text: &'static [u8], size| {
+            let chunks = text.chunks(size).map(|chunk| Ok(Bytes::from_static(chunk)));
+            let decoded: io::Result<Vec<_>> =
+                decode_base64(stream::iter(chunks)).try_collect().await;
+            decoded.ok().map(|chunks| chunks.concat())
+        };
+        for size in 1..=8 {
+            assert_eq!(decode(b"Q2VsbGU=", size).await.unwrap(), b"Celle");
+            assert_eq!(decode(b"Q2VsbGU", size).await, None);
+        }
     }
 
     #[tokio::test]

@@ -6,7 +6,7 @@ use hyper::Method;
 use hyper::header::DATE;
 use kreisnetz_address::WebAddress;
 
-use super::client::{Hello, Web, form, hello, request};
+use super::client::{Hello, Web, hello, request};
 use super::{BODY_MAX, HELD, PATH};
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -39,9 +39,7 @@ pub(crate) async fn visit(web: &Web, address: &WebAddress, test: TestRequest) ->
             let mut bytes = vec![0; BODY_MAX];
             // Use random data like real traffic, since a proxy may inspect it.
             getrandom::fill(&mut bytes).map_err(io::Error::other)?;
-            let boundary = format!("{:016x}", getrandom::u64().map_err(io::Error::other)?);
-            let form = form(&boundary, &bytes);
-            request(Method::POST, address, PATH, Some((&boundary, form)))
+            request(Method::POST, address, PATH, Some(&bytes))
         }
         TestRequest::Wait => request(Method::POST, address, &held, None),
     };

@@ -20,8 +20,8 @@ use super::victims::Victims;
 /// Number of connections that an address may open in a burst.
 const BURST: u64 = 40;
 const REFILL_SECONDS: u64 = 3;
-/// The first bytes of a connection: a zero byte and the multistream-select header.
-const GREETING: &[u8] = b"\0\x13/multistream/1.0.0\n";
+/// The first bytes of a connection: the multistream-select header.
+const GREETING: &[u8] = b"\x13/multistream/1.0.0\n";
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let mut victims = Victims::found(stage, &[])?;

@@ -4,6 +4,7 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
+use data_encoding::BASE64;
 use kreisnetz_testnet::failure::Failure;
 use kreisnetz_testnet::measurement::Measurement;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -37,7 +38,7 @@ async fn send_abusive_requests(address: SocketAddr, number: u64, begun: Count) {
         let session = format!("{:032x}", u128::from(number) << 64 | u128::from(round));
         let (direction, body) = match round % 5 {
             // Open a useless session.
-            0 | 1 => ("up?at=0", file(b"\0nobody speaks this")),
+            0 | 1 => ("up?at=0", file(b"nobody speaks this")),
             // Guess a session id.
             2 => ("down?at=7", String::new()),
             3 => ("up?at=18446744073709551615", file(b"\0")),
@@ -75,6 +76,6 @@ async fn send_abusive_requests(address: SocketAddr, number: u64, begun: Count) {
 pub(super) fn file(bytes: &[u8]) -> String {
     format!(
         "--b\r\nContent-Disposition: form-data; name=\"file\"; filename=\"bytes\"\r\n\r\n{}\r\n--b--\r\n",
-        String::from_utf8_lossy(bytes)
+        BASE64.encode(bytes)
     )
 }

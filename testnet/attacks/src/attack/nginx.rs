@@ -9,6 +9,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 use std::{fs, io};
 
+use data_encoding::BASE64;
 use futures_rustls::rustls::pki_types::ServerName;
 use futures_rustls::rustls::{ClientConfig, RootCertStore, crypto};
 use futures_rustls::{TlsConnector, client};
@@ -157,16 +158,16 @@ struct Link {
 impl Link {
     async fn upload(mut self, mut pipe: ReadHalf<DuplexStream>) -> io::Result<()> {
         loop {
-            // The zero is the mask.
-            let mut form =
-                b"--boundary\r\nContent-Disposition: form-data; name=\"file\"\r\n\r\n\0".to_vec();
-            form.reserve(PIPE_BYTES);
-            let read = pipe.read_buf(&mut form).await?;
+            let mut bytes = Vec::with_capacity(PIPE_BYTES);
+            let read = pipe.read_buf(&mut bytes).await?;
             if read == 0 {
                 return Ok(());
             }
-            form.extend(b"\r\n--boundary--\r\n");
-            self.post(&form).await?;
+            let form = format!(
+                "--boundary\r\nContent-Disposition: form-data; name=\"file\"\r\n\r\n{}\r\n--boundary--\r\n",
+                BASE64.encode(&bytes)
+            );
+            self.post(form.as_bytes()).await?;
             self.at += read;
         }
     }
