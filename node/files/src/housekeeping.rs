@@ -1,23 +1,25 @@
 //! Fetches the files that this node should keep, in rounds.
 //!
 //! A round runs after changes, but at most once every few seconds, and less often if it is slow. It
-//! begins by deciding what is kept (see `retention`).
+//! decides what is kept (see `retention`), and what is missing. The publishers then get turns to supply
+//! their files. A turn can outlast many rounds.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
+use futures::StreamExt;
+use futures::stream::FuturesUnordered;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_blobs::{FileSet, Purpose};
-use kreisnetz_catalog::{Rank, Ranked};
 use kreisnetz_identity::PublisherId;
-use kreisnetz_net::handle::{Link, NetworkEvent};
+use kreisnetz_net::handle::NetworkEvent;
 use kreisnetz_net::translate::Direction;
 use kreisnetz_replica::Snapshot;
-use tokio::sync::broadcast;
 use tokio::sync::broadcast::error::RecvError;
-use tokio::time::{Instant, sleep, timeout};
+use tokio::sync::{broadcast, mpsc};
+use tokio::time::{Instant, sleep, sleep_until, timeout};
 use tokio_util::sync::CancellationToken;
 
 use super::Assets;
@@ -35,7 +37,9 @@ const IDLE_RETRIES_MAX: usize = 12;
 const IDLE_BACKOFF_MAX: u64 = 8;
 /// Maximum number of rounds between two garbage collections.
 const GC_EVERY_ROUNDS: u64 = 30;
-/// Maximum time per round for one publisher.
+/// Maximum number of publishers whose files are fetched at the same time.
+const TURNS_MAX: usize = 8;
+/// Maximum duration of one publisher's turn.
 const TURN_TIMEOUT: Duration = Duration::from_secs(120);
 /// New files usually reach a neighbour within this time, so their absence is no reason to dial.
 const SPREAD_TIME: Duration = Duration::from_secs(60);
@@ -60,14 +64,8 @@ impl Lacking {
     }
 }
 
-/// The members with an inbound connection to this node, and their heads.
-///
-/// Their files are fetched first, because we may be unable to dial these members later.
-type Callers = BTreeMap<PublisherId, Option<Rank>>;
-
-/// The epoch of each stored catalog. A round can take minutes, and with a whole [`Derived`] it would
-/// keep the rows of blocked or replaced catalogs in memory for that long.
-type Epochs = BTreeMap<PublisherId, u64>;
+/// The file sets to fetch, for each of their publishers.
+type Due = BTreeMap<PublisherId, Vec<(AssetFiles, Purpose)>>;
 
 /// Backoff state for retrying failed asset downloads.
 #[derive(Debug, Default)]
@@ -103,10 +101,19 @@ impl Retries {
 
 /// Runs housekeeping until `stop` is cancelled.
 pub(super) async fn run(assets: Assets, stop: CancellationToken) {
+    let (sender, receiver) = mpsc::channel(1);
+    tokio::select! {
+        () = stop.cancelled() => {}
+        () = run_rounds(&assets, sender) => {}
+        () = run_turns(&assets, receiver) => {}
+    }
+}
+
+/// Plans the rounds, and sends what each of them is to fetch.
+async fn run_rounds(assets: &Assets, turns: mpsc::Sender<Due>) {
     let mut changes = assets.store_view.changes();
     let mut fork_changes = assets.store_view.fork_changes();
     let mut retries = Retries::default();
-    let mut turns = Turns::default();
 
     for round_number in 0_u64.. {
         let Ok(mut events) = assets.net.events() else {
@@ -114,9 +121,7 @@ pub(super) async fn run(assets: Assets, stop: CancellationToken) {
         };
         let mut memberships = assets.store_view.changes();
         let membership = memberships.borrow_and_update().membership.clone();
-        let mut catalogs = assets.store_view.changes();
-        let before = epochs(&catalogs.borrow_and_update().derived);
-        let callers = assets.callers().await;
+        let catalogs = stored_catalogs(&assets.store_view.derived());
 
         let start = Instant::now();
         let planned = assets.plan_round(round_number.is_multiple_of(GC_EVERY_ROUNDS));
@@ -126,114 +131,120 @@ pub(super) async fn run(assets: Assets, stop: CancellationToken) {
         });
         let pause = throttle::pause_after(start.elapsed(), assets.timing.round_pause);
 
-        let due = retries.due(&missing);
-        let round = async {
-            if assets.fetch_all(due, &mut turns, &callers).await {
-                let retry_pause = assets.retry_pause();
-                tokio::select! {
-                    () = inbound_connection(&mut events), if !missing.is_empty() => {}
-                    () = assets.needs_round.notified() => {}
-                    Ok(()) = changes.changed() => {}
-                    Ok(()) = fork_changes.changed() => {}
-                    () = sleep(retry_pause) => retries.is_idle = retry_pause == ROUND_INTERVAL_MAX,
-                }
+        let due = assets.by_publisher(retries.due(&missing));
+        if turns.send(due).await.is_err() {
+            return;
+        }
+
+        let next_round = async {
+            tokio::select! {
+                () = inbound_connection(&mut events), if !missing.is_empty() => {}
+                () = assets.needs_round.notified() => {}
+                Ok(()) = changes.changed() => {}
+                Ok(()) = fork_changes.changed() => {}
+                is_idle = assets.wait_for_retry() => retries.is_idle = is_idle,
             }
             sleep(pause).await;
         };
-
         let membership_change = async {
             let is_urgent = |now: &Snapshot| {
                 !Arc::ptr_eq(&now.membership, &membership)
-                    && is_urgent_change(&membership, &now.membership, &before)
+                    && is_urgent_change(&membership, &now.membership, &catalogs)
             };
             memberships.wait_for(is_urgent).await.is_ok()
         };
-
-        // A recovery also interrupts the round, but only after a delay. Otherwise a member could
-        // starve fetches by constantly starting new epochs.
-        let recovery = async {
-            sleep(pause).await;
-            let changed = catalogs.wait_for(|now| has_new_epoch(&before, &now.derived));
-            changed.await.is_ok()
-        };
-        let erasure = async {
-            sleep(pause).await;
-            assets.erased.notified().await;
-        };
-
         tokio::select! {
-            () = stop.cancelled() => return,
-            true = recovery => {}
-            () = erasure => {}
             is_open = membership_change => if !is_open { return },
-            () = round => {}
+            () = next_round => {}
         }
     }
 }
 
-/// The latest turn of each publisher. A member can interrupt rounds at will, so the order of the
-/// turns must outlast a round.
+/// Fetches what the latest round has found to be missing.
+async fn run_turns(assets: &Assets, mut rounds: mpsc::Receiver<Due>) {
+    let mut turns = Turns::default();
+    let mut waiting = Due::new();
+    let mut fetching = FuturesUnordered::new();
+
+    loop {
+        while let Some((publisher, earlier)) = turns.begin(waiting.keys().copied()) {
+            let sets = waiting.remove(&publisher).unwrap_or_default();
+            fetching.push(async move {
+                assets.take_turn(sets, earlier).await;
+                publisher
+            });
+        }
+        tokio::select! {
+            Some(due) = rounds.recv() => waiting = due,
+            Some(publisher) = fetching.next() => turns.end(publisher),
+            else => return,
+        }
+    }
+}
+
+/// Decides whose turn it is.
 #[derive(Debug, Default)]
 struct Turns {
+    running: BTreeSet<PublisherId>,
     latest: BTreeMap<PublisherId, Turn>,
+    count: u64,
 }
 
 #[derive(Debug)]
 struct Turn {
-    began: Instant,
+    /// Its place among the turns of all publishers.
+    number: u64,
     /// Number of turns that the publisher had before this one.
     earlier: usize,
 }
 
 impl Turns {
-    /// Returns a sort key that puts first who has waited longest. Callers get a head start.
-    fn rank(&self, publisher: PublisherId, is_caller: bool) -> (Option<Instant>, bool) {
-        let delay = if is_caller {
-            Duration::ZERO
-        } else {
-            TURN_TIMEOUT
-        };
-        let waiting_since = self.latest.get(&publisher).map(|turn| turn.began + delay);
-        (waiting_since, !is_caller)
-    }
+    /// Begins a turn for the publisher in `waiting` whose last turn is longest ago, if there is room.
+    /// Returns that publisher, and the number of its earlier turns.
+    fn begin(
+        &mut self,
+        waiting: impl Iterator<Item = PublisherId>,
+    ) -> Option<(PublisherId, usize)> {
+        if self.running.len() >= TURNS_MAX {
+            return None;
+        }
+        let publisher = waiting
+            .filter(|id| !self.running.contains(id))
+            .min_by_key(|id| self.latest.get(id).map(|turn| turn.number))?;
 
-    /// Records a turn, and returns the number of earlier ones.
-    fn begin(&mut self, publisher: PublisherId, now: Instant) -> usize {
         let earlier = self
             .latest
             .get(&publisher)
             .map_or(0, |turn| turn.earlier + 1);
-        self.latest.insert(
-            publisher,
-            Turn {
-                began: now,
-                earlier,
-            },
-        );
-        earlier
+        self.count += 1;
+        let number = self.count;
+        self.latest.insert(publisher, Turn { number, earlier });
+        self.running.insert(publisher);
+        Some((publisher, earlier))
+    }
+
+    fn end(&mut self, publisher: PublisherId) {
+        self.running.remove(&publisher);
     }
 }
 
-/// Whether a change of membership interrupts the round that began with `catalogs`.
+/// Whether a change of membership ends the pause after a round that began with `catalogs`.
 ///
-/// Blocking a publisher takes effect immediately, even during a fetch. A new member waits for the
-/// next round, unless its catalog was already stored when this round began.
-fn is_urgent_change(before: &MembershipView, now: &MembershipView, catalogs: &Epochs) -> bool {
-    let mut stored = catalogs.keys();
+/// Blocking a publisher takes effect immediately. A new member waits for the next round, unless its
+/// catalog was already stored when this round began.
+fn is_urgent_change(
+    before: &MembershipView,
+    now: &MembershipView,
+    catalogs: &[PublisherId],
+) -> bool {
+    let mut stored = catalogs.iter();
     !now.only_adds_members(before)
         || stored.any(|id| now.is_member_or_own(id) != before.is_member_or_own(id))
 }
 
-fn epochs(derived: &Derived) -> Epochs {
-    let ids = derived.publishers.keys();
-    ids.filter_map(|id| Some((*id, derived.head(id)?.epoch)))
-        .collect()
-}
-
-fn has_new_epoch(before: &Epochs, now: &Derived) -> bool {
-    before
-        .iter()
-        .any(|(id, epoch)| now.head(id).is_some_and(|head| head.epoch > *epoch))
+fn stored_catalogs(derived: &Derived) -> Vec<PublisherId> {
+    let ids = derived.publishers.keys().copied();
+    ids.filter(|id| derived.head(id).is_some()).collect()
 }
 
 /// Waits until a peer connects to us.
@@ -261,79 +272,58 @@ impl Assets {
             .fold(ROUND_INTERVAL_MAX, Duration::min)
     }
 
-    async fn callers(&self) -> Callers {
-        let reports = self.net.peers().await.unwrap_or_default();
-        let inbound = reports.into_iter().filter_map(|report| match report.link {
-            Link::Connected {
-                direction: Direction::Inbound,
-                ..
-            } => Some(report.peer),
-            _ => None,
-        });
-        let members = self.book.members(&inbound.collect());
-        let derived = self.store_view.derived();
-        let with_rank = |id: PublisherId| (id, derived.head(&id).map(Ranked::rank));
-        members.into_iter().map(with_rank).collect()
-    }
-
-    /// Downloads the missing assets, one county or partner at a time. Returns `false` if work remains.
-    async fn fetch_all(
-        &self,
-        missing: &[(AssetFiles, Purpose)],
-        turns: &mut Turns,
-        callers: &Callers,
-    ) -> bool {
-        let mut groups: Vec<_> = self.by_publisher(missing).into_iter().collect();
-        groups.sort_by_cached_key(|(publisher, _)| {
-            turns.rank(*publisher, callers.contains_key(publisher))
-        });
-
-        let mut is_done = true;
-        let started = Instant::now();
-        for (publisher, mut assets) in groups {
-            if started.elapsed() > self.timing.round_pause && self.has_new_caller(callers).await {
-                return false;
+    /// Waits until failed fetches are to be retried. Returns whether that took the longest pause.
+    async fn wait_for_retry(&self) -> bool {
+        let mut lacking = self.lacking.subscribe();
+        let latest = Instant::now() + ROUND_INTERVAL_MAX;
+        let mut deadline = latest;
+        loop {
+            deadline = deadline.min(Instant::now() + self.retry_pause());
+            tokio::select! {
+                () = sleep_until(deadline) => return deadline == latest,
+                Ok(()) = lacking.changed() => {}
             }
-
-            // Rotate the order, so that a slow asset does not starve the rest.
-            let turn = turns.begin(publisher, Instant::now());
-            let first = turn % assets.len();
-            assets.rotate_left(first);
-            // The publisher's daily limit goes to the sets that this node would drop last.
-            assets.sort_by_key(|(_, purpose)| Reverse(purpose.priority()));
-            is_done &= timeout(TURN_TIMEOUT, self.fetch_each(&assets))
-                .await
-                .is_ok();
         }
-        is_done
     }
 
     /// Groups assets by their publisher, and omits those of unknown publishers.
-    fn by_publisher<'a>(
-        &self,
-        missing: &'a [(AssetFiles, Purpose)],
-    ) -> BTreeMap<PublisherId, Vec<&'a (AssetFiles, Purpose)>> {
+    fn by_publisher(&self, missing: &[(AssetFiles, Purpose)]) -> Due {
         let derived = self.store_view.derived();
-        let mut groups: BTreeMap<PublisherId, Vec<_>> = BTreeMap::new();
+        let mut groups = Due::new();
         for item in missing {
             let (asset, _) = item;
             let publisher = asset.entry_key.publisher;
             if derived.publisher(&publisher).is_some() {
-                groups.entry(publisher).or_default().push(item);
+                groups.entry(publisher).or_default().push(item.clone());
             }
         }
         groups
     }
 
-    /// Whether a current caller is not among the `known` ones, or has a different head.
-    async fn has_new_caller(&self, known: &Callers) -> bool {
-        let callers = self.callers().await;
-        callers.iter().any(|(id, rank)| known.get(id) != Some(rank))
+    /// Fetches the `assets` of a publisher that has had `earlier` turns, for a limited time.
+    async fn take_turn(&self, mut assets: Vec<(AssetFiles, Purpose)>, earlier: usize) {
+        // Rotate the order, so that a slow asset does not starve the rest.
+        let first = earlier % assets.len();
+        assets.rotate_left(first);
+        // The publisher's daily limit goes to the sets that this node would drop last.
+        assets.sort_by_key(|(_, purpose)| Reverse(purpose.priority()));
+
+        let fetching = timeout(TURN_TIMEOUT, self.fetch_each(&assets));
+        if fetching.await.is_err() {
+            self.needs_round.notify_one();
+        }
     }
 
-    async fn fetch_each(&self, assets: &[&(AssetFiles, Purpose)]) {
+    async fn fetch_each(&self, assets: &[(AssetFiles, Purpose)]) {
         for (asset, purpose) in assets {
             let set = asset.set();
+            // The publisher's previous turn may have fetched it since the round was planned.
+            let kept = self.store.get(&set.id());
+            let is_checked = kept.is_some_and(|kept| kept.valid.is_some());
+            if is_checked && !self.damaged.borrow().contains(&set.id()) {
+                continue;
+            }
+
             let dials = match self.lacking.borrow().get(&set.id()) {
                 Some(lacking) if lacking.dials_from <= Instant::now() => Dials::Few,
                 _ => Dials::Nobody,
@@ -390,20 +380,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn caller_cannot_starve_others_by_interrupting_rounds() {
-        let [caller, other] = [1, 2].map(|byte| PublisherId::from_bytes([byte; 32]));
-        let mut turns = Turns::default();
-        let start = Instant::now();
-        // Each round is interrupted after a minute, during its first turn.
-        let firsts: Vec<_> = (0..6)
-            .map(|minute| {
-                let is_callers = turns.rank(caller, true) < turns.rank(other, false);
-                let first = if is_callers { caller } else { other };
-                turns.begin(first, start + Duration::from_mins(minute));
-                first
-            })
+    fn slow_publishers_take_turns_with_all_others() {
+        let all: Vec<_> = (0..10)
+            .map(|byte| PublisherId::from_bytes([byte; 32]))
             .collect();
-        assert_eq!(firsts, [caller, other, caller, caller, caller, other]);
+        let mut turns = Turns::default();
+        let begun = std::iter::from_fn(|| turns.begin(all.iter().copied()));
+        assert_eq!(begun.count(), TURNS_MAX);
+
+        for (ended, next) in [(0, (8, 0)), (1, (9, 0)), (8, (0, 1))] {
+            turns.end(all[ended]);
+            assert_eq!(
+                turns.begin(all.iter().copied()),
+                Some((all[next.0], next.1))
+            );
+        }
     }
 
     #[test]

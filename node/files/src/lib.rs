@@ -54,12 +54,10 @@ pub struct Assets {
     pub clock: Clock,
     pub timing: Timing,
     ranks: Arc<Mutex<keepers::OwnRanks>>,
-    /// Notified when a file is damaged, or a fetch may have displaced or repaired something.
+    /// Notified when a file is damaged or erased, or a fetch may have displaced or repaired something.
     needs_round: Arc<Notify>,
     /// Set once it is decided which files are served.
     is_serving: tokio::sync::watch::Sender<bool>,
-    /// Notified when files are found that must be deleted.
-    erased: Arc<Notify>,
     /// The assets that [`Self::tidy`] has read.
     cache: Arc<Mutex<retention::AssetCache>>,
     /// The file sets that this node should keep, and has failed to fetch.
@@ -101,7 +99,6 @@ impl Assets {
             ranks: Arc::default(),
             needs_round: Arc::default(),
             is_serving: server.is_serving,
-            erased: Arc::default(),
             cache: Arc::default(),
             damaged: tokio::sync::watch::Sender::default(),
             repairs: Arc::default(),

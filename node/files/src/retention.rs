@@ -222,7 +222,7 @@ impl Assets {
                 self.set_retention(&id, retention, Some(hidden));
             }
             if is_erased && !retention.is_erased {
-                self.erased.notify_one();
+                self.needs_round.notify_one();
             }
         }
     }

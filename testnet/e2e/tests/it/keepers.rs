@@ -252,6 +252,26 @@ fn slow_publisher() -> Town {
 }
 
 #[test]
+fn slow_upload_holds_up_no_other_publisher() {
+    // It takes longer than a minute, but less than a turn.
+    const SLOW_BYTES: usize = 6_000_000;
+    let mut town = town(3, &[2]);
+    set(&town.nodes[0], "assets.upload_rate", "64KiB");
+    start_known(&mut town.nodes);
+    let [slow, other, hub] = &town.nodes[..] else {
+        unreachable!()
+    };
+
+    publish(slow, "kuubu", SLOW_BYTES);
+    wait_for("the upload to begin", || {
+        !read_all(&hub.home.join("blobs")).unwrap().is_empty()
+    });
+    publish(other, "kuubu", 50_000);
+    wait_for("the small file", || is_intact(hub, 50_000));
+    assert!(!is_intact(hub, SLOW_BYTES));
+}
+
+#[test]
 fn download_ends_when_its_release_is_withdrawn() {
     let town = slow_publisher();
     let node = &town.nodes[1];
