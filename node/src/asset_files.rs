@@ -110,6 +110,9 @@ pub(crate) fn warnings(fetched: &FetchData) -> Vec<Warning> {
     if fetched.recalled {
         warnings.push(Warning::new(msg!("warning-objection", where = reference)));
     }
+    if fetched.behind {
+        warnings.push(Warning::new(msg!("warning-behind", where = reference)));
+    }
     if fetched.origin != FileOrigin::Entry {
         warnings.push(Warning::new(
             msg!("warning-adopted_copy", where = reference),

@@ -268,6 +268,11 @@ impl VerifiedUpdate {
     pub const fn entries(&self) -> &BTreeMap<Digest, Vec<u8>> {
         &self.entries
     }
+
+    /// Returns the total size of [`Self::entries`].
+    pub fn entry_bytes(&self) -> u64 {
+        self.entries.values().map(|entry| entry.len() as u64).sum()
+    }
 }
 
 impl Leaf {

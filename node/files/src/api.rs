@@ -34,6 +34,7 @@ impl Assets {
                 reference,
                 release,
                 recalled: asset.is_forced(),
+                behind: self.is_behind(asset).await,
                 origin: asset.origin,
                 manifest: None,
                 dry_run,
@@ -75,6 +76,7 @@ impl Assets {
             reference,
             release,
             recalled: asset.is_forced(),
+            behind: self.is_behind(asset).await,
             origin: asset.origin,
             manifest: Some(manifest.digest().to_string()),
             dry_run,
@@ -85,6 +87,11 @@ impl Assets {
             holders: self.describe_holders(&holders),
             to: None,
         })
+    }
+
+    async fn is_behind(&self, asset: &NamedAsset) -> bool {
+        let status = self.net.status().await;
+        status.is_ok_and(|status| status.behind.contains_key(&asset.entry_key.publisher))
     }
 
     /// Returns the outcome for files that are no longer on offer. No peer is asked for them.

@@ -257,9 +257,8 @@ impl Assets {
         if is_gc_due {
             self.collect_garbage();
         }
-        // Gives up old and spare copies if the disk's reserve is used up.
-        if let Err(error) = self.store.make_room(EXTRA_COPY, 0) {
-            tracing::debug!(%error, "failed to make room");
+        if let Err(error) = self.store.fit_total() {
+            tracing::warn!(event = "copies_not_dropped", %error, "failed to drop the copies that exceed assets.total");
         }
 
         self.update_damaged();

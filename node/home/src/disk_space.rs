@@ -2,7 +2,8 @@
 //!
 //! The reserve is a preallocated file in the home. When the disk is full, the reserve is released
 //! in small steps. This prevents the process that filled the disk from consuming the entire reserve
-//! at once. Other counties' catalogs are rejected well before the disk is full.
+//! at once. Strangers' catalogs are rejected well before the disk is full. Members' changes are accepted
+//! for as long as they fit, because any of them may be a recall.
 
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write};
@@ -14,16 +15,18 @@ use rustix::io::Errno;
 
 use crate::{Home, SECRET_MODE};
 
-/// Minimum free disk space, in percent, for storing other counties' catalogs.
-const OTHERS_FREE_PERCENT: u64 = 5;
-/// Free space in bytes that is always enough to accept other counties' catalogs, regardless of
-/// `OTHERS_FREE_PERCENT`.
-const OTHERS_FREE_MAX: u64 = 256 << 20;
+/// Minimum free disk space, in percent, for storing strangers' catalogs.
+const STRANGERS_FREE_PERCENT: u64 = 5;
+/// Free space in bytes that is always enough to accept strangers' catalogs, regardless of
+/// `STRANGERS_FREE_PERCENT`.
+const STRANGERS_FREE_MAX: u64 = 256 << 20;
 /// Size of the reserve in bytes.
 const RESERVE: u64 = 64 << 20;
 /// Step size in bytes for shrinking the disk space reserve. Before publishing, the reserve shrinks
 /// until at least this many bytes are free.
 const RESERVE_STEP: u64 = 8 << 20;
+/// Free space in bytes that members' changes leave. It exceeds what a release of the reserve frees.
+const MEMBERS_FREE_MIN: u64 = 2 * RESERVE_STEP;
 /// Free disk space required to start a write, in bytes. This avoids filling the disk during a
 /// transaction, after which the store would have to be reopened.
 const FREE_MIN: u64 = 2 << 20;
@@ -33,8 +36,10 @@ const FREE_MIN: u64 = 2 << 20;
 pub enum SpaceLevel {
     /// There is enough space for all writes.
     Plenty,
-    /// There is only enough space for our own publications.
+    /// There is no space for strangers' catalogs.
     Low,
+    /// There is only enough space for our own publications.
+    OwnOnly,
     Full,
 }
 
@@ -63,9 +68,16 @@ impl DiskSpace {
     pub fn level(&self) -> SpaceLevel {
         match self.disk() {
             Some(disk) if disk.free + self.reserved() < FREE_MIN => SpaceLevel::Full,
-            Some(disk) if disk.free < disk.others_min() => SpaceLevel::Low,
+            Some(disk) if disk.free < MEMBERS_FREE_MIN => SpaceLevel::OwnOnly,
+            Some(disk) if disk.free < disk.strangers_min() => SpaceLevel::Low,
             _ => SpaceLevel::Plenty,
         }
+    }
+
+    /// Whether members' changes of `bytes` leave the space for our own publications.
+    pub fn fits_members(&self, bytes: u64) -> bool {
+        self.disk()
+            .is_none_or(|disk| disk.free >= bytes + MEMBERS_FREE_MIN)
     }
 
     /// Whether there is enough space for a small write.
@@ -107,7 +119,7 @@ impl DiskSpace {
         }
         let has_room = self
             .disk()
-            .is_some_and(|disk| disk.free >= disk.others_min() + missing);
+            .is_some_and(|disk| disk.free >= disk.strangers_min() + missing);
         if !has_room {
             return Ok(());
         }
@@ -172,8 +184,8 @@ impl Disk {
         })
     }
 
-    fn others_min(self) -> u64 {
-        (self.total / 100 * OTHERS_FREE_PERCENT).clamp(RESERVE_STEP, OTHERS_FREE_MAX)
+    fn strangers_min(self) -> u64 {
+        (self.total / 100 * STRANGERS_FREE_PERCENT).clamp(MEMBERS_FREE_MIN, STRANGERS_FREE_MAX)
     }
 }
 

@@ -111,6 +111,9 @@ impl BlobStore {
         purpose: Purpose,
         missing: u64,
     ) -> Result<(), RoomError> {
+        // Another program may have taken the space. No copy gives way to that, since it may be the last.
+        self.require_free_space(0)?;
+
         let id = set.id();
         let kept = self.get(&id);
         let mut copies = copies(&lock(&self.kept));
@@ -176,6 +179,21 @@ impl BlobStore {
         }
     }
 
+    /// Evicts copies until they fit into [`Limits::total`], which may have been lowered.
+    pub fn fit_total(&self) -> Result<(), WriteError> {
+        let mut records = lock(&self.kept);
+        loop {
+            let copies = copies(&records);
+            let excess = total_size(&copies).saturating_sub(self.limits.total);
+            if excess == 0 {
+                return Ok(());
+            }
+            let victims = victims(&eviction_order(&copies), excess, |copy| copy.size);
+            let victims = victims.expect("all copies together are larger than their excess");
+            self.evict(&mut records, &victims)?;
+        }
+    }
+
     /// Fails with [`WriteError::DiskFull`] if writing `bytes` would touch the disk's reserve.
     pub fn require_free_space(&self, bytes: u64) -> Result<(), WriteError> {
         match self
@@ -192,7 +210,7 @@ impl BlobStore {
         self.displaced(&lock(&self.kept), purpose, bytes).map(drop)
     }
 
-    /// Evicts copies of a lower priority than `purpose` until `bytes` fit.
+    /// Evicts copies of a lower priority than `purpose` until `bytes` fit on the disk.
     pub fn make_room(&self, purpose: Purpose, bytes: u64) -> Result<(), RoomError> {
         let mut records = lock(&self.kept);
         loop {
@@ -218,9 +236,6 @@ impl BlobStore {
     ) -> Result<Vec<Digest>, RoomError> {
         let copies = copies(records);
         let excess = match purpose {
-            _ if purpose.is_copy() => total_size(&copies)
-                .saturating_add(bytes)
-                .saturating_sub(self.room(&copies)?),
             Purpose::Own => self.disk(bytes)?.lacking,
             _ => {
                 self.disk(bytes.saturating_add(self.limits.free_min))?

@@ -1,6 +1,8 @@
 //! File sets: what they hold, the quotas, eviction and garbage collection.
 
-use kreisnetz_blobs::{Blob, BlobStore, FileSet, ManifestSummary, Purpose, Retention, RoomError};
+use kreisnetz_blobs::{
+    Blob, BlobStore, FileSet, Limits, ManifestSummary, Purpose, Retention, RoomError,
+};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_identity::{Digest, PublisherId};
 
@@ -154,7 +156,8 @@ fn claimed_sizes_take_no_room() {
 fn manifest_without_files_is_evicted() {
     let fixture = TestStore::empty();
     let old = keep(&fixture.store, (1, "old"), &manifest(&[("a", b"1")]), FIFTH);
-    fixture.store.make_room(FIRST, LIMITS.total).unwrap();
+    let fixture = fixture.reopened_with(Limits { total: 0, ..LIMITS });
+    fixture.store.fit_total().unwrap();
     assert!(fixture.store.get(&old).is_none());
 }
 
@@ -287,8 +290,8 @@ fn request_protects_a_copy_and_leaves_its_purpose() {
     );
     request(&fixture.store, &id);
 
-    let fixture = fixture.reopened();
-    fixture.store.make_room(FIRST, LIMITS.total).unwrap();
+    let fixture = fixture.reopened_with(Limits { total: 0, ..LIMITS });
+    fixture.store.fit_total().unwrap();
     assert_eq!(fixture.store.get(&id).unwrap().retention.purpose, FIFTH);
     assert!(fixture.store.get(&other).is_none());
 }

@@ -39,10 +39,14 @@ impl TestStore {
 
     /// Simulates a restart.
     pub(crate) fn reopened(self) -> Self {
+        self.reopened_with(LIMITS)
+    }
+
+    pub(crate) fn reopened_with(self, limits: Limits) -> Self {
         let Self { store, folder } = self;
         drop(store);
         Self {
-            store: BlobStore::open(folder.path(), LIMITS).unwrap(),
+            store: BlobStore::open(folder.path(), limits).unwrap(),
             folder,
         }
     }

@@ -8,6 +8,7 @@ warning-backup_advised = Bitte erstellen Sie anschließend eine Sicherung, damit
     .form = Bitten Sie anschließend Ihre IT, eine Sicherung zu erstellen.
 warning-backup_during_alarm = Anderswo signierte Stände sind noch nicht bestätigt. Diese Sicherung enthält deshalb den Katalog aus der Zeit davor; ältere Sicherungen wurden nicht gelöscht. Siehe: { $kreisnetz } status
 warning-backup_invalid_settings = Ältere Sicherungen wurden nicht gelöscht, weil die Einstellungen Fehler enthalten. Siehe: { $kreisnetz } config check
+warning-behind = Die neuesten Änderungen des Herausgebers von { $where } liegen hier noch nicht vor; darunter kann ein Rückruf sein
 warning-bundle_altered = das Bündel wurde nachträglich verändert
 warning-bundle_charter = Die Datei enthielt eine neue Fassung der Satzung: { $kreisnetz } satzung
     .form = Die Datei enthielt eine neue Fassung der Satzung.

@@ -8,6 +8,7 @@ warning-backup_advised = take a backup afterwards, so that this cannot be undone
     .form = Please ask IT to take a backup afterwards.
 warning-backup_during_alarm = heads that were signed elsewhere are not acknowledged, so this backup holds the catalog as it was before them; no older backup was removed. See: { $kreisnetz } status
 warning-backup_invalid_settings = no older backup was removed, because the settings have errors. See: { $kreisnetz } config check
+warning-behind = this node has not received the latest changes by the publisher of { $where }; they may include a recall
 warning-bundle_altered = the bundle was modified or damaged
 warning-bundle_charter = the bundle brought a new version of the charter: { $kreisnetz } charter show
     .form = The bundle brought a new version of the charter.

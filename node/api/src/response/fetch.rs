@@ -20,6 +20,9 @@ pub struct FetchData {
     /// Whether the files are available only because of `despite_recall`.
     #[serde(default)]
     pub recalled: bool,
+    /// Whether the node knows of a change by the publisher that it has not received. It may be a recall.
+    #[serde(default)]
+    pub behind: bool,
     pub origin: FileOrigin,
     /// SHA-256 of the list of files; `null` for an entry without files.
     pub manifest: Option<String>,

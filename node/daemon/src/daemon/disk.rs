@@ -1,5 +1,5 @@
 //! Disk monitoring. Maintains a space reserve for our own publications, rejects other publishers'
-//! catalogs while space is low, and detects a hung disk.
+//! catalogs while the disk is nearly full, and detects a hung disk.
 
 use std::time::Duration;
 
@@ -40,7 +40,7 @@ pub(super) async fn watch_space(node: Node, stop: CancellationToken) {
                 log_space_change(space);
             }
             let is_intake_open = &node.forwarding.is_intake_open;
-            is_intake_open.send_replace(space == SpaceLevel::Plenty);
+            is_intake_open.send_replace(space < SpaceLevel::OwnOnly);
             before = Some(space);
         }
 
@@ -58,6 +58,10 @@ fn log_space_change(space: SpaceLevel) {
             "accepting other publishers' catalogs again"
         ),
         SpaceLevel::Low => tracing::warn!(
+            event = "disk_low",
+            "disk space is low; accepting only the catalogs of members"
+        ),
+        SpaceLevel::OwnOnly => tracing::warn!(
             event = "disk_low",
             "the disk is nearly full; rejecting other publishers' catalogs"
         ),

@@ -300,7 +300,7 @@ impl Node {
                 }
             } else {
                 complete_since = None;
-                if !tally.missing.is_empty() && self.disk_space.level() != SpaceLevel::Plenty {
+                if !tally.missing.is_empty() && self.disk_space.level() >= SpaceLevel::OwnOnly {
                     return Err(Failure::new(
                         ErrorCode::DiskFull,
                         msg!("error-disk_full-others"),

@@ -485,7 +485,7 @@ fn check_disk(checks: &mut Checks, disk: Disk, context: &StatusContext<'_>) {
     }
 
     let wanted = context.disk_free_min;
-    if space == Some(SpaceLevel::Low) {
+    if space == Some(SpaceLevel::OwnOnly) {
         checks.report(
             CheckId::DiskLow,
             msg!("check-disk_low-paused"),

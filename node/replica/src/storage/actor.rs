@@ -172,10 +172,13 @@ impl Storage {
 
     /// Adds a catalog to `batch`, unless it is refused or disk space is short.
     fn put_verified(&mut self, put: Put, batch: &mut Batch) -> Step {
-        if self.disk_space.level() != SpaceLevel::Plenty {
-            return respond(put.reply, StoreOutcome::Failed);
-        }
-        if self.refuses(&put.checked.update) {
+        let update = &put.checked.update;
+        let has_space = if self.membership().is_member_or_own(&update.head().publisher) {
+            self.disk_space.fits_members(update.entry_bytes())
+        } else {
+            self.disk_space.level() == SpaceLevel::Plenty
+        };
+        if !has_space || self.refuses(update) {
             return respond(put.reply, StoreOutcome::Failed);
         }
 

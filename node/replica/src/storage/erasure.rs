@@ -204,7 +204,7 @@ impl Storage {
         }
 
         let (earliest, _) = time_bounds(&derived, &self.membership(), self.clock.now());
-        let is_low_on_space = self.disk_space.level() != SpaceLevel::Plenty;
+        let is_low_on_space = self.disk_space.level() >= SpaceLevel::OwnOnly;
         let day = |time: Timestamp| time.as_seconds() / DAY;
         let mut former: Vec<_> = derived.former.iter().collect();
         former.sort_by_key(|(_, since)| **since);

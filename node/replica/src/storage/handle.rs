@@ -22,7 +22,6 @@ use super::{ImportOutcome, ImportPart, PublishCommand, PublishedHead};
 use crate::Snapshot;
 use crate::derived::{LocalRelease, LocalReleases, MembershipView};
 use kreisnetz_home::charter_file::Update;
-use kreisnetz_home::disk_space::SpaceLevel;
 use kreisnetz_home::store::storage_failure;
 
 /// Capacity of the command queue. Senders wait when it is full.
@@ -198,7 +197,8 @@ impl StorageHandle {
     /// Durably stores identities and catalogs from a bundle. Returns one outcome per part.
     pub async fn import(&self, parts: Vec<ImportPart>) -> Result<Vec<ImportOutcome>, Failure> {
         self.run_with_reply(|storage, reply| {
-            if storage.disk_space.level() != SpaceLevel::Plenty {
+            let bytes = parts.iter().map(ImportPart::entry_bytes).sum();
+            if !storage.disk_space.fits_members(bytes) {
                 let failure = Failure::new(ErrorCode::DiskFull, msg!("error-disk_full-others"));
                 return respond(reply, Err(failure));
             }

@@ -48,6 +48,15 @@ pub enum ImportOutcome {
     Rejected(&'static str),
 }
 
+impl ImportPart {
+    pub(super) fn entry_bytes(&self) -> u64 {
+        match self {
+            Self::Catalog { update, .. } => update.entry_bytes(),
+            Self::Own(delta) => delta.entry_bytes(),
+        }
+    }
+}
+
 impl ImportOutcome {
     /// Returns the newly stored head, if any.
     pub const fn head(&self) -> Option<&Verified<Head>> {

@@ -5,7 +5,10 @@ use std::fs;
 use std::os::unix::fs::symlink;
 use std::time::Instant;
 
+use crate::charter::run_line;
+use crate::durability::{publish, set, wait_check};
 use crate::health::{enable_metrics, wait_check_level};
+use crate::software::{assert_refused, assert_says};
 use crate::town::{Node, Town, fill_disk, service, wait_for};
 
 const RESERVE: (&str, &str) = ("KREISNETZ_TESTNET_RESERVE", "on");
@@ -105,6 +108,52 @@ fn entry_can_be_withdrawn_while_the_disk_is_full() {
         freed.elapsed().as_secs_f64()
     );
     assert_eq!(town.nodes[0].stop(), 0);
+}
+
+#[test]
+#[ignore = "needs user namespaces"]
+fn low_disk_keeps_no_recall_out() {
+    let mut town = Town::founded(2);
+    set(&town.nodes[1], "assets.free_min", "64MiB");
+    town.nodes[1].mount_tmpfs(None, 640);
+    town.nodes.iter_mut().for_each(Node::start);
+    town.nodes.iter().for_each(Node::wait_ready);
+    let [uelzen, hub] = &town.nodes[..] else {
+        unreachable!()
+    };
+    publish(uelzen, "kuubu", 50_000);
+    publish(uelzen, "zwei", 50_001);
+    let has_copy = |bytes: usize| {
+        let mut files = fs::read_dir(hub.tmpfs_path("blobs/files")).unwrap();
+        files.any(|file| file.unwrap().metadata().unwrap().len() == bytes as u64)
+    };
+    wait_for("the copies", || has_copy(50_000) && has_copy(50_001));
+
+    let filler = hub.tmpfs_path("filler");
+    let leave_free = |mebibytes: u64| {
+        fill_disk(&filler);
+        let file = fs::File::options().write(true).open(&filler).unwrap();
+        let bytes = file.metadata().unwrap().len();
+        file.set_len(bytes - (mebibytes << 20)).unwrap();
+    };
+    leave_free(28);
+    run_line(uelzen, "recall kuubu@2.1.0 --reason Fehler").ok();
+    publish(uelzen, "drei", 50_002);
+    wait_for("the changes", || is_shown(hub, "uelzen/drei"));
+    let refused = run_line(hub, "download uelzen/kuubu@2.1.0 --to kopie");
+    assert_refused(&refused, &["recalled"]);
+    wait_check(hub, "copies_refused");
+    assert_says(&hub.run(&["status"]), &["lower assets.total"]);
+    assert_eq!([50_000, 50_001, 50_002].map(has_copy), [true, true, false]);
+
+    // The last megabytes are for our own publications.
+    leave_free(12);
+    uelzen.publish_service("bus", "Rufbus");
+    wait_for("the warning", || {
+        let planned = run_line(hub, "download uelzen/zwei --to kopie --dry-run");
+        (planned.stdout + &planned.stderr).contains("has not received")
+    });
+    assert!(!is_shown(hub, "uelzen/bus"));
 }
 
 /// The store is on a separate disk, so the node gets no warning before that disk fills up.

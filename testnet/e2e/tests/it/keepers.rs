@@ -272,6 +272,25 @@ fn slow_upload_holds_up_no_other_publisher() {
 }
 
 #[test]
+fn lower_total_drops_copies_until_they_fit() {
+    let mut town = town(2, &[1]);
+    start_known(&mut town.nodes);
+    let sizes = [BYTES, BYTES + 1];
+    for (slug, bytes) in ["kuubu", "zwei"].into_iter().zip(sizes) {
+        publish(&town.nodes[0], slug, bytes);
+        wait_for("the copy", || is_intact(&town.nodes[1], bytes));
+    }
+
+    let hub = &mut town.nodes[1];
+    hub.stop();
+    set(hub, "assets.total", "400KiB");
+    hub.start();
+    wait_check(hub, "copies_refused");
+    let kept = sizes.into_iter().filter(|bytes| is_intact(hub, *bytes));
+    assert_eq!(kept.count(), 1);
+}
+
+#[test]
 fn download_ends_when_its_release_is_withdrawn() {
     let town = slow_publisher();
     let node = &town.nodes[1];
