@@ -1,6 +1,6 @@
 //! Computes SHA-256 and BLAKE3 of a file in one pass, in bounded memory.
 
-use std::io::{self, Read};
+use std::io::{self, BufReader, Read, Write};
 
 use aws_lc_rs::digest::{Context, SHA256};
 
@@ -24,6 +24,26 @@ impl Sha256 {
         digest.copy_from_slice(self.0.finish().as_ref());
         digest
     }
+}
+
+impl Write for Sha256 {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.update(bytes);
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}
+
+pub(crate) fn sha256(source: impl Read) -> io::Result<[u8; 32]> {
+    let mut sha256 = Sha256::new();
+    io::copy(
+        &mut BufReader::with_capacity(BUFFER_BYTES, source),
+        &mut sha256,
+    )?;
+    Ok(sha256.finish())
 }
 
 pub(crate) struct FileDigests {

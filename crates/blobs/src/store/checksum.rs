@@ -13,7 +13,7 @@ use kreisnetz_entries::manifest::ManifestFile;
 
 use super::{BlobStore, lock};
 use crate::Blob;
-use crate::hash::hash;
+use crate::hash::{hash, sha256};
 
 /// Minimum size of a file whose checksum is cached.
 const CACHED_BYTES_MIN: u64 = 1024 * 1024;
@@ -59,7 +59,7 @@ impl BlobStore {
         opened.map(|(data, _)| data).ok_or(ReadError::Incomplete)
     }
 
-    /// Opens a complete file after verifying its hashes. The check is cached for files of 1 MiB or
+    /// Opens a complete file after verifying its SHA-256. The check is cached for files of 1 MiB or
     /// more. Modifying the file invalidates the cached result.
     ///
     /// # Errors
@@ -75,14 +75,18 @@ impl BlobStore {
         let sha256 = match *cached {
             Some((checked, sha256)) if checked == modified => sha256,
             _ => {
-                let digests = hash(&data, blob.size(), |_| {})?;
-                if digests.blake3 != *blob.root() {
-                    self.demote(&blob)?;
-                    return Err(ReadError::Incomplete);
+                let sha256 = sha256(&data)?;
+                // Only BLAKE3 can tell a damaged file from a false manifest.
+                if sha256 != *file.sha256() {
+                    data.rewind()?;
+                    if hash(&data, blob.size(), |_| {})?.blake3 != *blob.root() {
+                        self.demote(&blob)?;
+                        return Err(ReadError::Incomplete);
+                    }
                 }
                 data.rewind()?;
-                *cached = Some((modified, digests.sha256));
-                digests.sha256
+                *cached = Some((modified, sha256));
+                sha256
             }
         };
 
