@@ -193,10 +193,10 @@ impl LocalRelease {
         self.seen = objections;
     }
 
-    /// Ends the warning of a lapse, because the publisher's recalls arrive again.
-    pub(crate) fn end_lapse(&mut self) {
+    /// Ends `cause` without an answer from the user.
+    pub(crate) fn end_warning(&mut self, cause: &Objection) {
         self.warning.take_if(|warning| {
-            warning.causes.retain(|cause| *cause != Objection::Lapse);
+            warning.causes.retain(|other| other != cause);
             warning.causes.is_empty()
         });
     }

@@ -9,7 +9,7 @@ use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::Timestamp;
 
 use super::Snapshot;
-use crate::derived::{Derived, LocalRelease, LocalReleases};
+use crate::derived::{Derived, LocalRelease, LocalReleases, Objection};
 
 impl LocalReleases {
     /// Returns the local releases of `entry_key` under all identities of its publisher.
@@ -35,8 +35,14 @@ impl LocalReleases {
                 let objections = snapshot.standing_objections(entry_key, local_release)?;
                 snapshot.record_sighting(entry_key, local_release)?;
                 local_release.notice(objections, now);
+
+                // The publisher's recalls arrive again.
                 if is_member {
-                    local_release.end_lapse();
+                    local_release.end_warning(&Objection::Lapse);
+                }
+                // The block of an earlier identity can arrive before the catalog of the new one.
+                if publisher != entry_key.publisher && is_member {
+                    local_release.end_warning(&Objection::PublisherBlock);
                 }
             }
         }

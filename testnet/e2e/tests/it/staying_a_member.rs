@@ -122,6 +122,35 @@ fn lost_sheet_hides_nobody() {
 
 #[test]
 #[ignore = "slow: takes five seconds or more"]
+fn warning_of_a_block_ends_when_the_new_identity_has_the_entry() {
+    let mut town = town();
+    download(&town.nodes[1], "celle/leitfaden");
+    let mut old = town.nodes.remove(3);
+    let old_id = id(&old);
+    old.stop();
+    fs::remove_dir_all(&old.home).unwrap();
+    fs::remove_file(old.sheet()).unwrap();
+    town.join("03351", "celle");
+
+    let [_, holder, _, _, celle] = &town.nodes[..] else {
+        unreachable!()
+    };
+    celle.wait_title(BYSTANDERS_GUIDE, "Leitfaden");
+    wait_for("the copy", || {
+        run_line(celle, "publish --from celle").code == 0
+    });
+    amend(&town, &format!("--block {old_id} --keep-members"));
+    wait_for("the warning", || is_warned(holder));
+
+    for voucher in &town.nodes[..3] {
+        vouch(voucher, celle);
+    }
+    holder.wait_title("celle/leitfaden", "Leitfaden");
+    wait_for("the end of the warning", || !is_warned(holder));
+}
+
+#[test]
+#[ignore = "slow: takes five seconds or more"]
 fn recovery_from_a_backup_asks_about_later_vouches() {
     let (mut town, backup) = town_with(back_up);
     download(&town.nodes[0], BYSTANDERS_GUIDE);
