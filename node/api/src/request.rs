@@ -561,6 +561,7 @@ pub struct DraftRequest {
 #[schemars(extend("required" = ["slug"]))]
 pub struct LatestRequest {
     /// One of this county's releases, as `slug@version` or `slug@ID`. The county prefix is optional.
+    #[schemars(regex(pattern = "^[^@]+@.+$"))]
     pub slug: String,
     /// See [`PublishRequest::shown`].
     pub shown: Option<String>,

@@ -47,8 +47,12 @@ impl<N: Announce> Authoring<N> {
         let dry_run = request.dry_run;
         let wait = request.wait;
         let shown = request.shown.clone();
+        let is_empty = request.drafts.is_empty() && !request.starter;
         let make_plan = move |sources: &PlanSources, next| Ok((plan(sources, &request, next)?, ()));
         let (plan, (), signed) = self.apply(dry_run, shown, make_plan).await?;
+
+        // An empty request repeats no publication that it could wait for.
+        let wait = wait.filter(|_| signed.is_some() || !is_empty);
         self.report(plan, signed, dry_run, wait).await
     }
 

@@ -71,7 +71,7 @@ def valid_requests(url, peer):
         "POST /v1/fetch": {"body": {"ref": "uelzen/kuubu"}},
         "POST /v1/import": {"body": requests.get(f"{url}/v1/export").content},
         "POST /v1/draft": {"body": {"slug": "county"}},
-        "POST /v1/latest": {"body": {"slug": "kuubu@2.1.0", "dry_run": True}},
+        "POST /v1/latest": {"body": {"slug": "leitfaden@1.0", "dry_run": True}},
         "POST /v1/peers/dial": {"body": {"address": peer}},
         "POST /v1/recall": {"body": {"slugs": ["landraeume"], "all": True, "reason": "Die Anmeldung lässt sich umgehen."}},
         "POST /v1/trust": {"body": {"county": "uelzen", "rule": "block", "dry_run": True}},

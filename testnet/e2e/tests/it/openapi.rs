@@ -7,6 +7,7 @@ use crate::assets::{adopt, wait_known, write_asset};
 use crate::interop::curl;
 use crate::portals::SOFTWARE;
 use crate::prerequisites::python;
+use crate::releases::share;
 use crate::synthetic::address_of;
 use crate::town::Town;
 
@@ -32,6 +33,7 @@ fn api_passes_fuzzing_with_schemathesis() {
     peer.write_draft("software", SOFTWARE);
     peer.publish();
     node.publish_service("landraeume", "LandRäume");
+    share(node, "Text", "--version 1.0").ok();
     wait_known(&[node]);
     adopt(node, &["--stage", "interest"]).ok();
 
