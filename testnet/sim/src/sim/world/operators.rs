@@ -144,20 +144,27 @@ impl<'a> Operators<'a> {
             .collect();
         let needs_land = vouchers.len() + 1 >= VOUCHERS && laender.len() < LAENDER;
 
-        let helps = |author: &NodeId| {
+        let may_vouch = |author: &NodeId| {
             let given = register.vouches_by(&cast.publisher(*author));
             let drafts = self.world.node(*author).drafts.as_ref().map_or(0, Vec::len);
             self.world.is_member(admission, *author)
                 && cast.ags(*author) != cast.ags(subject)
                 && given.len() + drafts < VOUCHES_MAX
                 && !given.contains(&vouches::of(cast, subject))
-                && !(needs_land
-                    && cast
-                        .land(*author)
-                        .is_some_and(|land| laender.contains(&land)))
+        };
+        let adds_no_land = |author: &NodeId| {
+            cast.land(*author)
+                .is_some_and(|land| laender.contains(&land))
         };
 
-        let candidates: Vec<NodeId> = self.running().into_iter().filter(helps).collect();
+        let mut candidates: Vec<NodeId> = self.running().into_iter().filter(may_vouch).collect();
+        if needs_land && candidates.iter().all(adds_no_land) {
+            // Enough trustees can admit a county without a second Land.
+            let charter = self.charter(*candidates.first()?).ok()?;
+            candidates.retain(|author| charter.trustee(&cast.publisher(*author)).is_some());
+        } else if needs_land {
+            candidates.retain(|author| !adds_no_land(author));
+        }
         self.rng.pick(&candidates).copied()
     }
 
