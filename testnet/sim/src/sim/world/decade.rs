@@ -325,13 +325,13 @@ impl Decade<'_> {
 
         let catalog = self.operators.catalog(old, old)?;
         let chain = self.operators.charter(old)?;
-        let copies = [entries::KIND, vouches::KIND].into_iter().flat_map(|kind| {
-            catalog.live(kind).map(move |(slug, entry)| Change::Put {
+        let copies = catalog
+            .live(entries::KIND)
+            .map(|(slug, entry)| Change::Put {
                 slug: slug.clone(),
-                kind: kind.into(),
+                kind: entries::KIND.into(),
                 entry: entry.to_vec(),
-            })
-        });
+            });
 
         self.operators.stop_node(old);
         self.operators.counties.remove(&old);
