@@ -44,6 +44,17 @@ fn town() -> Town {
     town_with(|_| ()).0
 }
 
+/// Lets Celle lose its home and its sheet, and join again as the last node. Returns its old ID.
+fn replace_celle(town: &mut Town) -> String {
+    let mut old = town.nodes.remove(3);
+    let old_id = id(&old);
+    old.stop();
+    fs::remove_dir_all(&old.home).unwrap();
+    fs::remove_file(old.sheet()).unwrap();
+    town.join("03351", "celle");
+    old_id
+}
+
 fn vouch(voucher: &Node, subject: &Node) {
     let line = format!("vouch {}", id(subject));
     wait_for("a vouch", || run_line(voucher, &line).code == 0);
@@ -77,12 +88,7 @@ fn listed(charter: &Value) -> Vec<&str> {
 fn lost_sheet_hides_nobody() {
     let mut town = town();
     download(&town.nodes[1], "celle/leitfaden");
-    let mut old = town.nodes.remove(3);
-    let old_id = id(&old);
-    old.stop();
-    fs::remove_dir_all(&old.home).unwrap();
-    fs::remove_file(old.sheet()).unwrap();
-    town.join("03351", "celle");
+    let old_id = replace_celle(&mut town);
 
     let [uelzen, holder, _, _, celle] = &town.nodes[..] else {
         unreachable!()
@@ -125,12 +131,7 @@ fn lost_sheet_hides_nobody() {
 fn warning_of_a_block_ends_when_the_new_identity_has_the_entry() {
     let mut town = town();
     download(&town.nodes[1], "celle/leitfaden");
-    let mut old = town.nodes.remove(3);
-    let old_id = id(&old);
-    old.stop();
-    fs::remove_dir_all(&old.home).unwrap();
-    fs::remove_file(old.sheet()).unwrap();
-    town.join("03351", "celle");
+    let old_id = replace_celle(&mut town);
 
     let [_, holder, _, _, celle] = &town.nodes[..] else {
         unreachable!()
