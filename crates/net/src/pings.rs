@@ -13,6 +13,7 @@ use std::time::Duration;
 
 use libp2p::core::Endpoint;
 use libp2p::core::transport::PortUse;
+use libp2p::core::upgrade::NegotiationError;
 use libp2p::swarm::{
     ConnectionDenied, ConnectionId, FromSwarm, NetworkBehaviour, THandler, THandlerInEvent,
     THandlerOutEvent, ToSwarm,
@@ -48,13 +49,17 @@ fn needs_keep_alive(dialled: &Multiaddr) -> bool {
     carrier(dialled) != Carrier::Https
 }
 
-/// Whether the peer was too slow to accept the stream for pings. libp2p then opens another.
-pub(super) fn is_negotiation_timeout(failure: &ping::Failure) -> bool {
+/// Whether the peer does not offer pings. Streams are negotiated lazily, so libp2p takes its refusal
+/// for a ping that failed.
+pub(super) fn is_refusal(failure: &ping::Failure) -> bool {
     let ping::Failure::Other { error } = failure else {
         return false;
     };
-    let error = error.downcast_ref::<io::Error>();
-    error.is_some_and(|error| error.kind() == io::ErrorKind::TimedOut)
+    let cause = error
+        .downcast_ref::<io::Error>()
+        .and_then(io::Error::get_ref)
+        .and_then(|cause| cause.downcast_ref());
+    matches!(cause, Some(NegotiationError::Failed))
 }
 
 impl NetworkBehaviour for Pings {
@@ -112,17 +117,6 @@ impl NetworkBehaviour for Pings {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn reset_stream_is_not_mistaken_for_a_slow_peer() {
-        let failure = |kind: io::ErrorKind| ping::Failure::Other {
-            error: Box::new(io::Error::from(kind)),
-        };
-        assert!(is_negotiation_timeout(&failure(io::ErrorKind::TimedOut)));
-        assert!(!is_negotiation_timeout(&failure(
-            io::ErrorKind::ConnectionReset
-        )));
-    }
 
     #[test]
     fn only_https_needs_no_keep_alive() {

@@ -79,8 +79,6 @@ pub enum OpenError {
     /// The connection's stream limit was reached.
     #[error("too many open streams")]
     TooMany,
-    #[error("the peer does not support the protocol")]
-    Unsupported,
     #[error("the peer did not answer in time")]
     Timeout,
     #[error("the stream failed: {0}")]

@@ -6,6 +6,7 @@ use std::num::{NonZeroU8, NonZeroUsize};
 use ipnet::IpNet;
 use kreisnetz_address::{ADDRESSES_PER_DIAL_MAX, Refusal};
 use kreisnetz_identity::SecretKey;
+use libp2p::core::upgrade::Version;
 use libp2p::identity::Keypair;
 use libp2p::multiaddr::Protocol;
 use libp2p::swarm::dial_opts::{DialOpts, PeerCondition};
@@ -196,6 +197,9 @@ fn http_address(socket: SocketAddr) -> Multiaddr {
 
 fn config() -> Config {
     Config::with_tokio_executor()
+        // Send the first request together with the protocol's name, which saves a round trip. A peer's
+        // refusal of the protocol then shows as an error of the first read.
+        .with_substream_upgrade_protocol_override(Version::V1Lazy)
         .with_notify_handler_buffer_size(
             NonZeroUsize::new(NOTIFY_BUFFER).unwrap_or(NonZeroUsize::MIN),
         )

@@ -53,10 +53,7 @@ pub fn failure(error: &FrameError) -> Failure {
 pub fn open_failure(error: &OpenError) -> Failure {
     match error {
         OpenError::Timeout => Failure::Timeout,
-        OpenError::NotConnected
-        | OpenError::TooMany
-        | OpenError::Unsupported
-        | OpenError::Failed(_) => Failure::Broken,
+        OpenError::NotConnected | OpenError::TooMany | OpenError::Failed(_) => Failure::Broken,
     }
 }
 

@@ -14,7 +14,7 @@ use crate::exchange::{self, FrameSink, TaskEvent};
 use crate::handle::NetworkEvent;
 use crate::ip_block::IpBlock;
 use crate::limits::NEGOTIATION_MAX;
-use crate::pings::is_negotiation_timeout;
+use crate::pings::is_refusal;
 use crate::streams::{OpenId, StreamEvent, SyncStream, refuse};
 use crate::translate::{self, Direction};
 
@@ -148,11 +148,7 @@ impl Driver {
     ) {
         match result {
             Ok(round_trip) => self.peers.pinged(peer, round_trip),
-            Err(ping::Failure::Unsupported) => {}
-            // libp2p gives up on the first ping after 20 s. An overloaded peer can need longer, and
-            // another handshake would add to its load. The transport notices if the peer is dead.
-            Err(error)
-                if is_negotiation_timeout(&error) && !self.peers.has_answered_ping(&peer) => {}
+            Err(error) if is_refusal(&error) => {}
             Err(error) => {
                 tracing::debug!(%peer, %error, "ping failed; closing the connection");
                 self.swarm.close_connection(connection);

@@ -138,12 +138,6 @@ impl PeerTable {
         }
     }
 
-    pub(super) fn has_answered_ping(&self, peer: &PeerId) -> bool {
-        self.connected
-            .get(peer)
-            .is_some_and(|state| state.round_trip.is_some())
-    }
-
     pub(super) fn reconciled(&mut self, peer: PeerId, behind: usize, ahead: usize, now: Timestamp) {
         if self.members.contains(&peer) {
             self.reconciled_at = Some(now);

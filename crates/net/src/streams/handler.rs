@@ -181,8 +181,6 @@ impl ConnectionHandler for Handler {
 fn open_error(error: StreamUpgradeError<Infallible>) -> OpenError {
     match error {
         StreamUpgradeError::Timeout => OpenError::Timeout,
-        StreamUpgradeError::NegotiationFailed => OpenError::Unsupported,
-        StreamUpgradeError::Io(error) => OpenError::Failed(error.to_string()),
-        StreamUpgradeError::Apply(never) => match never {},
+        error => OpenError::Failed(error.to_string()),
     }
 }

@@ -2,14 +2,18 @@
 
 use std::time::Duration;
 
-use libp2p::swarm::SwarmEvent;
+use futures::{AsyncWriteExt, FutureExt, StreamExt};
+use libp2p::identity::Keypair;
+use libp2p::swarm::{Config, SwarmEvent, dummy};
+use libp2p::{Swarm, ping};
 use tokio::time::Instant;
 
 use super::swarms::{Node, PATIENCE, connect, run_for, until};
 use crate::behaviour::Event;
-use crate::frames;
+use crate::dial_rules::DialRules;
 use crate::limits::{BUSY_STREAMS_MAX, OPENED_STREAMS_MAX, SERVED_STREAMS_MAX};
 use crate::streams::{OpenError, StreamEvent, SyncStream, refuse};
+use crate::{frames, pings, transport};
 
 fn soon() -> Instant {
     Instant::now() + PATIENCE
@@ -51,6 +55,12 @@ async fn opened(events: &mut tokio::sync::mpsc::Receiver<StreamEvent>) -> SyncSt
     }
 }
 
+/// Sends the name of the protocol, which otherwise waits for the first request.
+fn announced(mut stream: SyncStream) -> SyncStream {
+    stream.flush().now_or_never().unwrap().unwrap();
+    stream
+}
+
 #[tokio::test]
 async fn request_receives_its_response() {
     let mut uelzen = Node::tcp("Uelzen");
@@ -89,6 +99,44 @@ async fn request_receives_its_response() {
 }
 
 #[tokio::test]
+async fn client_that_offers_no_protocol_refuses_at_the_first_read() {
+    let mut uelzen = Node::tcp("Uelzen");
+    let key = Keypair::generate_ed25519();
+    let client_id = key.public().to_peer_id();
+    let rules = DialRules::new(&["127.0.0.0/8".parse().unwrap()], &[]);
+    let transport = transport::build(&key, &rules, Default::default()).unwrap();
+    let config = Config::with_tokio_executor().with_idle_connection_timeout(PATIENCE);
+    let mut client = Swarm::new(transport, dummy::Behaviour, client_id, config);
+    client.dial(uelzen.address().await).unwrap();
+    tokio::spawn(client.for_each(|_| async {}));
+
+    let mut stream = until(&mut [&mut uelzen], |_, node, event| match event {
+        SwarmEvent::ConnectionEstablished { .. } => {
+            node.swarm.behaviour_mut().streams.open(client_id).unwrap();
+            None
+        }
+        SwarmEvent::Behaviour(Event::Stream(StreamEvent::Opened { stream, .. })) => Some(stream),
+        SwarmEvent::Behaviour(Event::Stream(event)) => unreachable!("{event:?}"),
+        _ => None,
+    })
+    .await;
+    frames::write(&mut stream, b"hello?", 100, soon())
+        .await
+        .unwrap();
+    let Err(frames::FrameError::Io(error)) = frames::read(&mut stream, 100, soon()).await else {
+        unreachable!("the client has not refused the stream")
+    };
+
+    // A ping fails with the same error, which must not cost the client its connection.
+    let failure = |error| ping::Failure::Other {
+        error: Box::new(error),
+    };
+    assert!(pings::is_refusal(&failure(error)));
+    let reset = std::io::Error::from(std::io::ErrorKind::ConnectionReset);
+    assert!(!pings::is_refusal(&failure(reset)));
+}
+
+#[tokio::test]
 async fn opening_a_stream_does_not_dial() {
     let uelzen = Node::tcp("Uelzen").id();
     let mut coesfeld = Node::tcp("Coesfeld");
@@ -119,7 +167,7 @@ async fn refuses_inbound_streams_over_the_limit() {
         until(&mut [&mut uelzen, &mut hostile], |_, _, event| {
             match event {
                 SwarmEvent::Behaviour(Event::Stream(StreamEvent::Opened { stream, .. })) => {
-                    opened.push(stream)
+                    opened.push(announced(stream))
                 }
                 SwarmEvent::Behaviour(Event::Stream(StreamEvent::Arrived { stream, .. })) => {
                     served.push(stream)
@@ -167,8 +215,15 @@ async fn refuses_inbound_streams_over_the_limit() {
     drop(served.pop());
     drop(opened.drain(SERVED_STREAMS_MAX..));
     hostile.swarm.behaviour_mut().streams.open(id).unwrap();
-    until(&mut [&mut uelzen, &mut hostile], |number, _, event| {
-        matches!(event, SwarmEvent::Behaviour(Event::Stream(StreamEvent::Arrived { .. })) if number == 0).then_some(())
+    until(&mut [&mut uelzen, &mut hostile], |_, _, event| {
+        match event {
+            SwarmEvent::Behaviour(Event::Stream(StreamEvent::Opened { stream, .. })) => {
+                opened.push(announced(stream));
+            }
+            SwarmEvent::Behaviour(Event::Stream(StreamEvent::Arrived { .. })) => return Some(()),
+            _ => {}
+        }
+        None
     })
     .await;
 }
