@@ -12,7 +12,7 @@
 //!   (eager push). For larger ones the head is only an announcement, and receivers pull the delta
 //!   (lazy push, as in [Plumtree]). See `engine/announcements.rs` and `engine/changes.rs`.
 //! - **Anti-entropy.** Neighbours exchange the fingerprints of their frontiers ([`Frontier`]) every
-//!   30 seconds and after news, and fetch a list if one has changed, as in [Scuttlebutt]. Large lists
+//!   two minutes and after news, and fetch a list if one has changed, as in [Scuttlebutt]. Large lists
 //!   are compared by bucket. See `engine/greetings.rs` and `engine/lists.rs`.
 //!
 //! Gossip is only the fast way, and nothing depends on it. The guarantee comes from comparing

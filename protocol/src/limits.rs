@@ -16,15 +16,6 @@ pub const GOSSIP_RECEIVED_BYTES_MAX: usize = STATEMENT_BYTES_MAX;
 pub const GOSSIP_MESSAGE_BYTES_MAX: usize = 3 * 1024 + 512;
 /// Maximum decompressed size of a gossiped change.
 pub const CHANGE_BYTES_MAX: usize = 4 * 1024 + 512;
-/// Message size above which a node sends IDONTWANT, asking its peers not to send it the same
-/// message again. Announcements without an attached change typically stay below this size.
-pub const DECLINED_ABOVE_BYTES: usize = 864;
-/// Percentage of nodes that relay a stored change without delay.
-pub const RELAY_AT_ONCE_PERCENT: u64 = 42;
-/// A node with at most this many peers relays changes without delay.
-pub const RELAY_AT_ONCE_PEERS: usize = 3;
-/// Maximum random delay before relaying a change.
-pub const RELAY_DELAY_MS_MAX: u64 = 250;
 /// Maximum size of a frame, excluding its four-byte length prefix.
 pub const FRAME_BYTES_MAX: usize = 256 * 1024;
 /// Maximum ratio of a response's size after inflating to its size on the line. DEFLATE allows about
@@ -160,7 +151,7 @@ pub const OFFER_MS_MIN: u64 = 5_000;
 /// Maximum number of forks of our own catalog that are queued for download from one peer.
 pub const LOSERS_QUEUED_PER_PEER: usize = 4;
 /// Default interval between greetings to a dialled peer.
-pub const RECONCILE_EVERY_MS: u64 = 30_000;
+pub const RECONCILE_EVERY_MS: u64 = 120_000;
 /// The lead that gossip gets over the greetings that follow a local change.
 pub const GOSSIP_LEAD_MS: u64 = 1_000;
 /// The lead that gossip gets after a relayed head. For three heartbeats, gossipsub offers the message

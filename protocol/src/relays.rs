@@ -1,9 +1,4 @@
-//! Gossiped changes waiting to be relayed. Each waits for the store to verify it and, on some
-//! nodes, for a short random delay.
-//!
-//! The delay saves bandwidth. A node that receives a change sends IDONTWANT (gossipsub 1.2) to its
-//! mesh, which only helps if its neighbours do not all send at once. The nodes that relay
-//! immediately reach almost everyone, and the delayed ones fill the gaps.
+//! Gossiped changes that wait for the store to verify them, before they are relayed.
 
 use std::collections::BTreeMap;
 
@@ -20,11 +15,7 @@ pub(crate) struct Relay<P> {
     pub(crate) token: u64,
     pub(crate) peer: P,
     pub(crate) head: Verified<Head>,
-    /// Whether the store has verified the change.
-    pub(crate) is_stored: bool,
-    /// Milliseconds between storing and relaying.
-    pub(crate) delay: u64,
-    /// Time at which to relay the change.
+    /// Time at which only the head is relayed, if the store has not answered.
     pub(crate) due: u64,
 }
 
@@ -47,11 +38,6 @@ impl<P> Relays<P> {
             .values()
             .map(|relay| &relay.head)
             .find(|head| head.digest() == digest)
-    }
-
-    /// Returns the publisher's gossiped change if it is still waiting to be stored.
-    pub(crate) fn storing(&mut self, publisher: &PublisherId) -> Option<&mut Relay<P>> {
-        self.0.get_mut(publisher).filter(|relay| !relay.is_stored)
     }
 
     pub(crate) fn take_due(&mut self, now: u64) -> Vec<Relay<P>> {

@@ -36,7 +36,7 @@ const HEAD_LATENCY_MAX: Duration = Duration::from_secs(5);
 const HEAD_SAMPLES: usize = 5;
 /// Time to wait for traffic to die down before measuring.
 const SETTLE_TIME: Duration = Duration::from_secs(30);
-/// How long to count the requests of an idle node. It covers two greetings and two long polls.
+/// How long to count the requests of an idle node. It covers several long polls.
 const IDLE_TIME: Duration = Duration::from_secs(60);
 
 /// Arguments of the `firewalls` command.

@@ -14,6 +14,8 @@ use libp2p::gossipsub::{
     TopicScoreParams, ValidationMode, WhitelistSubscriptionFilter,
 };
 
+use super::limits::{CONNECTIONS_IN_MAX, CONNECTIONS_OUT_MAX};
+
 pub const MESSAGE_BYTES_MAX: usize = kreisnetz_protocol::limits::GOSSIP_RECEIVED_BYTES_MAX;
 
 /// Maximum protobuf overhead per message: topic name and lengths.
@@ -28,9 +30,9 @@ const RPC_BYTES_MAX: usize = MESSAGE_BYTES_MAX + 16 * 1024;
 /// Maximum size of the control messages in one RPC.
 const CONTROL_BYTES_MAX: usize = 16 * 1024;
 
-/// Maximum number of message IDs in one IHAVE message. With the default of 5,000, the message would
-/// exceed the size limit that our nodes enforce.
-const IDS_SENT_MAX: usize = 600;
+/// Maximum number of message IDs in one IHAVE or IWANT. In a send queue, that many take about as much
+/// memory as the largest head.
+const IDS_SENT_MAX: usize = 256;
 
 const ID_BYTES: usize = 20;
 
@@ -39,8 +41,18 @@ const _: () = assert!(
     "our largest IHAVE must be within our own receive limit"
 );
 
-/// Maximum number of messages in the send queue for one peer.
-const QUEUE_MAX: usize = 1024;
+/// Maximum number of peers in the mesh. Most counties connect to the same few reachable nodes, and a
+/// peer outside the mesh would have to wait for a heartbeat or a greeting.
+const MESH_MAX: usize = (CONNECTIONS_IN_MAX + CONNECTIONS_OUT_MAX) as usize;
+
+/// Maximum number of messages in the send queue for one peer. Each queue holds its own copies. What
+/// does not fit is dropped, and the next greeting recovers it.
+const QUEUE_MAX: usize = 16;
+
+const _: () = assert!(
+    MESH_MAX * QUEUE_MAX * kreisnetz_catalog::HEAD_BYTES_MAX <= 140 << 20,
+    "full send queues must fit into the node's memory"
+);
 
 const MESSAGES_PER_RPC_MAX: usize = 32;
 
@@ -112,10 +124,13 @@ fn config(topic: &Topic) -> Result<Config, libp2p::gossipsub::ConfigBuilderError
         .max_control_messages_sent(IDS_SENT_MAX)
         .max_publish_messages(MESSAGES_PER_RPC_MAX)
         .connection_handler_queue_len(QUEUE_MAX)
-        .idontwant_message_size_threshold(kreisnetz_protocol::limits::DECLINED_ABOVE_BYTES)
-        .mesh_n(6)
-        .mesh_n_low(4)
-        .mesh_n_high(12)
+        // Never send IDONTWANT. gossipsub would send it to the whole mesh before we have validated
+        // the message, through a second queue of 20,000 items that cannot be made shorter.
+        .idontwant_message_size_threshold(usize::MAX)
+        // A message arrives once from each peer in the mesh, so we ask only a few into it.
+        .mesh_n(4)
+        .mesh_n_low(3)
+        .mesh_n_high(MESH_MAX)
         .mesh_outbound_min(2)
         .heartbeat_interval(Duration::from_secs(1))
         .history_length(VERDICT_HEARTBEATS)

@@ -56,7 +56,7 @@ impl<P: Clone + Ord> Engine<P> {
                     Err(refused) => self.head_rejected(&peer, refused),
                 },
                 Ok(Announcement::Change(change)) => {
-                    match self.change_gossip(&peer, token, change, bytes.len()) {
+                    match self.change_gossip(&peer, token, change) {
                         Some(verdict) => verdict,
                         None => return,
                     }

@@ -5,13 +5,9 @@
 
 use kreisnetz_catalog::{Head, Since};
 use kreisnetz_identity::{PublisherId, Verified};
-use rand_core::Rng;
 
 use super::Engine;
-use crate::limits::{
-    CHANGE_BYTES_MAX, DECLINED_ABOVE_BYTES, GOSSIP_MESSAGE_BYTES_MAX, LATE_MS, RELAY_AT_ONCE_PEERS,
-    RELAY_AT_ONCE_PERCENT, RELAY_DELAY_MS_MAX,
-};
+use crate::limits::{CHANGE_BYTES_MAX, GOSSIP_MESSAGE_BYTES_MAX, LATE_MS};
 use crate::relays::Relay;
 use crate::{Announcement, Output, Reason, Route, SmallDelta, StoreOutcome, Verdict};
 
@@ -23,7 +19,6 @@ impl<P: Clone + Ord> Engine<P> {
         peer: &P,
         token: u64,
         change: SmallDelta,
-        bytes: usize,
     ) -> Option<Verdict> {
         let head = match self.validator().validate(change.head()) {
             Ok(head) => head,
@@ -46,20 +41,17 @@ impl<P: Clone + Ord> Engine<P> {
 
         let is_accepted = self.store_change(peer, &head, change);
         if let Some(earlier) = self.relays.remove(&head.publisher) {
-            self.report_verdict(earlier);
+            self.relay_head(earlier);
         }
         if !is_accepted {
             self.announce(&head);
             return Some(Verdict::Ignore(Reason::Known));
         }
 
-        let delay = self.relay_delay(peer, &head, bytes);
         self.relays.insert(Relay {
             token,
             peer: peer.clone(),
             head,
-            is_stored: false,
-            delay,
             due: self.now.millis + LATE_MS,
         });
         None
@@ -75,21 +67,6 @@ impl<P: Clone + Ord> Engine<P> {
             && !self.awaits_later_epoch(&head.publisher, head.epoch)
             && self.follows_held(head, &change)
             && self.store_small(peer, Route::Gossip, change.into_delta(head.clone(), since))
-    }
-
-    /// Picks the delay between storing and relaying a change, in milliseconds.
-    fn relay_delay(&mut self, peer: &P, head: &Head, bytes: usize) -> u64 {
-        // A change straight from its publisher has reached few nodes, so duplicates are rare.
-        let is_from_publisher = self.owners.of(peer).any(|owner| *owner == head.publisher);
-        if is_from_publisher
-            || bytes <= DECLINED_ABOVE_BYTES
-            || self.neighbours.len() <= RELAY_AT_ONCE_PEERS
-            || self.entropy.next_u64() % 100 < RELAY_AT_ONCE_PERCENT
-        {
-            0
-        } else {
-            1 + self.entropy.next_u64() % RELAY_DELAY_MS_MAX
-        }
     }
 
     /// Announces this node's new head. The announcement includes `change` if it is small
@@ -114,37 +91,35 @@ impl<P: Clone + Ord> Engine<P> {
         })
     }
 
-    /// Schedules a change received by gossip to be relayed, now that the store has processed it.
-    pub(super) fn schedule_relay(&mut self, publisher: &PublisherId, outcome: &StoreOutcome) {
-        let Some(relay) = self.relays.storing(publisher) else {
+    /// Relays a change received by gossip, now that the store has processed it.
+    pub(super) fn relay_stored(&mut self, publisher: &PublisherId, outcome: &StoreOutcome) {
+        let Some(relay) = self.relays.remove(publisher) else {
             return;
         };
-        relay.due = self.now.millis;
         if matches!(outcome, StoreOutcome::Stored(head) if head.digest() == relay.head.digest()) {
-            relay.is_stored = true;
-            relay.due += relay.delay;
-        }
-    }
-
-    /// Relays the gossiped changes that are due. If a change could not be stored, only its signed
-    /// head is relayed.
-    pub(super) fn relay_due(&mut self) {
-        for relay in self.relays.take_due(self.now.millis) {
-            self.report_verdict(relay);
-        }
-    }
-
-    fn report_verdict(&mut self, relay: Relay<P>) {
-        let Relay { token, peer, .. } = relay;
-        let verdict = if relay.is_stored {
-            Verdict::Accept
+            self.report_verdict(relay, Verdict::Accept);
         } else {
-            self.announce(&relay.head);
-            Verdict::Ignore(Reason::Known)
-        };
+            self.relay_head(relay);
+        }
+    }
+
+    /// Stops waiting for the store on behalf of the changes that are overdue.
+    pub(super) fn relay_overdue(&mut self) {
+        for relay in self.relays.take_due(self.now.millis) {
+            self.relay_head(relay);
+        }
+    }
+
+    /// Relays only the signed head of a change that the store has not verified.
+    fn relay_head(&mut self, relay: Relay<P>) {
+        self.announce(&relay.head);
+        self.report_verdict(relay, Verdict::Ignore(Reason::Known));
+    }
+
+    fn report_verdict(&mut self, relay: Relay<P>, verdict: Verdict) {
         self.out(Output::Verdict {
-            token,
-            peer,
+            token: relay.token,
+            peer: relay.peer,
             verdict,
         });
     }

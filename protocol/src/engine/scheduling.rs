@@ -57,7 +57,7 @@ impl<P: Clone + Ord> Engine<P> {
     pub(super) fn expire(&mut self) {
         let now = self.now.millis;
         self.expire_requests();
-        self.relay_due();
+        self.relay_overdue();
         for publisher in self.parked_requests.overdue(now) {
             self.serve_parked(&publisher);
         }

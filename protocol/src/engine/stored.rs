@@ -15,7 +15,7 @@ use crate::{Notice, Output, Reason};
 
 impl<P: Clone + Ord> Engine<P> {
     pub(super) fn stored(&mut self, publisher: PublisherId, outcome: StoreOutcome) {
-        self.schedule_relay(&publisher, &outcome);
+        self.relay_stored(&publisher, &outcome);
         let storing = self.pulls.take_storing(&publisher);
         let mut entry_bytes = 0;
         if let Some(storing) = &storing {
@@ -33,7 +33,6 @@ impl<P: Clone + Ord> Engine<P> {
             (outcome, Some(storing)) => self.not_stored(publisher, &storing, &outcome),
             (_, None) => {}
         }
-        self.relay_due();
     }
 
     fn catalog_stored(&mut self, head: Verified<Head>, entry_bytes: u64) {
@@ -58,7 +57,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
 
         // Neighbours that asked for a relayed head are still waiting for it. But the head went only
-        // to the gossip mesh, which may be a small part of the neighbours.
+        // to the gossip mesh, which need not have all neighbours.
         let is_relayed = self.awaited.get(&head.publisher).is_some_and(|awaited| {
             let is_recent = |at| self.now.millis < at + PARKED_MS_MAX;
             awaited.head.rank() >= head.rank() && awaited.relayed_at.is_some_and(is_recent)

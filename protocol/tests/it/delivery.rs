@@ -45,14 +45,14 @@ fn dial(engine: &mut Engine<usize>, peer: usize) -> Vec<Output<usize>> {
 }
 
 #[test]
-fn only_the_dialling_side_greets_every_thirty_seconds() {
+fn only_the_dialling_side_greets_every_two_minutes() {
     let mut engine = engine_of(&County::new(UELZEN));
     connect(&mut engine, LOERRACH);
     let mut sent = dial(&mut engine, COESFELD);
 
     let mut last = 0;
     // The next round of clocks has a deadline of its own.
-    for _ in 0..ROUND_MS / 33_000 {
+    for _ in 0..ROUND_MS / 132_000 {
         let [(COESFELD, Request::Hello(same))] = &requests(&sent)[..] else {
             panic!("{sent:?}")
         };
@@ -63,7 +63,7 @@ fn only_the_dialling_side_greets_every_thirty_seconds() {
         );
 
         let now = engine.deadline();
-        assert!((27_000..=33_000).contains(&(now - last)));
+        assert!((108_000..=132_000).contains(&(now - last)));
         sent = outputs_at(&mut engine, now, Input::DeadlineReached);
         last = now;
     }

@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use kreisnetz_catalog::{Chain, Change, Head, Leaf, Since, Terms};
 use kreisnetz_entries::EntryKey;
-use kreisnetz_identity::{Digest, PublisherId, Verified};
+use kreisnetz_identity::{PublisherId, Verified};
 use kreisnetz_protocol::limits::{
     BATCH_CATALOGS_MAX, CATCH_UP_AFTER, CATCH_UP_NEWS_MS, CHANGE_BYTES_MAX, DELTAS_PER_TEN_SECONDS,
-    FRAME_BYTES_MAX, IDLE_MS_MAX, LATE_MS, RELAY_DELAY_MS_MAX,
+    FRAME_BYTES_MAX, IDLE_MS_MAX, LATE_MS,
 };
 use kreisnetz_protocol::{
     Announcement, BatchPart, Config, Engine, Input, Knowledge, Output, Reason, Request, RequestId,
@@ -70,13 +70,6 @@ impl Published {
             outcome: StoreOutcome::Stored(self.head.clone()),
         }
     }
-}
-
-/// Returns 1 KiB of text that compresses about as well as prose.
-fn varied_text() -> String {
-    (0..16)
-        .map(|number| hex::encode(Digest::of(&[number]).as_bytes()))
-        .collect()
 }
 
 /// Returns a DEFLATE stream without compression (RFC 1951 §3.2.4).
@@ -242,52 +235,6 @@ fn change_is_relayed_only_after_it_is_stored() {
         (verdict(&stored), announced(&stored)),
         (Some(Verdict::Accept), vec![])
     );
-}
-
-/// Returns the relay delays of 40 gossiped changes, in milliseconds.
-fn relay_delays(peers: usize, text: &str, is_first_hand: bool) -> Vec<u64> {
-    let all = first_catalogs(40, "first");
-    let mut uelzen = uelzen(all.len(), &all);
-    for peer in LOERRACH + 1..=peers {
-        connect(&mut uelzen, peer);
-    }
-    if is_first_hand {
-        let owners = all
-            .iter()
-            .map(|held| (COESFELD, held.head.publisher))
-            .collect();
-        update(&mut uelzen, |view| view.owners = owners);
-    }
-    let mut now = 0;
-    all.into_iter()
-        .map(|held| {
-            let change = Published::by(held.county, text);
-            let stored_at = now;
-            hear(&mut uelzen, COESFELD, &change.message());
-            let mut last = outputs(&mut uelzen, change.stored());
-            while verdict(&last).is_none() {
-                now = uelzen.deadline();
-                last = outputs_at(&mut uelzen, now, Input::DeadlineReached);
-            }
-            assert_eq!(verdict(&last), Some(Verdict::Accept));
-            now - stored_at
-        })
-        .collect()
-}
-
-#[test]
-fn relay_delays_vary_within_bounds() {
-    let delays = relay_delays(8, &varied_text(), false);
-    let at_once = delays.iter().filter(|delay| **delay == 0).count();
-    assert!((8..=24).contains(&at_once), "{delays:?}");
-    assert!(delays.iter().all(|delay| *delay <= RELAY_DELAY_MS_MAX));
-}
-
-#[test]
-fn relays_updates_without_unnecessary_delay() {
-    assert_eq!(relay_delays(8, &varied_text(), true), [0; 40]);
-    assert_eq!(relay_delays(3, &varied_text(), false), [0; 40]);
-    assert_eq!(relay_delays(8, "x", false), [0; 40]);
 }
 
 #[test]

@@ -5,7 +5,7 @@ use std::time::Duration;
 use libp2p::gossipsub::{self, IdentTopic, MessageAcceptance};
 use libp2p::swarm::SwarmEvent;
 
-use super::swarms::{Node, connect, run_for, settings, topic, until};
+use super::swarms::{Node, PATIENCE, connect, run_for, settings, topic, until};
 use crate::behaviour::{Announced, Event};
 
 fn gossip(event: SwarmEvent<Event>) -> Option<gossipsub::Event> {
@@ -177,4 +177,31 @@ async fn rejects_oversized_message() {
         Announced::Rejected
     );
     assert_eq!(behaviour.announce(&heads, vec![0; 65_536]), Announced::Sent);
+}
+
+#[tokio::test]
+async fn mesh_holds_every_neighbour() {
+    let mut nodes = vec![Node::tcp("Hub")];
+    let address = nodes[0].address().await;
+    for number in 0..20 {
+        let mut node = Node::tcp(&format!("County {number}"));
+        node.dial(nodes[0].id(), &address);
+        nodes.push(node);
+    }
+
+    let mut nodes: Vec<&mut Node> = nodes.iter_mut().collect();
+    let mesh = |node: &Node| {
+        node.swarm
+            .behaviour()
+            .gossip
+            .gossip()
+            .all_mesh_peers()
+            .count()
+    };
+    let forming = async {
+        while mesh(nodes[0]) < 20 {
+            run_for(&mut nodes, Duration::from_millis(50), |_, _, _| {}).await;
+        }
+    };
+    tokio::time::timeout(PATIENCE, forming).await.unwrap();
 }

@@ -1,6 +1,6 @@
 //! A simulated node: a real engine with a modelled store and driver.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kreisnetz_catalog::Change;
@@ -11,7 +11,7 @@ use super::cast::NodeId;
 use super::clock::Micros;
 use super::firewalls::Connector;
 use super::hostile::Adversary;
-use super::messages::{MessageId, Seen};
+use super::messages::Seen;
 use super::reputation::Reputation;
 use super::store::Store;
 use super::traffic::Traffic;
@@ -40,8 +40,6 @@ pub(crate) struct Node {
     pub(crate) connector: Option<Connector>,
     pub(crate) mesh: BTreeSet<NodeId>,
     pub(crate) seen: Seen,
-    /// Messages for which this node has sent IDONTWANT, with the time of sending.
-    pub(crate) declined: VecDeque<(MessageId, Micros)>,
     /// Outbound requests in flight.
     pub(crate) open: BTreeMap<RequestId, Open>,
     /// Time of the next scheduled deadline event.
@@ -99,7 +97,6 @@ impl Node {
             connector: None,
             mesh: BTreeSet::new(),
             seen: Seen::default(),
-            declined: VecDeque::new(),
             open: BTreeMap::new(),
             deadline: Micros::MAX,
             disk_free: 0,

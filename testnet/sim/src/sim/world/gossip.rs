@@ -1,12 +1,11 @@
 //! A simplified gossipsub. Each message is forwarded once to the mesh peers, after the engine has
-//! accepted it. A node that receives a change sends IDONTWANT, which suppresses duplicates that are
-//! not yet in flight.
+//! accepted it.
 //!
 //! Heartbeats, IHAVE and IWANT are not modelled, so lost messages are recovered by reconciliation.
-//! The parameters match `crates/net/src/gossip.rs`: a mesh of 6 (4 to 12), and `flood_publish`.
+//! The parameters match `crates/net/src/gossip.rs`: a node asks 4 peers into its mesh if it has
+//! fewer than 3, accepts all that ask, and publishes to all its peers.
 
 use kreisnetz_catalog::parse_head;
-use kreisnetz_protocol::limits::DECLINED_ABOVE_BYTES;
 use kreisnetz_protocol::{Input, Verdict};
 
 use super::World;
@@ -15,13 +14,8 @@ use crate::sim::event::Event;
 use crate::sim::messages::MessageId;
 use crate::sim::traffic::{Kind, gossip_bytes};
 
-const MESH: usize = 6;
-const MESH_LOW: usize = 4;
-const MESH_HIGH: usize = 12;
-/// Size of an IDONTWANT with one message ID.
-const DECLINE_BYTES: u64 = 27;
-/// Maximum number of sent IDONTWANT messages that a node remembers.
-const DECLINED_MAX: usize = 64;
+const MESH: usize = 4;
+const MESH_LOW: usize = 3;
 
 impl World {
     /// Publishes a message to all connected peers, unless it was seen before.
@@ -79,9 +73,6 @@ impl World {
         let token = self.next_token();
         self.validating.insert(token, (from, message));
         let received = self.messages.message(message).clone();
-        if received.bytes.len() > DECLINED_ABOVE_BYTES {
-            self.decline(to, from, message);
-        }
         self.observe_gossip(to, received.signed());
         self.feed(
             to,
@@ -93,44 +84,13 @@ impl World {
         );
     }
 
-    fn decline(&mut self, node: NodeId, from: NodeId, message: MessageId) {
-        let now = self.now;
-        let declined = &mut self.node_mut(node).declined;
-        declined.push_front((message, now));
-        declined.truncate(DECLINED_MAX);
-        for peer in self.node(node).mesh.clone() {
-            if peer != from {
-                self.node_mut(node)
-                    .traffic
-                    .sent
-                    .add(Kind::Gossip, DECLINE_BYTES);
-                self.node_mut(peer)
-                    .traffic
-                    .received
-                    .add(Kind::Gossip, DECLINE_BYTES);
-            }
-        }
-    }
-
-    /// Whether `peer` has sent `node` an IDONTWANT for `message`.
-    fn is_declined(&mut self, node: NodeId, peer: NodeId, message: MessageId) -> bool {
-        let declined = self
-            .node(peer)
-            .declined
-            .iter()
-            .find(|(declined, _)| *declined == message);
-        declined
-            .copied()
-            .is_some_and(|(_, at)| at + self.latency(peer, node) <= self.now)
-    }
-
     pub(super) fn gossip_validated(&mut self, node: NodeId, token: u64, verdict: Verdict) {
         let Some((from, message)) = self.validating.remove(&token) else {
             return;
         };
         if verdict == Verdict::Accept {
             for peer in self.node(node).mesh.clone() {
-                if peer != from && !self.is_declined(node, peer, message) {
+                if peer != from {
                     self.pass(node, peer, message);
                 }
             }
@@ -168,7 +128,7 @@ impl World {
     pub(super) fn fill_mesh(&mut self, a: NodeId, b: NodeId) {
         let ours = self.node(a).mesh.len();
         let theirs = self.node(b).mesh.len();
-        if ours.min(theirs) < MESH && ours.max(theirs) < MESH_HIGH {
+        if ours.min(theirs) < MESH {
             self.node_mut(a).mesh.insert(b);
             self.node_mut(b).mesh.insert(a);
         }
