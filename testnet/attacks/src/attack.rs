@@ -40,6 +40,7 @@ mod sparse_backup;
 mod stalled_pulls;
 mod strangers_heads;
 mod unread_catalogs;
+mod unread_gossip;
 mod unwanted_files;
 
 use kreisnetz_testnet::cli::Attack as Arguments;
@@ -100,6 +101,11 @@ const ATTACKS: &[Attack] = &[
         name: "unread-catalogs",
         description: "guests that request a large catalog on 300 streams and never read it",
         run: unread_catalogs::run,
+    },
+    Attack {
+        name: "unread-gossip",
+        description: "500 members that join the mesh and never read, while 20 of them gossip",
+        run: unread_gossip::run,
     },
     Attack {
         name: "newer-head",

@@ -43,9 +43,7 @@ const REDIAL_AFTER: Duration = Duration::from_secs(5);
 const BACK_WITHIN: Duration = Duration::from_secs(180);
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
-    let mut limit = getrlimit(Resource::Nofile);
-    limit.current = Some(OPEN_FILES);
-    setrlimit(Resource::Nofile, limit).map_err(|error| Failure::AttackerSetup(error.into()))?;
+    allow_many_connections()?;
 
     let is_short = stage.length < SHORT_BELOW;
     let size = if is_short { SHORT_MEMBERS } else { MEMBERS };
@@ -105,6 +103,13 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     Ok(figures)
 }
 
+/// Raises the limit on open files, for this process and for those that it starts.
+pub(super) fn allow_many_connections() -> Result<(), Failure> {
+    let mut limit = getrlimit(Resource::Nofile);
+    limit.current = Some(OPEN_FILES);
+    setrlimit(Resource::Nofile, limit).map_err(|error| Failure::AttackerSetup(error.into()))
+}
+
 fn node(number: u64) -> Visitor {
     Visitor::at(PROXY, FIRST_AGS + number)
 }
@@ -123,7 +128,7 @@ fn catalogs(author: &Publisher, size: u64) -> Vec<Offer> {
 }
 
 /// Hands `offers` to the first node, as a guest.
-fn deliver(stage: &Stage, victims: &Victims, offers: Vec<Offer>) -> Result<(), Failure> {
+pub(super) fn deliver(stage: &Stage, victims: &Victims, offers: Vec<Offer>) -> Result<(), Failure> {
     let publishers: Vec<Id> = offers.iter().map(|offer| offer.publisher.id).collect();
     let wave = Wave {
         county: County::new(1),
@@ -166,7 +171,8 @@ impl Crowd {
         loop {
             let (stream, carrying) = self.site.session(&node);
             let staying = async {
-                let connection = Connection::over(stream, &node, self.handler()).await?;
+                let connection =
+                    Connection::over(stream, &node, sync::equal_node(&self.target)).await?;
                 self.stay(&connection, &mut has_fetched).await
             };
             tokio::select! {
@@ -175,15 +181,6 @@ impl Crowd {
             }
             sleep(REDIAL_AFTER).await;
         }
-    }
-
-    /// Returns a handler that echoes greetings, as a node does that holds the same catalogs.
-    fn handler(&self) -> sync::Handler {
-        let otherwise = sync::empty_node(&self.target);
-        Arc::new(move |kind, body| match kind {
-            sync::HELLO => Box::new([sync::message(kind, body.clone()), sync::end()].into_iter()),
-            _ => otherwise(kind, body),
-        })
     }
 
     async fn stay(&self, connection: &Connection, has_fetched: &mut bool) -> io::Result<()> {

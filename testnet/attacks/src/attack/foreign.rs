@@ -38,6 +38,8 @@ pub(crate) struct Target {
 pub(crate) struct Visitor {
     from: Ipv4Addr,
     key: Keypair,
+    /// Whether the peer leaves the node's gossip unread.
+    is_deaf: bool,
 }
 
 impl Visitor {
@@ -52,6 +54,15 @@ impl Visitor {
         Self {
             from,
             key: transport_key(&format!("attacker {number}")),
+            is_deaf: false,
+        }
+    }
+
+    /// Returns the same peer, which accepts the node's gossip stream but never reads from it.
+    pub(crate) fn deaf(self) -> Self {
+        Self {
+            is_deaf: true,
+            ..self
         }
     }
 
@@ -81,6 +92,7 @@ impl Visitor {
         Self {
             from: Ipv4Addr::new(127, 100 + number, 0, 1),
             key: transport_key(&format!("newcomer {number}")),
+            is_deaf: false,
         }
     }
 }

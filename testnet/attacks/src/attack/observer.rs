@@ -40,6 +40,15 @@ const SAMPLE_INTERVAL: Duration = Duration::from_millis(50);
 
 /// Measures how the nodes perform during an attack.
 pub(crate) fn observe(stage: &Stage, victims: &Victims) -> Result<Vec<Measurement>, Failure> {
+    observe_within(stage, victims, MEMORY_MAX)
+}
+
+/// Like [`observe`], for a node with hundreds of connections, which may use `memory_max` MiB.
+pub(crate) fn observe_within(
+    stage: &Stage,
+    victims: &Victims,
+    memory_max: u64,
+) -> Result<Vec<Measurement>, Failure> {
     let (greeted, greetings) = mpsc::channel();
     let newcomers = stage.attack([connect_newcomers(victims.target(0), stage.length, greeted)]);
     let is_over = AtomicBool::new(false);
@@ -70,7 +79,7 @@ pub(crate) fn observe(stage: &Stage, victims: &Victims) -> Result<Vec<Measuremen
     let slowest_greeting = greetings.iter().copied().max();
 
     let mut figures = vec![
-        Measurement::memory("memory of a node", peak, MEMORY_MAX),
+        Measurement::memory("memory of a node", peak, memory_max),
         Measurement::time("publishing", publishing, PUBLISH_MAX),
         Measurement::time("propagation of a new head", spreading, PROPAGATION_MAX),
         Measurement::succeeded("newcomers connected", greetings.len(), NEWCOMERS.into()),

@@ -30,7 +30,7 @@ pub(super) const FILE_PROTOCOL: &str = "/kreisnetz/files/2";
 pub(super) const FILE_REQUESTS: u64 = 1_000;
 const FILE_ABSENT: u64 = 3;
 /// The gossipsub protocol id.
-pub(super) const GOSSIP: &str = "/meshsub/1.1.0";
+pub(super) const GOSSIP: &str = "/meshsub/1.2.0";
 
 /// A connection that stays open until it is dropped or the node closes it.
 #[derive(Debug)]
@@ -79,7 +79,7 @@ impl Connection {
         let muxer = timeout(TIMEOUT, connecting).await??;
 
         let (open_requests, wished) = mpsc::unbounded_channel();
-        tokio::spawn(drive(muxer, wished, handler));
+        tokio::spawn(drive(muxer, wished, handler, visitor.is_deaf));
         Ok(Self { open_requests })
     }
 
@@ -128,6 +128,7 @@ async fn drive<C>(
     mut muxer: yamux::Muxer<C>,
     mut wished: mpsc::UnboundedReceiver<oneshot::Sender<yamux::Stream>>,
     handler: Handler,
+    is_deaf: bool,
 ) where
     C: AsyncRead + AsyncWrite + Unpin + 'static,
 {
@@ -155,7 +156,7 @@ async fn drive<C>(
         while let Poll::Ready(stream) = muxer.poll_inbound_unpin(context) {
             match stream {
                 // Errors on inbound streams are ignored.
-                Ok(stream) => drop(tokio::spawn(serve_stream(stream, handler.clone()))),
+                Ok(stream) => drop(tokio::spawn(serve_stream(stream, handler.clone(), is_deaf))),
                 Err(_) => return Poll::Ready(()),
             }
         }
@@ -165,7 +166,7 @@ async fn drive<C>(
 }
 
 /// Serves an inbound stream: echoes pings, discards gossip and passes requests to `handler`.
-async fn serve_stream(stream: yamux::Stream, handler: Handler) -> io::Result<()> {
+async fn serve_stream(stream: yamux::Stream, handler: Handler, is_deaf: bool) -> io::Result<()> {
     let (protocol, mut stream) =
         listener_select_proto(stream, [PING, sync::PROTOCOL, FILE_PROTOCOL, GOSSIP]).await?;
     match protocol {
@@ -179,6 +180,7 @@ async fn serve_stream(stream: yamux::Stream, handler: Handler) -> io::Result<()>
         }
         sync::PROTOCOL => sync::serve(stream, &handler).await,
         FILE_PROTOCOL => serve_files(stream, &handler).await,
+        _ if is_deaf => std::future::pending().await,
         _ => futures::io::copy(stream, &mut futures::io::sink())
             .await
             .map(drop),

@@ -34,6 +34,13 @@ impl Gossip {
         Ok(gossip)
     }
 
+    /// Asks the node into our mesh, after which it relays all messages to us.
+    pub(crate) async fn graft(&mut self) -> io::Result<()> {
+        // `RPC.control`: `ControlMessage.graft`: `ControlGraft { topic_id }`.
+        let graft = field(1, self.topic.as_bytes());
+        self.send(&field(3, &field(3, &graft))).await
+    }
+
     /// Sends `messages` in one packet. Nodes accept up to 32 messages and 64 KiB per packet.
     pub(crate) async fn publish(&mut self, topic: Topic, messages: &[Vec<u8>]) -> io::Result<()> {
         let topic = match topic {

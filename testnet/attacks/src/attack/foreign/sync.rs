@@ -85,6 +85,15 @@ pub(crate) fn empty_node(target: &Target) -> Handler {
     })
 }
 
+/// Returns a request handler that echoes greetings, as a node does that holds the same catalogs.
+pub(crate) fn equal_node(target: &Target) -> Handler {
+    let otherwise = empty_node(target);
+    Arc::new(move |kind, body| match kind {
+        HELLO => Box::new([message(kind, body.clone()), end()].into_iter()),
+        _ => otherwise(kind, body),
+    })
+}
+
 /// Returns a response that claims to have much newer catalogs of `publishers`.
 pub(crate) fn claim_newer_heads(publishers: &[Id]) -> Frames {
     let mut publishers = publishers.to_vec();

@@ -41,6 +41,13 @@ impl Publisher {
         self.sign_head(&cbor::with(payload, "pq", cbor::bytes(ML_DSA_SIGNATURE)))
     }
 
+    /// Signs a head with an unknown field of `bytes`. Its catalog does not exist.
+    pub(crate) fn padded_head(&self, seq: u64, bytes: usize) -> Vec<u8> {
+        let author = (&self.network, &self.id, self.delegation.as_slice());
+        let payload = head(author, seq, Some([7; 32]), Summary::empty());
+        self.sign_head(&cbor::with(payload, "padding", cbor::bytes(vec![0; bytes])))
+    }
+
     /// Signs a head in the future format version 2. The head is almost 64 KiB long.
     pub(crate) fn head_of_version_2(&self) -> Vec<u8> {
         let filling = cbor::bytes(vec![2; 65_000]);
