@@ -292,9 +292,9 @@ impl Handover {
     pub(crate) fn update(&self, published: &mut PublishData) {
         published.held_by.clone_from(&self.data.held_by);
         for change in &mut published.changes {
-            let slug = change.reference.slug().as_str();
+            let slug = change.reference.slug().asset();
             let mut assets = self.data.assets.iter();
-            if let Some(asset) = assets.find(|asset| asset.slug == slug) {
+            if let Some(asset) = assets.find(|asset| asset.slug == slug.as_str()) {
                 change.files_held_by = Some(asset.held_by.len() as u64);
             }
         }

@@ -1,6 +1,6 @@
 //! The sequence by which every command changes our catalog.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::failure::Failure;
@@ -15,7 +15,7 @@ use serde::de::DeserializeOwned;
 
 use crate::connect::Node;
 use crate::handover::{self, Handover};
-use crate::render::layout::{hanging, marked_line, message_line, next_hint, undo};
+use crate::render::layout::{marked_line, message_line, next_hint, undo};
 use crate::render::preview;
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
@@ -268,18 +268,24 @@ fn render_replicas(data: &PublishData, screen: &Screen) -> String {
         out.push_str(&marked_line(screen, Mark::Success, done));
     }
 
-    let mut by_holders: BTreeMap<u64, Vec<&str>> = BTreeMap::new();
+    let mut by_holders: BTreeMap<u64, BTreeSet<String>> = BTreeMap::new();
     for change in &data.changes {
         if let Some(count) = change.files_held_by {
             by_holders
                 .entry(count)
                 .or_default()
-                .push(change.reference.slug().as_str());
+                .insert(change.reference.slug().asset().to_string());
         }
     }
     for (count, slugs) in by_holders {
-        let held = screen.say(msg!("publish-files-held", count, slug = slugs.join(", ")));
-        out.push_str(&hanging(screen, "", 0, &held, None));
+        let slugs: Vec<String> = slugs.into_iter().collect();
+        let held = msg!("publish-files-held", count, slug = slugs.join(", "));
+        let mark = if count == 0 {
+            Mark::Warning
+        } else {
+            Mark::Success
+        };
+        out.push_str(&marked_line(screen, mark, held));
     }
     out
 }

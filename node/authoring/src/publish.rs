@@ -11,8 +11,6 @@ use kreisnetz_api::{ApiResponse, PublishData, PublishRequest, Publisher, Warning
 use kreisnetz_blobs::FileSet;
 use kreisnetz_catalog::{Head, Position, SILENT_AFTER_SECONDS};
 use kreisnetz_entries::Slug;
-use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::release::ReleaseId;
 use kreisnetz_identity::Verified;
 use kreisnetz_replica::derived::visits::{self, Visit};
 use kreisnetz_replica::storage::{PublishCommand, PublishedHead};
@@ -161,21 +159,7 @@ impl<N: Announce> Authoring<N> {
             };
             let visits = self.wait_for_keepers(&plan, limit).await;
             for (change, shown) in changes.iter_mut().zip(&plan.shown) {
-                let Some(after) = &shown.after else {
-                    continue;
-                };
-                let slug = match after.manifest() {
-                    Some(files) if after.kind() == Some(Kind::Asset) => {
-                        shown.slug.of_release(ReleaseId::of(&files.digest()))
-                    }
-                    _ => shown.slug.clone(),
-                };
-                let visit = visits.get(&slug);
-                // After a refusal, the warning says more than a count of zero.
-                if plan.set.files.contains_key(&slug) && !visit.is_some_and(Visit::is_refused) {
-                    change.files_held_by =
-                        Some(visit.map_or(0, |visit| visit.holders.len() as u64));
-                }
+                change.files_held_by = holder_count(&plan, &shown.slug.asset(), &visits);
             }
             no_room = no_room_warning(&plan, &visits);
         }
@@ -294,6 +278,20 @@ impl<N: Announce> Authoring<N> {
             }
         }
     }
+}
+
+/// Returns how many other members have the new files of `asset`, if it has any. After a refusal it
+/// returns `None` too, since the warning says more than a count of zero.
+fn holder_count(plan: &Plan, asset: &Slug, visits: &BTreeMap<Slug, Visit>) -> Option<u64> {
+    let mut counts = Vec::new();
+    for slug in plan.set.files.keys().filter(|slug| slug.asset() == *asset) {
+        match visits.get(slug) {
+            Some(visit) if visit.is_refused() => return None,
+            Some(visit) => counts.push(visit.holders.len() as u64),
+            None => counts.push(0),
+        }
+    }
+    counts.into_iter().min()
 }
 
 /// Names the keepers that have refused files of which there is no other copy.

@@ -12,7 +12,7 @@ use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_net::handle::Link;
 use kreisnetz_replica::derived::KnownPublisher;
-use kreisnetz_replica::files::{AssetFiles, entry_changed, room_failure, write_failure};
+use kreisnetz_replica::files::{AssetFiles, Demand, entry_changed, room_failure, write_failure};
 use libp2p::PeerId;
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
@@ -180,6 +180,9 @@ impl Assets {
             let has_no_holder = result
                 .as_ref()
                 .is_err_and(|failure| failure.code() == ErrorCode::NoHolder);
+            if has_no_holder && self.is_past(asset).await? {
+                return Err(self.only_at_publisher(asset));
+            }
             if !has_no_holder || Instant::now() >= deadline || search.is_refused() {
                 return result;
             }
@@ -198,6 +201,29 @@ impl Assets {
             sleep(pause).await;
             pause = RETRY_INTERVAL_MAX.min(pause * 2);
         }
+    }
+
+    /// Whether `asset` is a release that no keeper fetches.
+    async fn is_past(&self, asset: &AssetFiles) -> Result<bool, Failure> {
+        let publisher = asset.entry_key.publisher;
+        let listed = self
+            .run_blocking(move |assets| Ok(assets.assets_of(&publisher)))
+            .await?;
+        let mut listed = listed.iter().flatten();
+        Ok(listed.any(|(files, demand)| files.id() == asset.id() && *demand == Demand::Past))
+    }
+
+    fn only_at_publisher(&self, asset: &AssetFiles) -> Failure {
+        let publisher = self
+            .store_view
+            .derived()
+            .slug_of(&asset.entry_key.publisher);
+        let message = msg!("error-no_holder-past", publisher = publisher.as_str());
+        Failure::new(ErrorCode::NoHolder, message).hint(msg!(
+            "hint-no_holder-past",
+            publisher,
+            ref = self.name(&asset.set())
+        ))
     }
 
     /// Runs `fetching`, but fails as soon as the entry no longer names `set`. The holders then stop

@@ -20,6 +20,9 @@ use crate::{ManifestSummary, WriteError};
 
 /// Number of publishers that it takes to fill the room.
 const QUOTAS_PER_ROOM: u64 = 4;
+/// Number of quotas that are fetched for one publisher in a day. A release that fills the quota can
+/// thus be replaced by its fix.
+const QUOTAS_PER_DAY: u64 = 2;
 const DAY: Duration = Duration::from_hours(24);
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -97,7 +100,7 @@ struct Disk {
 }
 
 impl BlobStore {
-    /// Returns how many bytes of one publisher's files this node keeps, and fetches in a day.
+    /// Returns how many bytes of one publisher's files this node keeps.
     pub fn quota(&self) -> Result<u64, WriteError> {
         Ok(self.room(&copies(&lock(&self.kept)))? / QUOTAS_PER_ROOM)
     }
@@ -137,8 +140,9 @@ impl BlobStore {
         beyond_quota(&copies, &new, limit).ok_or(RoomError::Quota { limit })?;
         beyond_room(&copies, &new, room).ok_or(RoomError::Total { limit: room })?;
 
-        if *lock(&self.intake).of(set.publisher, Instant::now()) + missing > limit {
-            return Err(RoomError::Daily { limit });
+        let daily = limit * QUOTAS_PER_DAY;
+        if *lock(&self.intake).of(set.publisher, Instant::now()) + missing > daily {
+            return Err(RoomError::Daily { limit: daily });
         }
         Ok(())
     }
@@ -164,6 +168,11 @@ impl BlobStore {
             let copies = copies(&records);
             let room = self.room(&copies)?;
             let new = occupant(id, &records[id]);
+
+            // What the disk lacks beyond this copy's bytes was taken by another program.
+            if self.disk(self.limits.free_min)?.lacking > new.size {
+                return Err(WriteError::DiskFull.into());
+            }
 
             // The copy was admitted, so a quota that has shrunk since then does not stop it.
             let mut victims =

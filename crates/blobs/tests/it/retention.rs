@@ -222,11 +222,14 @@ fn quota_displaces_only_old_files_of_its_publisher() {
 }
 
 #[test]
-fn publisher_gets_its_quota_only_once_a_day() {
+fn publisher_gets_its_quota_only_twice_a_day() {
     let fixture = TestStore::empty();
     let store = &fixture.store;
-    let id = receive(store, (1, "a"), &content(1, 3_000_000), FIRST);
-    discard(store, &id);
+    for release in 1..=2 {
+        admit(store, 1, 4_000_000, FIRST).unwrap();
+        let id = receive(store, (1, "a"), &content(release, 4_000_000), FIRST);
+        discard(store, &id);
+    }
     assert!(matches!(
         admit(store, 1, 3_000_000, FIRST),
         Err(RoomError::Daily { .. })
@@ -238,6 +241,8 @@ fn publisher_gets_its_quota_only_once_a_day() {
 fn files_of_an_earlier_release_do_not_count_again_that_day() {
     let fixture = TestStore::empty();
     let store = &fixture.store;
+    let id = receive(store, (1, "a"), &content(2, 4_500_000), FIRST);
+    discard(store, &id);
     let large = content(1, 3_000_000);
     receive(store, (1, "a"), &large, Purpose::Retired { since: 0 });
 
@@ -337,4 +342,21 @@ fn reserve_of_the_disk_is_kept() {
         store.store.check_room(Purpose::Own, u64::MAX / 2),
         Err(RoomError::Write(_))
     ));
+}
+
+#[test]
+fn running_fetch_evicts_nothing_for_another_program() {
+    let fixture = TestStore::empty();
+    let old = receive(&fixture.store, (1, "a"), &content(1, 100), FIFTH);
+    let new = receive(&fixture.store, (2, "a"), &content(2, 100), FIRST);
+
+    let fixture = fixture.reopened_with(Limits {
+        free_min: u64::MAX,
+        ..LIMITS
+    });
+    assert!(matches!(
+        fixture.store.fit(&new),
+        Err(RoomError::Write(kreisnetz_blobs::WriteError::DiskFull))
+    ));
+    assert!(fixture.store.get(&old).is_some());
 }

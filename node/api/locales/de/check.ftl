@@ -24,7 +24,7 @@ check-copies_full =
         [0] {""}
        *[other] ; am meisten belegen { $names }
     }
-check-copies_full-hint = um mehr aufzubewahren, erhöhen Sie assets.total oder schaffen Sie Platz auf der Platte; ein Herausgeber erhält ein Viertel des Platzes ({ $quota }), und mehr wird für ihn auch an einem Tag nicht geholt
+check-copies_full-hint = um mehr aufzubewahren, erhöhen Sie assets.total oder schaffen Sie Platz auf der Platte; ein Herausgeber erhält ein Viertel des Platzes ({ $quota }), und an einem Tag wird für ihn höchstens doppelt so viel geholt
 check-copies_refused = kein Platz für Dateien, für die dieser Knoten an erster Stelle zuständig ist: { $names }
 check-copies_refused-hint = erhöhen Sie assets.total mindestens auf das Vierfache dessen, was die Dateien dieses Herausgebers belegen; so viel Platz muss auch die Platte bieten
 check-disk_full = der Datenträger ist voll; Sie können weder veröffentlichen noch zurückziehen

@@ -181,6 +181,7 @@ error-network_mismatch-connect = { $home } gehört nicht zum Netz „{ $name }�
 error-network_mismatch-found = Die Satzung hat die Kennung { $found }, der Ordner gehört zu { $expected }
 
 error-no_holder = Von hier aus ist kein Mitglied erreichbar, das die Dateien hat
+error-no_holder-past = Diese alte Version bewahrt nur { $publisher } auf, und von dort wurden die Dateien nicht geliefert
 error-no_holder-undelivered = Die Dateien wurden nicht geliefert
 error-node_busy = Der Knoten ist ausgelastet
 error-node_busy-index = Der Suchindex ist nicht benutzbar; der Knoten legt ihn neu an

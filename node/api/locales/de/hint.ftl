@@ -181,7 +181,8 @@ hint-network_mismatch-invitation =
     für einen Wechsel ein Mitglied jenes Netzes um eine Einladung bitten, dann: { $kreisnetz } verbinden EINLADUNG
     um beide Netze zu lesen, mit --home einen anderen Datenordner wählen
 hint-no_holder = später wiederholen, wenn mehr Knoten erreichbar sind
-hint-no_holder-no_room = bei { $names } fehlt der Platz für diese Dateien; bitten Sie die dortige IT, assets.total zu erhöhen (ein Herausgeber erhält davon ein Viertel und kann ebenso viel am Tag übertragen) oder Speicherplatz freizugeben
+hint-no_holder-no_room = bei { $names } fehlt der Platz für diese Dateien; bitten Sie die dortige IT, assets.total zu erhöhen (ein Herausgeber erhält davon ein Viertel und kann am Tag doppelt so viel übertragen) oder Speicherplatz freizugeben
+hint-no_holder-past = bei { $publisher } nach dieser Version fragen oder die aktuelle laden: { $kreisnetz } download { QUOTE($ref) }
 hint-no_holder-site = später wiederholen oder die Dateien von der Seite des Eintrags laden: { $url }
 hint-node_busy = in einigen Sekunden wiederholen
 

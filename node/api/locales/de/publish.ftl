@@ -25,10 +25,10 @@ publish-files-held =
 publish-files-more = … und { $count } weitere, alle mit: --dry-run --json
 publish-go-on = Diese Angaben werden im Namen Ihres Kreises signiert und veröffentlicht. Sie können sie später ändern, aber Kopien bei anderen nicht zurückholen. Signieren? [j/n]
 publish-held =
-    Bei { $count ->
-        [one] 1 anderen Knoten
-       *[other] { $count } anderen Knoten
-    } vorhanden: { $names }
+    Den Katalog { $count ->
+        [one] hat auch 1 anderer Knoten
+       *[other] haben auch { $count } andere Knoten
+    }: { $names }
 publish-incomplete-go-on = Andere erhielten eine unvollständige Kopie. Veröffentlichen Sie besser ein Archiv, das alles enthält. Trotzdem fortfahren? [j/n]
 publish-latest-instead = Stattdessen als aktuelle Version anbieten? [j/N]
 publish-mirrors = { $count } Einträge aus öffentlichen Listen, jeweils mit ihrer Quelle

@@ -24,7 +24,7 @@ check-copies_full =
         [0] {""}
        *[other] ; most is taken by { $names }
     }
-check-copies_full-hint = to keep more, raise assets.total or free space on the disk; one publisher gets a quarter of the room ({ $quota }), and that much is fetched for it in a day
+check-copies_full-hint = to keep more, raise assets.total or free space on the disk; one publisher gets a quarter of the room ({ $quota }), and twice that much is fetched for it in a day
 check-copies_refused = no room for files that this node is the first to keep: { $names }
 check-copies_refused-hint = raise assets.total to at least four times the size of that publisher's files, and make sure that the disk has that much space
 check-disk_full = the disk is full; nothing can be published or withdrawn

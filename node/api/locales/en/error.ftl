@@ -181,6 +181,7 @@ error-network_mismatch-connect = { $home } does not belong to the network "{ $na
 error-network_mismatch-found = the charter has the id { $found }, the home belongs to { $expected }
 
 error-no_holder = no holder of the files can be reached from here
+error-no_holder-past = only { $publisher } keeps this old version, and its node has not delivered the files
 error-no_holder-undelivered = the files were not delivered
 error-node_busy = the node is too busy
 error-node_busy-index = the search index cannot be used; the node rebuilds it

@@ -181,7 +181,8 @@ hint-network_mismatch-invitation =
     to change to that network, ask one of its members for an invitation, then: { $kreisnetz } connect INVITATION
     to read both networks, choose another folder with --home
 hint-no_holder = run it again when more nodes are online
-hint-no_holder-no_room = there is no room for these files at { $names }; ask the administrators there to raise assets.total (one publisher gets a quarter of it, and can send that much in a day), or to free disk space
+hint-no_holder-no_room = there is no room for these files at { $names }; ask the administrators there to raise assets.total (one publisher gets a quarter of it, and can send twice that much in a day), or to free disk space
+hint-no_holder-past = ask { $publisher } for this version, or take the current one: { $kreisnetz } download { QUOTE($ref) }
 hint-no_holder-site = try again later, or get the files from the entry's page: { $url }
 hint-node_busy = try again in a few seconds
 

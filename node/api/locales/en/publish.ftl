@@ -18,17 +18,17 @@ publish-files-folder =
     }, { $size }
 publish-files-held =
     { $count ->
-        [0] Only this node has the files of { $slug } so far. Leave it running until others have fetched them.
+        [0] The files of { $slug } have no copy yet. Leave this node running until others have fetched them.
         [one] 1 other node has the files of { $slug }, too.
        *[other] { $count } other nodes have the files of { $slug }, too.
     }
 publish-files-more = … and { $count } more, all of them with: --dry-run --json
 publish-go-on = This will be signed and published on behalf of your county. You can change it later, but others may keep the copies they have made. Sign it? [y/n]
 publish-held =
-    Held by { $count ->
-        [one] 1 other node
-       *[other] { $count } other nodes
-    }: { $names }
+    { $count ->
+        [one] 1 other node has
+       *[other] { $count } other nodes have
+    } the catalog: { $names }
 publish-incomplete-go-on = Others would get an incomplete copy. It is better to publish an archive that has everything. Go on anyway? [y/n]
 publish-latest-instead = Make it the latest instead? [y/N]
 publish-mirrors = { $count } entries from public lists, each with its source

@@ -195,7 +195,7 @@ fn warns_if_files_have_no_replicas() {
         &screen(Language::German),
     );
     assert!(
-        text.contains("\nDie Dateien von kuubu haben auch 5 andere Knoten.\n"),
+        text.contains("\n✓ Die Dateien von kuubu haben auch 5 andere Knoten.\n"),
         "{text}"
     );
 }

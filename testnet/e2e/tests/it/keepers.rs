@@ -11,7 +11,8 @@ use crate::compromised_keys::{publish_asset, wait_version};
 use crate::connecting::invitation;
 use crate::durability::{fails, is_intact, publish, set, wait_check, write};
 use crate::firewalls::town;
-use crate::software::{assert_refused, assert_says, download};
+use crate::releases::{GUIDE, recall, share};
+use crate::software::{assert_refused, assert_says, download, run};
 use crate::town::{CommandOutput, Node, STALL_TIMEOUT, Town, wait_for};
 
 const ASSET: &str = "uelzen/kuubu";
@@ -164,6 +165,48 @@ fn publisher_gets_a_quarter_of_the_room() {
 
     publish(modest, "kuubu", 2 * BYTES);
     wait_for("the other county's files", || is_intact(hub, 2 * BYTES));
+}
+
+#[test]
+fn fix_of_a_large_release_is_kept_on_the_same_day() {
+    let mut town = town(2, &[1]);
+    set(&town.nodes[1], "assets.total", "4MiB");
+    start_known(&mut town.nodes);
+    let [publisher, hub] = &town.nodes[..] else {
+        unreachable!()
+    };
+    let has = |text: &str| {
+        let files = fs::read_dir(hub.home.join("blobs/files")).unwrap();
+        let mut contents = files.filter_map(|file| fs::read(file.unwrap().path()).ok());
+        contents.any(|content| content == text.as_bytes())
+    };
+
+    let [bad, fixed] = ["bad", "fix"].map(|word| word.repeat(BYTES));
+    share(publisher, &bad, "--version 1.0").ok();
+    wait_for("the first release", || has(&bad));
+    recall(publisher, "1.0").ok();
+    share(publisher, &fixed, "--version 1.1").ok();
+    wait_for("the fix", || has(&fixed));
+}
+
+#[test]
+fn old_release_of_a_hidden_publisher_fails_at_once() {
+    let mut town = town(3, &[1]);
+    town.nodes[2].timing.spread_time = STALL_TIMEOUT;
+    set(&town.nodes[2], "assets.keep_copies", "false");
+    // The keeper learns of the first release only when it is no longer worth keeping.
+    start(&mut town.nodes[..1]);
+    for version in ["1.0", "2.0", "3.0", "4.0"] {
+        share(&town.nodes[0], version, &format!("--version {version}")).ok();
+    }
+    start(&mut town.nodes[1..]);
+    let other = &town.nodes[2];
+    wait_version(other, GUIDE, "4.0");
+
+    let line = format!("download {GUIDE}@1.0 --to alt");
+    let refused = run(other, town.folder(), &line);
+    assert_refused(&refused, &["only uelzen", "download uelzen/leitfaden"]);
+    assert!(!other.log().contains("files_awaited"));
 }
 
 #[test]
@@ -357,4 +400,15 @@ fn withdrawal_between_fetching_and_saving_is_no_damage() {
         answer.contains("error-expectation_failed-download"),
         "{answer}"
     );
+}
+
+#[test]
+fn publish_says_that_the_files_have_no_copy_yet() {
+    let mut town = town(2, &[1]);
+    set(&town.nodes[1], "assets.keep_copies", "false");
+    start_known(&mut town.nodes);
+    for version in ["2.0", "1.1"] {
+        let published = share(&town.nodes[0], version, &format!("--version {version}"));
+        assert_says(&published, &["! The files of leitfaden have no copy yet"]);
+    }
 }

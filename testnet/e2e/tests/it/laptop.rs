@@ -86,7 +86,10 @@ fn county_publishes_files_without_a_server() {
     third.run(&["vouch", request, "--yes"]).ok();
     third.run(&["sync", PATIENT]).ok();
     let synced = laptop.run(&["sync", PATIENT]).ok().stdout;
-    assert!(synced.contains("Held by 1 other node: uelzen"), "{synced}");
+    assert!(
+        synced.contains("1 other node has the catalog: uelzen"),
+        "{synced}"
+    );
 
     let status = laptop.run(&["status"]).stdout;
     assert!(status.contains("Last sync"), "{status}");
