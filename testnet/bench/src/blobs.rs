@@ -6,7 +6,7 @@
 //! disk and signing and storing the adoption. For iroh-blobs, the time runs from the request until
 //! the store contains all data.
 
-mod content;
+pub(crate) mod content;
 pub(crate) mod iroh_blobs;
 pub(crate) mod nodes;
 

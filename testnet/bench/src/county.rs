@@ -238,7 +238,8 @@ impl County {
             let mut rows = derived.model.rows();
             Ok(rows.any(|row| {
                 let found = matches.get(&row.document);
-                row.entry_key.slug.as_str() == slug && found.is_some_and(|found| found.tier >= Tier::Hit)
+                row.entry_key.slug.as_str() == slug
+                    && found.is_some_and(|found| found.tier >= Tier::Hit)
             }))
         };
 

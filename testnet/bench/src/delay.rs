@@ -80,7 +80,12 @@ pub(crate) fn run(given: &Country) -> anyhow::Result<()> {
 
 impl Link {
     pub(crate) fn to(target: u16) -> io::Result<Self> {
-        let listener = TcpListener::bind("127.0.0.1:0")?;
+        Self::between(0, target, BITS_PER_SECOND)
+    }
+
+    /// Listens on `port`, or on any if it is 0.
+    pub(crate) fn between(port: u16, target: u16, bits_per_second: f64) -> io::Result<Self> {
+        let listener = TcpListener::bind(("127.0.0.1", port))?;
         let port = listener.local_addr()?.port();
         let bytes = Arc::default();
         let counter = Arc::clone(&bytes);
@@ -91,8 +96,13 @@ impl Link {
                 let Ok(server) = TcpStream::connect(("127.0.0.1", target)) else {
                     continue;
                 };
-                forward(client.try_clone()?, server.try_clone()?, &counter)?;
-                forward(server, client, &counter)?;
+                forward(
+                    client.try_clone()?,
+                    server.try_clone()?,
+                    bits_per_second,
+                    &counter,
+                )?;
+                forward(server, client, bits_per_second, &counter)?;
             }
         });
         Ok(Self { port, bytes })
@@ -105,7 +115,12 @@ impl Link {
 }
 
 /// Writes every byte of `from` to `to`, [`ONE_WAY`] after the link has had time to send it.
-fn forward(mut from: TcpStream, mut to: TcpStream, counter: &Arc<AtomicU64>) -> io::Result<()> {
+fn forward(
+    mut from: TcpStream,
+    mut to: TcpStream,
+    bits_per_second: f64,
+    counter: &Arc<AtomicU64>,
+) -> io::Result<()> {
     to.set_nodelay(true)?;
     let (sender, receiver) = mpsc::channel();
     let counter = Arc::clone(counter);
@@ -114,7 +129,7 @@ fn forward(mut from: TcpStream, mut to: TcpStream, counter: &Arc<AtomicU64>) -> 
         let mut sent_at = Instant::now();
         while let Ok(length @ 1..) = from.read(&mut buffer) {
             counter.fetch_add(length as u64, Ordering::Relaxed);
-            let sending = Duration::from_secs_f64(8.0 * length as f64 / BITS_PER_SECOND);
+            let sending = Duration::from_secs_f64(8.0 * length as f64 / bits_per_second);
             sent_at = sent_at.max(Instant::now()) + sending;
             let _ = sender.send((sent_at + ONE_WAY, buffer[..length].to_vec()));
         }

@@ -28,6 +28,7 @@ mod mission;
 mod namespace;
 mod node;
 mod program;
+mod proxy;
 mod publisher;
 mod report;
 mod search;
@@ -78,6 +79,11 @@ enum Command {
     /// Measures the download of real software, and of its next release, through a link of 20 Mbit/s
     /// and 50 ms. Compares with `git clone --depth 1` and `git fetch`.
     Software(software::Software),
+    /// Measures a download through nginx and a Squid that intercepts TLS, at 100 Mbit/s and 50 ms.
+    /// Compares with curl.
+    ///
+    /// Needs curl, nginx, openssl and squid-openssl.
+    Proxy(proxy::Proxy),
     /// Internal subcommands that this program runs in child processes.
     #[command(name = "job", hide = true, subcommand)]
     Job(subprocess::Job),
@@ -104,6 +110,7 @@ fn main() -> ExitCode {
         Command::Connect(connect) => connect::run(&connect),
         Command::Delay(country) => delay::run(&country),
         Command::Software(software) => software::run(&software),
+        Command::Proxy(proxy) => proxy::run(&proxy),
         Command::Job(job) => job.run(),
     };
     match done {

@@ -46,7 +46,11 @@ impl Node {
 
     /// Spawns the node process.
     pub(crate) fn start(&mut self) -> anyhow::Result<()> {
-        let mut command = self.command(&["run"]);
+        self.start_as(self.command(&["run"]))
+    }
+
+    /// Spawns `command`, which runs this node.
+    pub(crate) fn start_as(&mut self, mut command: Command) -> anyhow::Result<()> {
         log_to(&mut command, &self.home.join("node.log"))?;
         self.process = Some(Running(command.spawn()?));
         Ok(())

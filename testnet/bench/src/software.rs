@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use serde_json::json;
 
 use crate::args::Common;
-use crate::blobs::nodes::found;
+use crate::blobs::nodes::{found, on_loopback};
 use crate::delay::Link;
 use crate::git::{GitServer, git_in, url};
 use crate::memory::timed;
@@ -43,9 +43,9 @@ fn run_once(given: &Software, folder: &Path) -> anyhow::Result<()> {
     let mut links = Vec::new();
     let [mut publisher, mut adopter] = found(folder, |port| {
         let link = Link::to(port)?;
-        let port = link.port;
+        let address = on_loopback(link.port);
         links.push(link);
-        Ok(port)
+        Ok(vec![address])
     })?;
     // Otherwise the adopter would begin to fetch before the clock starts.
     adopter.call(&["config", "set", "assets.keep_copies", "false"])?;

@@ -31,7 +31,7 @@ const REFERENCE: &str = "uelzen/kuubu";
 /// Measures the transfer of the files in `content` between two nodes. The files are moved out of
 /// `content`.
 pub(super) fn carry(workspace: &Workspace, content: &Path) -> anyhow::Result<Carried> {
-    let mut nodes = found(&workspace.folder, Ok)?;
+    let mut nodes = found(&workspace.folder, |port| Ok(vec![on_loopback(port)]))?;
     for node in &mut nodes {
         node.start()?;
     }
@@ -65,10 +65,15 @@ pub(super) fn carry(workspace: &Workspace, content: &Path) -> anyhow::Result<Car
     Ok(carried)
 }
 
-/// Founds a network of two nodes. `dialled` returns the port at which a node's port is dialled.
+/// Returns the address of a TCP port of this machine.
+pub(crate) fn on_loopback(port: u16) -> String {
+    format!("/ip4/127.0.0.1/tcp/{port}")
+}
+
+/// Founds a network of two nodes. `dialled` returns the addresses of the node that listens on a port.
 pub(crate) fn found(
     folder: &Path,
-    mut dialled: impl FnMut(u16) -> std::io::Result<u16>,
+    mut dialled: impl FnMut(u16) -> std::io::Result<Vec<String>>,
 ) -> anyhow::Result<[Node; 2]> {
     fs::create_dir_all(folder)?;
     let file = folder.join("charter.cbor");
@@ -95,11 +100,13 @@ pub(crate) fn found(
             .arg(&file);
         let made = answer(command)?;
         let peer = made["peer_id"].as_str().context("a peer")?;
-        let port = dialled(node.port)?;
+        let addresses = dialled(node.port)?.into_iter();
         let inception = fs::read(node.home.join("identity.cbor"))?;
         terms.add_trustee(Trustee {
             identity: Identity::verify(&inception, unfounded.network())?.into(),
-            addresses: vec![format!("/ip4/127.0.0.1/tcp/{port}/p2p/{peer}")],
+            addresses: addresses
+                .map(|address| format!("{address}/p2p/{peer}"))
+                .collect(),
         });
         anyhow::Ok(node)
     };
