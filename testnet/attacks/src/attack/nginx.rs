@@ -16,7 +16,8 @@ use futures_rustls::{TlsConnector, client};
 use kreisnetz_testnet::ports::ReservedPort;
 use tempfile::TempDir;
 use tokio::io::{
-    AsyncReadExt, AsyncWriteExt, BufReader, DuplexStream, ReadHalf, WriteHalf, duplex, split,
+    AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader, DuplexStream, ReadHalf, WriteHalf,
+    duplex, split,
 };
 use tokio::net::TcpStream;
 use tokio::time::sleep;
@@ -213,11 +214,29 @@ impl Link {
 
         let head = read_head(&mut socket).await?;
         let status = number_after("HTTP/1.1", &head)?;
-        let mut response = vec![0; number_after("Content-Length:", &head)?];
-        socket.read_exact(&mut response).await?;
+        let mut response = Vec::new();
+        if head.contains("Transfer-Encoding: chunked") {
+            while read_chunk(&mut socket, &mut response).await? > 0 {}
+        } else {
+            response.resize(number_after("Content-Length:", &head)?, 0);
+            socket.read_exact(&mut response).await?;
+        }
         self.socket = Some(socket);
         Ok((status, response))
     }
+}
+
+/// Appends the next chunk to `body`, and returns its size. The last one is empty (RFC 9112 §7.1).
+async fn read_chunk(socket: &mut Socket, body: &mut Vec<u8>) -> io::Result<usize> {
+    let mut line = String::new();
+    socket.read_line(&mut line).await?;
+    let size = usize::from_str_radix(line.trim(), 16).map_err(io::Error::other)?;
+
+    let start = body.len();
+    body.resize(start + size, 0);
+    socket.read_exact(&mut body[start..]).await?;
+    socket.read_line(&mut line).await?;
+    Ok(size)
 }
 
 fn number_after(label: &str, head: &str) -> io::Result<usize> {
