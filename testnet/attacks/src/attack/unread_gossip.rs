@@ -6,6 +6,7 @@ use std::io;
 use std::time::Duration;
 
 use kreisnetz_testnet::failure::Failure;
+use kreisnetz_testnet::measure::propagation;
 use kreisnetz_testnet::measurement::Measurement;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
@@ -47,6 +48,11 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
         .collect();
     let mut victims = Victims::found(stage, &publishers)?;
     victims.run()?;
+    // A first catalog is too large for gossip, and this attack is about what gossip carries.
+    for node in &victims.network.testnet.nodes {
+        let first = propagation::publish(&victims.network, node, usize::MAX, TIMEOUT)?;
+        propagation::latencies(&victims.network, &first, TIMEOUT)?;
+    }
 
     let offers = (0..).zip(&publishers).map(|(number, publisher)| {
         let entries = vec![node_entry(publisher, &Visitor::hostile(number))];
