@@ -15,8 +15,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::{
-    AcknowledgeRequest, InboxKind, InboxRequest, LatestRequest, RecallRequest, RecentChange,
-    RecoverData, Resolution,
+    AcknowledgeRequest, InboxKind, InboxRequest, LatestRequest, LeafChange, RecallRequest,
+    RecentChange, RecoverData, Resolution,
 };
 use kreisnetz_catalog::{Change, Content, Head, LeafTree, Revision};
 use kreisnetz_entries::entry::EntryRef;
@@ -377,6 +377,12 @@ impl Operator for Administrator {
     fn is_own_change(&mut self, change: &RecentChange) -> Result<Option<bool>, Failure> {
         let slug = change.slug.parse().unwrap();
         Ok(match self.answers {
+            // The question is then whether the files are the county's, wherever a thief has put them.
+            Answers::Truthful
+                if change.change == LeafChange::Added && Slug::release_id(&slug).is_some() =>
+            {
+                Some(self.ours.entry(&slug).is_some())
+            }
             Answers::Truthful => Some(self.ours.content(&slug) == self.newest.content(&slug)),
             Answers::None => None,
         })
@@ -1347,6 +1353,30 @@ async fn fix_reaches_a_user_who_was_offline_when_a_block_ended() {
         Event::User(User::ToggleOnline),
         Event::ToggleBlock(Block::Entry),
         Event::Recover(Machine::Intact, Answers::Truthful),
+    ])
+    .await;
+    history.end().await;
+}
+
+#[tokio::test]
+async fn recovery_drops_the_words_of_an_erased_release() {
+    let history = History::of(&[
+        Event::Maker(Maker::Publish(C)),
+        Event::ToggleBlock(Block::Entry),
+        Event::Recover(Machine::Intact, Answers::None),
+        Event::Thief(Thief::Erase(C)),
+        Event::Recover(Machine::Restored, Answers::None),
+    ])
+    .await;
+    history.end().await;
+}
+
+#[tokio::test]
+async fn restore_keeps_a_release_that_the_thief_has_set_aside() {
+    let history = History::of(&[
+        Event::Maker(Maker::Publish(B)),
+        Event::Thief(Thief::SetAside(B)),
+        Event::Recover(Machine::Restored, Answers::Truthful),
     ])
     .await;
     history.end().await;

@@ -380,18 +380,24 @@ impl<'a> Selection<'a> {
         }
 
         let sides = [&self.base, &self.newest].map(|leaves| (leaves, self.histories(leaves)));
-        for (slug, history) in self.histories(&self.chosen) {
-            let asset_in = |leaves: &Leaves<'a>| leaves.get(&slug).map(|leaf| leaf.content());
-            let latest = history.latest().map(Release::id);
-            let was_signed_together = sides.iter().any(|(leaves, histories)| {
-                let signed = histories
-                    .get(&slug)
-                    .and_then(History::latest)
-                    .map(Release::id);
-                asset_in(leaves) == asset_in(&self.chosen) && signed == latest
+        let chosen = self.histories(&self.chosen);
+        // An asset may have lost all its releases.
+        for slug in sides.iter().flat_map(|(_, histories)| histories.keys()) {
+            let asset_in = |leaves: &Leaves<'a>| leaves.get(slug).map(|leaf| leaf.content());
+            let latest_in = |histories: &BTreeMap<Slug, History>| {
+                histories.get(slug)?.latest().map(Release::id)
+            };
+            // The latest release of each side that has this very asset.
+            let [trusted, newest] = sides.each_ref().map(|(leaves, histories)| {
+                (asset_in(leaves) == asset_in(&self.chosen)).then(|| latest_in(histories))
             });
+            // The trusted side decides if it can. A thief may have removed a release and left its words.
+            let was_signed_together = match trusted.flatten() {
+                Some(source) => Some(source) == latest_in(&chosen),
+                None => [trusted, newest].contains(&Some(latest_in(&chosen))),
+            };
             if !was_signed_together {
-                entries.extend(without(&slug, FieldName::Words));
+                entries.extend(without(slug, FieldName::Words));
             }
         }
         entries

@@ -149,8 +149,8 @@ fn check_all(cases: &[[&str; 4]]) {
 fn unconfirmed_release_must_be_in_both_catalogs() {
     check_all(&[
         ["plan plan@1", "plan plan@1 plan@2", "", "plan plan@1"],
-        ["plan plan@1", "plan -plan@1", "", "plan -plan@1"],
-        ["plan plan@1", "plan", "", "plan"],
+        ["plan plan@1", "plan -plan@1", "", "wordless -plan@1"],
+        ["plan plan@1", "plan", "", "wordless"],
         ["plan -plan@1", "plan plan@1", "", "plan -plan@1"],
         ["plan plan@1", "-plan plan@1", "", "plan plan@1"],
         ["plan plan@1", "plan2 plan@1 bus", "", "plan plan@1"],
@@ -282,7 +282,7 @@ fn patterns_answer_for_releases() {
         ["plan", both, "keep=* drop=plan@2", "wordless plan@1"],
         ["plan", both, "keep=plan", "plan"],
         ["plan", "-plan plan@1", "keep=*", "-plan plan@1"],
-        ["plan plan@1", "plan -plan@1", "keep=*", "plan -plan@1"],
+        ["plan plan@1", "plan -plan@1", "keep=*", "wordless -plan@1"],
         ["plan plan@1", "plan -plan@1", "keep=plan@*", "plan plan@1"],
         [both, both, "drop=plan@1", "plan plan@2"],
         [both, both, "drop=plan", ""],
