@@ -111,7 +111,7 @@ impl<'a> Output<'a> {
     pub(super) fn verbatim(&mut self, text: &str) -> WriteResult {
         write_out(
             self.stdout,
-            &format!("{}\n", terminal::block(text).trim_end()),
+            &format!("{}\n", terminal::code(text).trim_end()),
         )
     }
 

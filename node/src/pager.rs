@@ -5,13 +5,14 @@
 
 use std::cell::RefCell;
 use std::io::{self, Write};
+use std::path::Path;
 use std::process::{Command, Stdio};
 
 use kreisnetz_api::failure::Failure;
 
 use crate::output::write_out;
 use crate::process::Process;
-use crate::{fit, interrupt, style};
+use crate::{fit, interrupt, row_numbers, style};
 
 /// Commands whose output may be shown in a pager. They must print a single result and never prompt
 /// on stdout.
@@ -63,7 +64,11 @@ pub(crate) fn run(
     let text = String::from_utf8_lossy(&output);
     let width = style::widths(process, false).stdout;
     let rows = fit::rows(&text, width) + fit::rows(&String::from_utf8_lossy(&footer), width);
-    if rows < height || style::is_accessible(process) || !show(process, &pager, &text) {
+    let needs_pager = rows >= height && !style::is_accessible(process);
+    let flag = style::flag_value("--home", process).map(Path::new);
+    let home = process.sources(flag).location.home;
+    let paging = || show(process, &pager, &text);
+    if !needs_pager || !row_numbers::outlast(&home, process.now, paging) {
         write_out(process.stdout, &text)?;
     }
     // If stderr is closed, there is nowhere to report the error.

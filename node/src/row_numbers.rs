@@ -1,13 +1,14 @@
 //! Remembers the rows of the last list, so that `show 1` refers to its first entry. Row numbers are
-//! valid for ten minutes, in the terminal session that printed the list.
+//! valid for ten minutes after the list or the last pager, in the terminal session that printed it.
 
 use std::path::{Path, PathBuf};
+use std::time::Instant;
 
 use kreisnetz_api::Moment;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_entries::county;
-use kreisnetz_home::{SECRET_MODE, read_text, replace};
+use kreisnetz_home::{Home, SECRET_MODE, read_text, replace};
 use serde::{Deserialize, Serialize};
 
 /// Number of seconds for which row numbers stay valid.
@@ -15,7 +16,7 @@ const TTL_SECS: i64 = 600;
 /// Maximum size of the file that stores the row numbers.
 const BYTES_MAX: u64 = 1024 * 1024;
 /// Maximum number of rows in a list.
-const ROWS_MAX: usize = 1000;
+pub(super) const ROWS_MAX: usize = 1000;
 /// Programs that run a command as another user.
 const WRAPPERS: [&str; 3] = ["sudo", "doas", "su"];
 /// Maximum number of parent processes to inspect when skipping wrappers such as `sudo`.
@@ -43,6 +44,10 @@ struct Rows {
 /// Saves the references of a printed list, so that later commands can refer to them by row number.
 /// Errors are ignored.
 pub(super) fn remember(home: &Path, what: Numbered, now: Moment, list: String, refs: Vec<String>) {
+    // In another user's home, a link could lead into the caller's own folders.
+    if !Home::new(home).is_own() {
+        return;
+    }
     let rows = Rows {
         at: now,
         list,
@@ -53,6 +58,22 @@ pub(super) fn remember(home: &Path, what: Numbered, now: Moment, list: String, r
     };
     remove_expired(home);
     let _ = replace(&path(home, what), SECRET_MODE, text.as_bytes());
+}
+
+/// Runs `paging`, which begins at `now`. The row numbers that are valid then start anew when it ends.
+pub(super) fn outlast<T>(home: &Path, now: Moment, paging: impl FnOnce() -> T) -> T {
+    let valid =
+        [Numbered::References, Numbered::Messages].map(|what| (what, load(home, what, now)));
+    let started = Instant::now();
+    let result = paging();
+
+    let ended = now.unix().unsigned_abs() + started.elapsed().as_secs();
+    for (what, rows) in valid {
+        if let (Some(rows), Ok(ended)) = (rows, Moment::from_unix(ended)) {
+            remember(home, what, ended, rows.list, rows.refs);
+        }
+    }
+    result
 }
 
 /// An entry reference that the user either typed or selected by row number.
@@ -111,15 +132,17 @@ pub(super) fn parse_row_number(text: &str) -> Option<usize> {
     Some(number)
 }
 
-/// Returns the 1-based `row` of the last list, unless that list has expired.
-fn look_up(home: &Path, what: Numbered, now: Moment, row: usize) -> Option<Resolved> {
+/// Returns the last list, unless it has expired.
+fn load(home: &Path, what: Numbered, now: Moment) -> Option<Rows> {
     let text = read_text(&path(home, what), BYTES_MAX).ok()?;
     let rows: Rows = serde_json::from_str(&text).ok()?;
     let age = now.unix() - rows.at.unix();
-    if !(0..=TTL_SECS).contains(&age) {
-        return None;
-    }
+    (0..=TTL_SECS).contains(&age).then_some(rows)
+}
 
+/// Returns the 1-based `row` of the last list.
+fn look_up(home: &Path, what: Numbered, now: Moment, row: usize) -> Option<Resolved> {
+    let rows = load(home, what, now)?;
     let reference = rows.refs.into_iter().nth(row.checked_sub(1)?)?;
     Some(Resolved {
         reference,
@@ -195,6 +218,26 @@ mod tests {
                 "{typed}"
             );
         }
+    }
+
+    #[test]
+    fn row_numbers_start_anew_after_the_pager() {
+        let home = tempfile::tempdir().unwrap();
+        let home = home.path();
+        std::fs::create_dir(home.join("run")).unwrap();
+        let at = |seconds: u64| Moment::from_unix(1_000_000 + seconds).unwrap();
+        let what = Numbered::References;
+        remember(
+            home,
+            what,
+            at(0),
+            "list".into(),
+            vec!["uelzen/kuubu".into()],
+        );
+
+        // Another terminal's list deletes the expired file while the pager is open.
+        outlast(home, at(500), || std::fs::remove_file(path(home, what))).unwrap();
+        assert!(look_up(home, what, at(1_100), 1).is_some());
     }
 
     #[test]

@@ -18,7 +18,7 @@ use crate::client::Client;
 use crate::output::{Output, OutputFormat, WriteResult};
 use crate::process::Process;
 use crate::render::page::{Page, ROWS, Window};
-use crate::render::screen::Screen;
+use crate::render::screen::{Layout, Screen};
 use crate::row_numbers::{Numbered, Resolved};
 use crate::{page_url, row_numbers, style};
 
@@ -76,7 +76,7 @@ impl<'a> Session<'a> {
             can_edit_lines: process.owns_signals
                 && process.terminals.stdin
                 && process.terminals.stdout
-                && screen.layout() == crate::render::screen::Layout::Terminal,
+                && screen.layout() == Layout::Terminal,
             line_editor: None,
             time_spent: Duration::ZERO,
             terminal: (process.terminals.stdin && !global.no_input)
@@ -132,6 +132,14 @@ impl<'a> Session<'a> {
             offset: offset.unwrap_or(0),
             limit,
         }
+    }
+
+    /// Like [`Self::window`], for `list`. A pager pages it, so it has as many rows as can be numbered.
+    pub(super) fn list_window(&self, offset: Option<u64>, mut limit: Option<u64>) -> Window {
+        if self.screen.layout() == Layout::Terminal && !self.global.json {
+            limit.get_or_insert(row_numbers::ROWS_MAX as u64);
+        }
+        self.window(offset, limit)
     }
 
     /// Lists the settings that have no effect, on stderr.
@@ -243,9 +251,7 @@ impl<'a> Session<'a> {
         list: &str,
         refs: impl Iterator<Item = String>,
     ) {
-        // In another user's home, a link could lead into the caller's own folders.
-        let is_own_home = kreisnetz_home::Home::new(self.home()).is_own();
-        if is_own_home && self.output.is_terminal && !self.global.json {
+        if self.output.is_terminal && !self.global.json {
             row_numbers::remember(
                 self.home(),
                 what,

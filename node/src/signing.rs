@@ -105,6 +105,18 @@ pub(crate) trait Dialogue<R: SigningRequest> {
         planned: &ApiResponse<R::Data>,
     ) -> Result<(), Failure>;
 
+    /// Returns the plan for `request` that the user has agreed to.
+    async fn agree(
+        &mut self,
+        session: &mut Session<'_>,
+        node: &Node,
+        request: &mut R,
+    ) -> ApiResult<R::Data> {
+        let planned = self.plan(session, node, request).await?;
+        self.confirm(session, &planned)?;
+        Ok(planned)
+    }
+
     /// Sends the request whose response is printed.
     async fn send(&mut self, _: &mut Session<'_>, node: &Node, request: R) -> ApiResult<R::Data> {
         node.call(&request).await
@@ -161,8 +173,7 @@ pub(crate) async fn preview_and_sign<R: SigningRequest, D: Dialogue<R>>(
     let mut shown = None;
     if session.needs_confirmation() {
         request.set_mode(true, None);
-        let planned = dialogue.plan(session, &node, &mut request).await?;
-        dialogue.confirm(session, &planned)?;
+        let planned = dialogue.agree(session, &node, &mut request).await?;
         shown = Some(planned.data.digest());
     }
     request.set_mode(session.global.dry_run, shown);

@@ -72,10 +72,19 @@ pub(super) fn screen(process: &Process<'_>, global: &Global, loaded: &LoadedConf
         width: usize::from(columns(process)),
         height: height(process),
         is_terminal,
+        is_utf8: is_utf8(process),
         color: color(process, global) && !accessible,
         accessible,
         now: process.now,
     }
+}
+
+/// Whether the locale's character set is UTF-8, as in `de_DE.UTF-8` or `C.utf8`. See locale(7).
+fn is_utf8(process: &Process<'_>) -> bool {
+    let locale = ["LC_ALL", "LC_CTYPE", "LANG"]
+        .iter()
+        .find_map(|name| process.env_var(name));
+    locale.is_some_and(|locale| locale.to_lowercase().replace('-', "").contains("utf8"))
 }
 
 /// Whether the output is meant for a screen reader.

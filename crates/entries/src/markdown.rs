@@ -65,6 +65,30 @@ pub fn read(source: &str) -> Document<'_> {
     reader.document
 }
 
+/// Returns release notes as one line of text, without the marks of Markdown and the addresses of links.
+/// What looks like HTML stays as it is, because notes mention names such as `<table>`.
+pub fn as_one_line(notes: &str) -> String {
+    let mut line = String::new();
+    for event in Parser::new(notes) {
+        match event {
+            Event::Text(text) | Event::Code(text) | Event::Html(text) | Event::InlineHtml(text) => {
+                line += &text;
+            }
+            Event::End(TagEnd::Heading(_)) if !line.ends_with(':') => line += ": ",
+            Event::Start(Tag::Item) => line += " – ",
+            Event::SoftBreak | Event::HardBreak => line.push(' '),
+            Event::End(
+                TagEnd::Heading(_) | TagEnd::Paragraph | TagEnd::CodeBlock | TagEnd::List(_),
+            ) => {
+                line.push(' ');
+            }
+            _ => {}
+        }
+    }
+    let words: Vec<&str> = line.split_whitespace().collect();
+    words.join(" ")
+}
+
 /// Measures the settings for a site generator. Further down, a text between two rules is a section.
 fn front_matter_len(source: &str) -> usize {
     let mut lines = source.split_inclusive('\n');
@@ -97,6 +121,10 @@ struct Reader<'a> {
     hiding_blocks: usize,
     /// Whether a `code` element is open.
     is_code: bool,
+    /// Whether the current line of HTML has text, which a cell would have to stand apart from.
+    has_line: bool,
+    /// Whether a cell has begun, and its first text has not come yet.
+    is_new_cell: bool,
     /// The number of open links, pictures and blocks of code. An address in them is not made a link.
     verbatim: usize,
 }
@@ -194,6 +222,7 @@ impl<'a> Reader<'a> {
     /// Turns the collected block into paragraphs, headings and code. Some of the paragraphs are empty.
     fn html_block(&mut self) {
         let mut end = TagEnd::Paragraph;
+        self.has_line = false;
         self.push(Event::Start(Tag::Paragraph));
         for piece in html::pieces(&self.block) {
             let Piece::Block(tag) = piece else {
@@ -209,9 +238,27 @@ impl<'a> Reader<'a> {
         self.is_code = false;
     }
 
+    /// Puts a bar between the texts of two cells in a line. A table that only arranges pictures gets none.
+    fn separate_cells(&mut self, piece: &Piece) {
+        let is_text = matches!(piece, Piece::Text(text) if !text.trim().is_empty());
+        match piece {
+            Piece::Cell => self.is_new_cell = true,
+            Piece::LineBreak | Piece::Block(_) => self.has_line = false,
+            _ if is_text || matches!(piece, Piece::LinkStart(_)) => {
+                if std::mem::take(&mut self.is_new_cell) && self.has_line {
+                    self.push(Event::Text(" | ".into()));
+                }
+                self.has_line |= is_text;
+            }
+            _ => {}
+        }
+    }
+
     fn piece(&mut self, piece: Piece) {
+        self.separate_cells(&piece);
         match piece {
             Piece::Text(text) => self.text(&text),
+            Piece::Cell => {}
             Piece::LinkStart(address) => self.push(Event::Start(link(address))),
             Piece::LinkEnd => self.push(Event::End(TagEnd::Link)),
             Piece::Picture {
@@ -299,6 +346,18 @@ mod tests {
         let source =
             "<h1 title=\"a hidden gem\">a</h1><img hidden src=x><p hidden>b</p>\n\nc <del>d</del>";
         assert_eq!(seen(source), "#ac ");
+    }
+
+    #[test]
+    fn cells_of_an_html_table_stay_apart() {
+        let source = "<table><tr><td>Port 80</td><td>offen</td></tr></table>";
+        assert_eq!(seen(source).trim(), "Port 80 | offen");
+    }
+
+    #[test]
+    fn notes_as_one_line_have_no_marks() {
+        let notes = "### Fixed\n\n- The **login** ([#12](https://x.example/12))\n- `<table>`";
+        assert_eq!(as_one_line(notes), "Fixed: – The login (#12) – <table>");
     }
 
     #[test]

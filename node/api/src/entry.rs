@@ -185,6 +185,17 @@ pub struct Entry {
 }
 
 impl Entry {
+    /// Returns the day on which the work itself last changed, if that is known. The day on which
+    /// somebody listed another's work says nothing about that.
+    pub fn last_change(&self) -> Option<Day> {
+        let last_activity = self.mirror.as_ref().and_then(|mirror| mirror.last_activity);
+        let stated = self.released.max(last_activity);
+        if stated.is_some() || self.is_outside() || self.is_document() {
+            return stated;
+        }
+        Some(self.updated.day())
+    }
+
     /// Whether this is an asset that is read and adapted, and not operated.
     pub fn is_document(&self) -> bool {
         self.asset_type().is_some_and(AssetType::is_document)

@@ -239,6 +239,9 @@ pub struct SearchRequest {
     /// Number of hits to skip.
     #[schemars(range(max = 10_000))]
     pub offset: u64,
+    /// Reference of the last hit of the previous page. The hits begin after it, which reaches the
+    /// end of a list of any length.
+    pub after: Option<String>,
     /// Language for titles, `de` or `en`.
     pub lang: Option<Language>,
     /// The facets to count, for a page that does not show all of them.

@@ -20,6 +20,12 @@ pub fn block(text: &str) -> String {
     sanitise(text, '\n')
 }
 
+/// Like [`block`], but also preserves tabs, without which a Makefile does not work.
+pub fn code(text: &str) -> String {
+    let parts: Vec<String> = text.split('\t').map(block).collect();
+    parts.join("\t")
+}
+
 /// Whether [`block`] would change `text`.
 pub fn is_altered(text: &str) -> bool {
     block(text) != text

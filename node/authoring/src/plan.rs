@@ -297,6 +297,7 @@ impl Plan {
             });
 
             let asset = change.after.as_ref().and_then(Entry::asset);
+            let asset_type = entry.and_then(|entry| entry.asset()?.asset_type());
             let release = entry.and_then(Entry::release);
             let version = asset.and_then(|asset| asset.version());
             let version = version.or(release.and_then(|release| release.version()));
@@ -304,6 +305,7 @@ impl Plan {
                 op: change.op(),
                 reference: EntryName::new(&county, &change.slug),
                 kind: change.kind.clone(),
+                subtype: asset_type.map(|asset_type| asset_type.value().to_owned()),
                 bytes: entry.map_or(0, |entry| entry.bytes().len() as u64)
                     + files.iter().map(ManifestFile::size).sum::<u64>(),
                 digest: change

@@ -123,10 +123,11 @@ impl<N: Announce> ProposalService for UserProposals<'_, N> {
 
     fn suggest(&self, name: &str) -> Values {
         let upload = self.uploads.iter().find(|file| file.name() == name);
-        let fields = document::suggest(
-            name,
-            &upload.and_then(ReceivedFile::read).unwrap_or_default(),
-        );
+        let reading = upload.and_then(ReceivedFile::read).unwrap_or_default();
+        let mut fields = document::suggest(name, &reading);
+        if let Some(title) = document::own_title(&reading) {
+            fields.insert("title".into(), title.into());
+        }
         to_values(Kind::Asset, &fields)
     }
 

@@ -94,6 +94,24 @@ pub struct Evidence {
     name: String,
 }
 
+/// The files of the last release.
+#[derive(Debug, Default)]
+pub struct Published {
+    pub files: Vec<File>,
+    /// The texts of its licence files by their paths, as far as they could be read.
+    pub licences: BTreeMap<String, String>,
+}
+
+impl Published {
+    /// Returns those of `files` that [`Self::licences`] is about.
+    pub fn licence_files(files: &[File]) -> impl Iterator<Item = &File> {
+        let small = files
+            .iter()
+            .filter(|file| file.size_bytes <= DRAFT_BYTES_MAX as u64);
+        small.filter(|file| is_licence(file.path.as_untrusted()))
+    }
+}
+
 impl Share {
     /// Looks at `path` with the user's rights.
     ///
@@ -339,15 +357,15 @@ impl Share {
     /// Whether the next release of software can do without the question for its licence. That is then
     /// the `stated` one, or else the one from `before`.
     ///
-    /// `published` are the files of the last release, if their list could be had.
+    /// `published` is `None` if the list of the last release's files could not be had.
     pub fn settles_licence(
         &self,
         stated: Option<&str>,
         before: Option<&str>,
-        published: Option<&[File]>,
+        published: Option<&Published>,
     ) -> bool {
         let is_unchanged = |is_wanted: fn(&str) -> bool| {
-            published.is_some_and(|files| self.has_same(files, is_wanted))
+            published.is_some_and(|release| self.has_same(&release.files, is_wanted))
         };
         if stated.is_some() && stated != before {
             // If the file has not changed, its licence is not new: the author has overruled it.
@@ -355,7 +373,24 @@ impl Share {
         }
         // Without any file that names the licence, a change would go unnoticed.
         let is_backed = before.is_none() || stated.is_some() || self.files().any(is_licence);
-        is_backed && is_unchanged(is_licence)
+        let has_same_terms = is_unchanged(is_licence)
+            || published.is_some_and(|release| self.differs_only_in_years(release));
+        is_backed && has_same_terms
+    }
+
+    /// Whether the licence files are those of `published`, except for the years of their copyright.
+    fn differs_only_in_years(&self, published: &Published) -> bool {
+        let terms = |text: Option<&String>| text.map(|text| evidence::without_years(text));
+        let own = self.files().filter(|path| is_licence(path));
+        let ours: BTreeMap<_, _> = own
+            .map(|path| (path, terms(self.read(path).as_ref())))
+            .collect();
+        let paths = published.files.iter().map(|file| file.path.as_untrusted());
+        let theirs: BTreeMap<_, _> = paths
+            .filter(|path| is_licence(path))
+            .map(|path| (path, terms(published.licences.get(path))))
+            .collect();
+        ours == theirs && ours.values().all(Option::is_some)
     }
 
     fn read(&self, name: &str) -> Option<String> {
@@ -424,7 +459,7 @@ impl Share {
             .and_then(|file| kreisnetz_extract::read(&self.name, file).ok()?)
             .unwrap_or_default();
         found.guessed = document::suggest(&self.name, &reading);
-        found.heading = reading.title.as_deref().and_then(evidence::title);
+        found.heading = document::own_title(&reading);
         found
     }
 

@@ -13,7 +13,7 @@ mod share;
 
 use std::time::Instant;
 
-use kreisnetz_api::failure::Failure;
+use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::search_limits::{HITS_MAX, OFFSET_MAX};
@@ -64,7 +64,7 @@ impl QueryView {
         let filters = self.filters(request)?;
         let order = Order::parse(request.sort.as_deref())?;
         let limit = bounded("--limit", request.limit.unwrap_or(DEFAULT_LIMIT), HITS_MAX)?;
-        let offset = bounded("--offset", request.offset, OFFSET_MAX)?;
+        let mut offset = bounded("--offset", request.offset, OFFSET_MAX)?;
 
         let mut words = None;
         let mut task = None;
@@ -84,6 +84,9 @@ impl QueryView {
         let mut related = Vec::new();
         if limit > 0 {
             let ranked = Ranker::new(self, order, words.is_some()).rank(&selection.hits);
+            if let Some(last) = &request.after {
+                offset += self.rank_of(last, &ranked)?;
+            }
             hits.extend(ranked.into_iter().skip(offset).take(limit));
         }
         let is_last_page = limit > 0 && (offset..=offset + limit).contains(&selection.hits.len());
@@ -97,15 +100,17 @@ impl QueryView {
             words: words.as_ref(),
         };
 
+        let with_files = selection.hits.iter().filter(|hit| hit.row.has_files());
         let signed = || self.searched().filter_map(|(_, known)| known.last_signed());
         let mut data = SearchData {
             query: request.q.clone(),
             filters: filters.echoed.clone(),
             total: selection.hits.len() as u64,
+            with_files: with_files.count() as u64,
             task: task.map(|task| task.id().to_owned()),
             hidden_expired: selection.expired,
             catalogs: signed().count() as u64,
-            items: self.hits(&hits, request.offset + 1, style)?,
+            items: self.hits(&hits, offset as u64 + 1, style)?,
             related: self.hits(&related, 1, style)?,
             facets: selection.facets.clone(),
             ..SearchData::default()
@@ -122,6 +127,20 @@ impl QueryView {
             response = response.warn(msg!("warning-index_rebuilding"));
         }
         Ok(response)
+    }
+
+    /// Returns the place of the entry `reference` among `ranked`, counted from 1.
+    fn rank_of(&self, reference: &str, ranked: &[Ranked<'_>]) -> Result<usize, Failure> {
+        let key = self.resolve_text(reference, Scope::Exact)?.key;
+        let position = ranked.iter().position(|one| one.row.entry_key == key);
+        let position = position.ok_or_else(|| {
+            Failure::new(
+                ErrorCode::NotFound,
+                msg!("error-not_found-after", ref = reference),
+            )
+            .hint(msg!("hint-not_found-after"))
+        })?;
+        Ok(position + 1)
     }
 
     /// Returns the visible row whose reference is `words`.

@@ -1,5 +1,6 @@
 //! `compare`: shows entries side by side, as text, JSON or a table.
 
+use std::collections::BTreeSet;
 use std::iter::once;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -8,9 +9,11 @@ use kreisnetz_api::{ApiResponse, CompareData, CompareKey, CompareRequest, Entry}
 use kreisnetz_entries::county;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::Reference;
+use kreisnetz_entries::text::shorten;
 use kreisnetz_wording::comparison;
 use kreisnetz_wording::comparison::Row;
 use kreisnetz_wording::entry::age_notes;
+use kreisnetz_wording::text::line;
 
 use crate::connect::open;
 use crate::render::layout::{hanging, message_line, sources};
@@ -19,22 +22,30 @@ use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
 
 /// Keys of the rows that are too wide for a terminal.
-const WIDE_ROWS: [CompareKey; 3] = [
-    CompareKey::Publisher,
-    CompareKey::UsedBy,
-    CompareKey::Contact,
-];
+const WIDE_ROWS: [CompareKey; 2] = [CompareKey::UsedBy, CompareKey::Contact];
+
+/// Keys of the rows whose text is shortened if the table does not fit the screen.
+const LONG_ROWS: [CompareKey; 2] = [CompareKey::Summary, CompareKey::Requirements];
+/// Number of lines that such a text keeps, roughly.
+const SHORTENED_LINES: usize = 3;
+/// Width of the labels and of the ends of lines that stay empty, roughly.
+const UNUSED_WIDTH: usize = 30;
 
 /// Keys of the comparison rows, most important first.
-const ROW_PRIORITY: [CompareKey; 11] = [
+const ROW_PRIORITY: [CompareKey; 16] = [
+    CompareKey::Summary,
+    CompareKey::Requirements,
+    CompareKey::Changed,
     CompareKey::MirroredFrom,
     CompareKey::Title,
     CompareKey::InUse,
     CompareKey::Year,
     CompareKey::Once,
-    CompareKey::State,
+    CompareKey::Available,
     CompareKey::Licence,
-    CompareKey::Released,
+    CompareKey::NamedUsers,
+    CompareKey::Publisher,
+    CompareKey::State,
     CompareKey::MaintainedUntil,
     CompareKey::Privacy,
     CompareKey::Accessibility,
@@ -106,8 +117,20 @@ pub fn render(response: &ApiResponse<CompareData>, screen: &Screen) -> String {
     if screen.layout() == Layout::Terminal && data.items.iter().all(Entry::is_adoptable) {
         rows.retain(|row| !WIDE_ROWS.contains(row.key));
     }
+    if has_title_headings(data, screen) {
+        rows.retain(|row| *row.key != CompareKey::Title);
+    }
 
     let mut out = render_page(data, &rows, false, screen);
+    if screen.layout() == Layout::Terminal && !screen.fits(&out) {
+        let line_chars = screen.width.saturating_sub(UNUSED_WIDTH) / data.items.len();
+        let chars = (SHORTENED_LINES * line_chars).max(UNUSED_WIDTH);
+        let long = rows.iter_mut().filter(|row| LONG_ROWS.contains(row.key));
+        for text in long.flat_map(|row| &mut row.texts) {
+            *text = shorten(text, chars).to_string();
+        }
+        out = render_page(data, &rows, true, screen);
+    }
     while screen.layout() == Layout::Terminal && rows.len() > ROWS_MIN && !screen.fits(&out) {
         let least_important = (0..rows.len()).max_by_key(|index| drop_order(rows[*index].key));
         rows.remove(least_important.unwrap_or_default());
@@ -125,8 +148,24 @@ fn drop_order(key: &CompareKey) -> usize {
 
 fn empty_table<'a>(data: &CompareData, screen: &'a Screen) -> Table<'a> {
     let mut columns = vec![Column::text(screen, msg!("column-compared"))];
-    columns.extend(data.items.iter().map(|item| Column::named(&item.reference)));
+    if has_title_headings(data, screen) {
+        columns.extend(
+            data.items
+                .iter()
+                .map(|item| Column::named(item.title.as_untrusted())),
+        );
+    } else {
+        columns.extend(data.items.iter().map(|item| Column::named(&item.reference)));
+    }
     Table::new(screen, columns)
+}
+
+/// Whether the titles head the columns. References are longer, but always tell the entries apart.
+fn has_title_headings(data: &CompareData, screen: &Screen) -> bool {
+    let titles: BTreeSet<String> = data.items.iter().map(|item| line(&item.title)).collect();
+    screen.layout() == Layout::Terminal
+        && data.items.iter().all(Entry::is_adoptable)
+        && titles.len() == data.items.len()
 }
 
 fn render_page(
@@ -173,12 +212,8 @@ fn render_notes(data: &CompareData, rows: &[Row<'_>], screen: &Screen) -> String
         ));
     }
 
-    let has_costs = data
-        .rows
-        .iter()
-        .any(|row| matches!(row.key, CompareKey::Year | CompareKey::Once));
-    if has_costs {
-        text.push_str(&message_line(screen, msg!("cost-compared")));
+    if let Some(note) = comparison::price_note(screen.language, data) {
+        text.push_str(&hanging(screen, "", 0, &note, None));
     }
     let has_counties = data.items.iter().any(|item| item.kind == Kind::County);
     if has_counties {

@@ -200,7 +200,9 @@ fn text(item: &InboxItem, screen: &Screen) -> String {
                 (before, after) => after.or(before),
             };
             let notes = match &item.event {
-                InboxEvent::NewVersion { release_notes, .. } => release_notes.as_ref().map(line),
+                InboxEvent::NewVersion { release_notes, .. } => release_notes
+                    .as_ref()
+                    .map(kreisnetz_wording::recalls::notes_excerpt),
                 _ => notices::text(language, item),
             };
             join_nonempty([versions, notes], ": ")

@@ -1,6 +1,7 @@
 //! `list`: browses the catalogs by topic, county, date or use.
 
 pub(super) mod county;
+pub(super) mod entries;
 mod members;
 pub(super) mod publisher;
 pub(super) mod tasks;
@@ -94,7 +95,6 @@ pub(super) async fn run(session: &mut Session<'_>, args: ListArgs) -> Result<u8,
 pub(super) async fn browse(session: &mut Session<'_>, mut query: Query) -> Result<u8, Failure> {
     let words = std::mem::take(&mut query.words);
     let name = words.join(" ");
-    let has_flags = has_filters(&query);
 
     // Further words begin with a county after `neighbours` or `others`, and otherwise a topic or a kind.
     let (view, rest) = split_view(&words);
@@ -104,10 +104,6 @@ pub(super) async fn browse(session: &mut Session<'_>, mut query: Query) -> Resul
         if !is_added {
             let backend = open(session).await?;
             let publisher = find_publisher(&backend, &rest, &name).await?;
-            if rest == name && !has_flags {
-                let window = session.window(query.offset, query.limit);
-                return county::print(session, &backend, publisher, query.all, window).await;
-            }
             query.publisher.push(publisher.publisher.slug);
         }
     }
@@ -240,7 +236,7 @@ async fn entries(
     sort: Sort,
 ) -> Result<u8, Failure> {
     query.sort.get_or_insert(sort);
-    search::print(session, &format!("list {name}"), query).await
+    entries::print(session, &format!("list {name}"), query).await
 }
 
 /// Runs `query` and returns only its facet counts. Fails if `-o` or `--sort` is set.

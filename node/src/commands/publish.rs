@@ -12,12 +12,14 @@ use kreisnetz_authoring::share::Share;
 use kreisnetz_entries::path::{SafePath, SafePathError};
 
 use self::input::Input;
-use self::questions::Answers;
+use self::questions::{Answers, Description};
 use crate::args::{parse_bool, parse_number};
 use crate::connect::Node;
 use crate::handover::{self};
 use crate::progress::waiting;
+use crate::prompts::{Choice, yes_or_no};
 use crate::render::layout::message_line;
+use crate::render::preview;
 use crate::render::screen::Screen;
 use crate::session::Session;
 use crate::signing::{Dialogue, Outcome, confirm_changes, sign};
@@ -25,6 +27,9 @@ use crate::signing::{Dialogue, Outcome, confirm_changes, sign};
 mod consent;
 pub(super) mod input;
 mod questions;
+
+/// The answers by which the author goes back to the questions.
+const CORRECT: [&str; 4] = ["c", "correct", "k", "korrigieren"];
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "publish", aliases = ["veroeffentlichen", "veroeffentliche"])]
@@ -50,8 +55,10 @@ pub(super) struct PublishArgs {
 
 pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<u8, Failure> {
     let outcome = sign(session, async |session, node| {
-        let input = read_input(session, node, &args).await?;
-        Publication::prepare(session, input, Some(&args))
+        let (input, shares) = read_input(session, node, &args).await?;
+        let (request, mut publication) = Publication::prepare(session, input, Some(&args))?;
+        publication.shares = shares;
+        Ok((request, publication))
     })
     .await?;
 
@@ -67,15 +74,20 @@ async fn read_input(
     session: &mut Session<'_>,
     node: &Node,
     args: &PublishArgs,
-) -> Result<Input, Failure> {
+) -> Result<(Input, Vec<Described>), Failure> {
     let mut input = Input::new(session);
     let shares = add_paths(session, &mut input, args)?;
 
     args.answers.check_count(shares.len())?;
-    for share in &shares {
-        let draft =
-            questions::describe(session, node, share, &args.answers, &mut input.problems).await?;
-        input.add_share(share, draft)?;
+    let mut described = Vec::new();
+    for share in shares {
+        let mut description = questions::describe(session, node, &share, &args.answers).await?;
+        let index = input.add_share(&share, &mut description)?;
+        described.push(Described {
+            share,
+            description,
+            index,
+        });
     }
 
     for draft in &mut input.request.drafts {
@@ -87,7 +99,7 @@ async fn read_input(
     }
     input.request.from.clone_from(&args.from);
     input.request.starter = args.starter;
-    Ok(input)
+    Ok((input, described))
 }
 
 fn parse_path(text: &str) -> Result<SafePath, SafePathError> {
@@ -123,11 +135,20 @@ fn closing_note(args: &PublishArgs, data: &PublishData, screen: &Screen) -> Stri
     }
 }
 
+/// A file or a folder, with what its author has said about it.
+struct Described {
+    share: Share,
+    description: Description,
+    /// The place of its draft in the request.
+    index: usize,
+}
+
 /// The dialogue that publishes drafts.
 pub(super) struct Publication<'a> {
     input: Input,
     /// `None` for a text that `new` or `edit` has written.
     args: Option<&'a PublishArgs>,
+    shares: Vec<Described>,
     /// What is printed below the result.
     note: String,
 }
@@ -150,8 +171,68 @@ impl<'a> Publication<'a> {
         consent::ask_incomplete(session, &input)?;
 
         let request = input.request.clone();
-        let note = String::new();
-        Ok((request, Self { input, args, note }))
+        let publication = Self {
+            input,
+            args,
+            shares: Vec::new(),
+            note: String::new(),
+        };
+        Ok((request, publication))
+    }
+
+    /// Says that nothing is replaced, if the author was not asked about that.
+    fn new_entry_note(&self, screen: &Screen) -> String {
+        let shares = self.shares.iter();
+        let count = shares
+            .filter(|one| one.description.is_new_unasked())
+            .count();
+        if count == 0 {
+            return String::new();
+        }
+        message_line(screen, msg!("publish-new-entry", count))
+    }
+
+    /// Asks again about one of the files.
+    async fn correct(
+        &mut self,
+        session: &mut Session<'_>,
+        node: &Node,
+        args: &PublishArgs,
+    ) -> Result<(), Failure> {
+        let chosen = self.choose_share(session)?;
+        let Described {
+            share,
+            description,
+            index,
+        } = &mut self.shares[chosen];
+
+        let mut corrected =
+            questions::correct(session, node, share, &args.answers, description).await?;
+        let problems = &mut self.input.problems;
+        problems.retain(|problem| !description.problems.contains(problem));
+        self.input.replace_share(*index, share, &mut corrected)?;
+        // Whether it is the latest release depends on its version.
+        self.input.request.drafts[*index].latest = args.latest;
+        *description = corrected;
+        Ok(())
+    }
+
+    fn choose_share(&self, session: &mut Session<'_>) -> Result<usize, Failure> {
+        if self.shares.len() == 1 {
+            return Ok(0);
+        }
+        let choices = self.shares.iter().enumerate().map(|(number, one)| {
+            let label = format!("{} ({})", one.description.title(), one.share.name());
+            Choice::new(&number.to_string(), &label)
+        });
+        let question = msg!("publish-correct-which");
+        let number = session.choose_or_insist(question, choices.collect(), false, |_| {
+            Err(Failure::new(
+                ErrorCode::Usage,
+                msg!("error-usage-choice_number"),
+            ))
+        })?;
+        number.parse().map_err(Failure::internal)
     }
 
     async fn call(
@@ -201,6 +282,30 @@ impl Dialogue<PublishRequest> for Publication<'_> {
         confirm_changes(session, planned, &msg!("publish-go-on"))
     }
 
+    async fn agree(
+        &mut self,
+        session: &mut Session<'_>,
+        node: &Node,
+        request: &mut PublishRequest,
+    ) -> ApiResult<PublishData> {
+        loop {
+            let planned = self.plan(session, node, request).await?;
+            let has_answers = !self.shares.is_empty() && !planned.data.changes.is_empty();
+            let (Some(args), true) = (self.args, has_answers && session.is_interactive()) else {
+                self.confirm(session, &planned)?;
+                return Ok(planned);
+            };
+
+            let note = self.new_entry_note(session.screen);
+            session.show(&preview::with_values_last(&planned, &note, session.screen));
+            if !wants_correction(session)? {
+                return Ok(planned);
+            }
+            self.correct(session, node, args).await?;
+            request.drafts.clone_from(&self.input.request.drafts);
+        }
+    }
+
     async fn send(
         &mut self,
         session: &mut Session<'_>,
@@ -224,12 +329,28 @@ impl Dialogue<PublishRequest> for Publication<'_> {
                 self.input.mark_published(session, node).await;
             }
             self.note = closing_note(args, &response.data, session.screen);
+            if request.dry_run {
+                self.note += &self.new_entry_note(session.screen);
+            }
         }
         Ok(response)
     }
 
     fn render(&self, data: &PublishData, outcome: &Outcome, screen: &Screen) -> String {
         outcome.render_publication(data, screen) + &self.note
+    }
+}
+
+/// Asks whether to sign. Returns `true` if the author wants to correct an answer first.
+fn wants_correction(session: &mut Session<'_>) -> Result<bool, Failure> {
+    loop {
+        let answer = session.prompt(msg!("publish-go-on-or-correct"))?;
+        match yes_or_no(&answer) {
+            Some(true) => return Ok(false),
+            Some(false) => return Err(ErrorCode::Declined.into()),
+            None if CORRECT.contains(&answer.to_lowercase().as_str()) => return Ok(true),
+            None => session.explain(msg!("publish-yes-no-or-correct")),
+        }
     }
 }
 

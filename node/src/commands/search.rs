@@ -123,6 +123,7 @@ pub(super) fn request(session: &Session<'_>, args: Query) -> SearchRequest {
         sort: args.sort.map(value_name),
         limit: args.limit,
         offset: args.offset.unwrap_or(0),
+        after: None,
         lang: session.lang(),
         counted_facets: None,
     }
@@ -212,20 +213,22 @@ fn record(entry: &Entry) -> Vec<String> {
         entry.kind.to_string(),
         entry.adopters.in_use.to_string(),
         entry.updated.to_string(),
-        standing(entry).to_owned(),
+        objection(entry)
+            .unwrap_or(labels::admission_json_name(entry.publisher.admission))
+            .to_owned(),
         line(&entry.title),
     ]
 }
 
-/// Returns what speaks against an entry, or else its publisher's membership status.
-const fn standing(entry: &Entry) -> &'static str {
+/// Returns what a script should know about an entry, rather than its publisher's membership.
+pub(super) const fn objection(entry: &Entry) -> Option<&'static str> {
     match entry.freshness {
-        _ if entry.recalled => "recalled",
-        _ if entry.publisher.disputed => "disputed",
-        Freshness::Expired => "expired",
-        Freshness::Silent => "silent",
+        _ if entry.recalled => Some("recalled"),
+        _ if entry.publisher.disputed => Some("disputed"),
+        Freshness::Expired => Some("expired"),
+        Freshness::Silent => Some("silent"),
         // A mirror is not its publisher's work, so the publisher's membership says nothing.
-        _ if entry.mirror.is_some() => "mirrored",
-        _ => labels::admission_json_name(entry.publisher.admission),
+        _ if entry.mirror.is_some() => Some("mirrored"),
+        _ => None,
     }
 }

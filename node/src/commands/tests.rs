@@ -34,6 +34,7 @@ pub(super) fn screen(language: Language) -> Screen {
         is_terminal: true,
         color: false,
         accessible: false,
+        is_utf8: true,
         installation: Installation::default(),
         now,
     }

@@ -17,7 +17,7 @@ const DEPTH_MAX: usize = 8;
 /// file is wrapped.
 pub(crate) fn lines(path: &str, source: &str, columns: usize) -> Vec<String> {
     if !markdown::is_markdown(path) {
-        return without_pictures(&terminal::block(source));
+        return without_pictures(&terminal::code(source));
     }
 
     let mut layout = Layout {
@@ -68,7 +68,7 @@ impl Layout {
             _ if self.open_pictures > 0 => {}
             Event::Start(tag) => self.start(tag),
             Event::End(tag) => self.end(tag),
-            Event::Text(text) if self.is_in_code => self.text += &terminal::block(&text),
+            Event::Text(text) if self.is_in_code => self.text += &terminal::code(&text),
             Event::Text(text) => self.text += &terminal::line(&text),
             Event::Code(code) => {
                 self.text += &format!("`{}`", terminal::line(&code).replace(' ', GLUE));
@@ -213,6 +213,26 @@ mod tests {
 
         let source = "Kasse\n\n.. image:: a.svg\n   :target: b\n\nText";
         assert_eq!(lines("README.rst", source, 80), ["Kasse", "", "Text"]);
+    }
+
+    #[test]
+    fn code_keeps_its_tabs() {
+        let source = "```make\nall:\n\tcc main.c\n```";
+        assert_eq!(
+            lines("README.md", source, 80),
+            ["    all:", "    \tcc main.c"]
+        );
+        assert_eq!(lines("README", "all:\n\tcc", 80), ["all:", "\tcc"]);
+    }
+
+    #[test]
+    fn cells_of_an_html_table_stay_apart() {
+        let source = "<table><tr><th>Ort</th><th>Tag</th></tr>\n<tr>\n<td>Bad Bevensen</td>\n\
+            <td>Montag</td></tr><tr><td><img src=a></td><td><img src=b></td></tr></table>";
+        assert_eq!(
+            lines("README.md", source, 80),
+            ["Ort | Tag", "Bad Bevensen | Montag"]
+        );
     }
 
     #[test]

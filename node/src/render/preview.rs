@@ -4,11 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::i18n::{Message, Value, msg, size};
 use kreisnetz_api::{
-    ApiResponse, Change, OfferChange, Operation, PlannedFile, Problem, PublishData, terminal,
+    ApiResponse, Change, OfferChange, Operation, PlannedFile, Problem, ProblemLevel, PublishData,
+    terminal,
 };
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema::FieldName;
+use kreisnetz_entries::text::shorten;
 use kreisnetz_wording::labels;
-use kreisnetz_wording::plan::{self, is_new_mirror, is_own_asset, new_words};
+use kreisnetz_wording::plan::{self, PublicValue, is_new_mirror, is_own_asset, new_words};
 use unicode_width::UnicodeWidthStr;
 
 use super::layout::{hanging, marked_line, message_line, padded};
@@ -24,29 +27,67 @@ const FOLDER_DEPTH: usize = 2;
 /// Width to which the cells of a column are padded at most.
 const PADDING_MAX: usize = 26;
 
+/// Number of lines that the question below a plan takes.
+const QUESTION_LINES: usize = 3;
+/// Maximum length of release notes in a plan.
+const NOTES_CHARS_MAX: usize = 220;
+
+/// How much is said about each change.
+#[derive(Clone, Copy, Eq, PartialEq)]
+enum Detail {
+    Headline,
+    Values,
+    ValuesAndFiles,
+}
+
 /// Renders the plan that the user is asked to confirm, with its warnings.
 pub(crate) fn with_warnings(response: &ApiResponse<PublishData>, screen: &Screen) -> String {
-    let mut text = render(&response.data, true, screen);
-    for warning in &response.warnings {
-        let line = screen.say(&warning.message);
-        text += &hanging(screen, &screen.mark(Mark::Warning), 2, &line, None);
+    render(&response.data, true, screen) + &warnings(response, screen)
+}
+
+/// Like [`with_warnings`], for an author who has just answered questions. The answers come last, so
+/// that they are on the screen when she decides. `note` follows them.
+pub(crate) fn with_values_last(
+    response: &ApiResponse<PublishData>,
+    note: &str,
+    screen: &Screen,
+) -> String {
+    let data = &response.data;
+    let lists = data.changes.iter().map(|change| file_list(change, screen));
+    let mut text: String = lists.collect();
+
+    let mut rest = remarks(data, screen) + &warnings(response, screen);
+    rest += &render_heading(data, screen);
+    rest += &render_changes(data, Detail::Values, screen);
+    rest += &offers(data, screen);
+    rest += note;
+
+    let problems = data.problems.iter();
+    let warned = problems.filter(|problem| problem.level != ProblemLevel::Note);
+    let count = warned.count() + response.warnings.len();
+    if count > 0 && !screen.fits(&(rest.clone() + &"\n".repeat(QUESTION_LINES))) {
+        rest += &marked_line(screen, Mark::Warning, msg!("publish-warnings-above", count));
     }
+    text += &rest;
     text
+}
+
+fn warnings(response: &ApiResponse<PublishData>, screen: &Screen) -> String {
+    let mark = screen.mark(Mark::Warning);
+    let lines = response.warnings.iter();
+    lines
+        .map(|warning| hanging(screen, &mark, 2, &screen.say(&warning.message), None))
+        .collect()
 }
 
 /// Renders the changes, and their values unless the user has already seen them.
 pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> String {
     let mut text = render_heading(data, screen);
-
-    let changes: BTreeMap<_, _> = data
-        .changes
-        .iter()
-        .map(|change| (slug(change), change))
-        .collect();
-    text += &render_changes(changes, has_values, screen);
-
     if has_values {
+        text += &render_changes(data, Detail::ValuesAndFiles, screen);
         text += &remarks(data, screen);
+    } else {
+        text += &render_changes(data, Detail::Headline, screen);
     }
     text + &offers(data, screen)
 }
@@ -128,12 +169,12 @@ fn render_heading(data: &PublishData, screen: &Screen) -> String {
     }
 }
 
-/// Renders a headline for each change, and with `has_values` its values and files below it.
-fn render_changes(
-    mut changes: BTreeMap<&str, &Change>,
-    has_values: bool,
-    screen: &Screen,
-) -> String {
+/// Renders a headline for each change, and below it what `detail` asks for.
+fn render_changes(data: &PublishData, detail: Detail, screen: &Screen) -> String {
+    let has_values = detail != Detail::Headline;
+    let all = data.changes.iter();
+    let mut changes: BTreeMap<_, _> = all.map(|change| (slug(change), change)).collect();
+
     // The texts of new mirrors are public already, and would bury the county's own.
     let mirrors = changes
         .values()
@@ -148,7 +189,7 @@ fn render_changes(
         vec![
             operation(change, screen),
             terminal::line(slug(change)),
-            labels::kind(screen.language, &change.kind),
+            plan::sort(screen.language, change),
             release_version(change),
         ]
     });
@@ -160,7 +201,10 @@ fn render_changes(
             let mut own = values(change, screen);
             own.retain(|line| !is_own_asset(change) || !shared.contains(line));
             text += &own.concat();
-            text += &render_files(change, screen);
+            text += &file_summary(change, screen);
+            if detail == Detail::ValuesAndFiles {
+                text += &file_list(change, screen);
+            }
         }
     }
     if has_values && !shared.is_empty() {
@@ -271,10 +315,18 @@ fn shared_values(changes: &BTreeMap<&str, &Change>, screen: &Screen) -> Vec<Stri
 
 /// Renders one line for each value.
 fn values(change: &Change, screen: &Screen) -> Vec<String> {
-    let values = plan::values(screen.language, change).into_iter();
-    values
-        .map(|value| hanging(screen, "      ", 8, &value.text, None))
-        .collect()
+    let mut lines = Vec::new();
+    for PublicValue { path, mut text } in plan::values(screen.language, change) {
+        // The line about the files names the commit.
+        if path == FieldName::Commit.as_str() && !change.files.is_empty() {
+            continue;
+        }
+        if path.starts_with(FieldName::ReleaseNotes.as_str()) {
+            text = shorten(&text, NOTES_CHARS_MAX);
+        }
+        lines.push(hanging(screen, "      ", 8, &text, None));
+    }
+    lines
 }
 
 /// Returns one line for each row, with its cells in columns.
@@ -298,23 +350,37 @@ fn aligned(rows: Vec<Vec<String>>, screen: &Screen) -> Vec<String> {
     rows.iter().map(line).collect()
 }
 
-/// Lists the files attached to an entry.
-fn render_files(change: &Change, screen: &Screen) -> String {
-    if change.files.is_empty() {
+/// Returns the commit from which `change` takes its files, if that is new.
+fn commit(change: &Change) -> Option<&str> {
+    let mut fields = change.fields.iter();
+    let field = fields.find(|field| field.field == FieldName::Commit.as_str())?;
+    field.after.as_ref()?.as_str()
+}
+
+/// Renders the files of an entry in one line, if that says enough. A commit's files are known to git.
+fn file_summary(change: &Change, screen: &Screen) -> String {
+    let summary = match (&change.files[..], commit(change)) {
+        ([], _) => return String::new(),
+        (files, Some(commit)) => msg!(
+            "publish-commit-files",
+            count = files.len(),
+            size = Value::size(files.iter().map(|file| file.size_bytes).sum()),
+            commit = format!("{commit:.12}")
+        ),
+        ([file], None) => msg!(
+            "publish-file",
+            path = file.path,
+            size = Value::size(file.size_bytes)
+        ),
+        _ => return String::new(),
+    };
+    hanging(screen, "      ", 8, &screen.say(summary), None)
+}
+
+/// Lists the files of an entry that has no [`file_summary`].
+fn file_list(change: &Change, screen: &Screen) -> String {
+    if change.files.len() < 2 || commit(change).is_some() {
         return String::new();
-    }
-    if let [file] = &change.files[..] {
-        return hanging(
-            screen,
-            "      ",
-            8,
-            &screen.say(msg!(
-                "publish-file",
-                path = file.path,
-                size = Value::size(file.size_bytes)
-            )),
-            None,
-        );
     }
 
     let slug = slug(change);

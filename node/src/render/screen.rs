@@ -21,6 +21,8 @@ pub struct Screen {
     /// Terminal height in rows. `None` if the output is not a terminal or its size is unknown.
     pub height: Option<usize>,
     pub is_terminal: bool,
+    /// Whether the locale says that the terminal understands UTF-8.
+    pub is_utf8: bool,
     /// Whether colour may be used.
     pub color: bool,
     /// Whether to format for screen readers: no tables, and words instead of symbols.
@@ -97,6 +99,11 @@ impl Screen {
     /// Makes `text` bold if colour is enabled.
     pub(crate) fn bold(&self, text: &str) -> String {
         self.paint(text, "1")
+    }
+
+    /// Makes `text` dim if colour is enabled.
+    pub(crate) fn dim(&self, text: &str) -> String {
+        self.paint(text, "2")
     }
 
     /// Returns the width at which to wrap text.

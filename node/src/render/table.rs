@@ -54,10 +54,10 @@ impl Column {
         Self::new(screen, heading, ColumnKind::Text)
     }
 
-    /// Creates a text column with an entry's reference as its heading.
-    pub(crate) fn named(reference: &str) -> Self {
+    /// Creates a text column with an entry's reference or title as its heading.
+    pub(crate) fn named(name: &str) -> Self {
         Self {
-            heading: terminal::line(reference),
+            heading: terminal::line(name),
             kind: ColumnKind::Text,
             layouts: &[Layout::Terminal, Layout::Pipe, Layout::Accessible],
         }

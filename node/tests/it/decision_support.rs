@@ -20,6 +20,7 @@ fn screen(language: Language) -> Screen {
         is_terminal: true,
         color: false,
         accessible: false,
+        is_utf8: true,
         installation: Installation::default(),
         now: at(9),
     }

@@ -16,6 +16,7 @@ pub(crate) fn wide_screen(days: u64) -> Screen {
         is_terminal: true,
         color: false,
         accessible: false,
+        is_utf8: true,
         installation: Installation::default(),
         now: at(days),
     }

@@ -7,7 +7,7 @@ use kreisnetz_api::{
 use kreisnetz_entries::vocabulary::STATE;
 
 use super::text::format_list;
-use super::{fields, labels, value};
+use super::{costs, fields, labels, value};
 
 /// Maximum number of users that a column names.
 const USERS_MAX: usize = 8;
@@ -38,13 +38,38 @@ pub fn rows(language: Language, data: &CompareData) -> Vec<Row<'_>> {
         .collect()
 }
 
+/// Returns the note on how to read the prices, if there are any.
+pub fn price_note(language: Language, data: &CompareData) -> Option<String> {
+    let mut keys = data.rows.iter().map(|row| &row.key);
+    let has_prices = keys.any(|key| matches!(key, CompareKey::Year | CompareKey::Once));
+    has_prices.then(|| language.say(msg!("cost-compared")))
+}
+
+fn prices(language: Language, all: &[FactValue], entry: &Entry) -> String {
+    let texts = all.iter().filter_map(|price| match price {
+        FactValue::Costs(stated) => costs::said_by(language, stated, &entry.publisher.name),
+        reported => Some(value::text(language, reported)),
+    });
+    texts.collect::<Vec<_>>().join("; ")
+}
+
+fn availability(language: Language, has_files: bool, entry: &Entry) -> String {
+    language.say(match &entry.version {
+        _ if !has_files => msg!("compare-available-link"),
+        Some(version) => msg!("compare-available-version", version),
+        None => msg!("compare-available-files"),
+    })
+}
+
 impl<'a> Row<'a> {
     fn new(language: Language, data: &CompareData, row: &'a CompareRow) -> Self {
         let key = &row.key;
         let field = data.field(key);
         let label = match field {
-            Some((kind, field)) => fields::label(language, kind.name(), field),
-            None => heading(language, key),
+            Some((kind, field)) if *key != CompareKey::Requirements => {
+                fields::label(language, kind.name(), field)
+            }
+            _ => heading(language, key),
         };
 
         let text = |(cell, entry): (&Option<FactValue>, &Entry)| match (cell, field) {
@@ -55,6 +80,17 @@ impl<'a> Row<'a> {
             (Some(FactValue::List(names)), _) if *key == CompareKey::UsedBy => {
                 let names = names.iter().map(|name| value::text(language, name));
                 format_list(language, names, USERS_MAX)
+            }
+            (Some(FactValue::Bool(has_files)), _) if *key == CompareKey::Available => {
+                availability(language, *has_files, entry)
+            }
+            (Some(FactValue::Text(licence)), _) if *key == CompareKey::Licence => {
+                labels::licence(language, licence.as_untrusted())
+            }
+            (Some(FactValue::List(all)), _)
+                if matches!(key, CompareKey::Year | CompareKey::Once) =>
+            {
+                prices(language, all, entry)
             }
             (Some(cell), _) => value::text(language, cell),
         };
@@ -73,8 +109,9 @@ impl<'a> Row<'a> {
             (CompareKey::State, FactValue::Term(VocabularyTerm { term, .. })) => {
                 Some(labels::inline(&STATE, language, term))
             }
+            (CompareKey::Available, FactValue::Bool(false)) => self.texts.first().cloned(),
             (_, FactValue::Json(json)) if json == "unknown" => None,
-            (CompareKey::Kind | CompareKey::Type | CompareKey::Tasks | CompareKey::Licence, _)
+            (CompareKey::Type | CompareKey::Tasks | CompareKey::Licence, _)
             | (CompareKey::Privacy | CompareKey::Accessibility, _) => self.texts.first().cloned(),
             _ => None,
         }
@@ -105,7 +142,9 @@ fn heading(language: Language, key: &CompareKey) -> String {
         CompareKey::Summary => msg!("compare-summary"),
         CompareKey::Publisher => msg!("compare-publisher"),
         CompareKey::Vendor => msg!("compare-vendor"),
-        CompareKey::Kind => msg!("compare-kind"),
+        CompareKey::Available => msg!("compare-available"),
+        CompareKey::Changed => msg!("compare-changed"),
+        CompareKey::Requirements => msg!("view-needs"),
         CompareKey::Type => msg!("compare-type"),
         CompareKey::Tasks => msg!("compare-tasks"),
         CompareKey::State => msg!("compare-state"),
@@ -115,11 +154,10 @@ fn heading(language: Language, key: &CompareKey) -> String {
         CompareKey::Experience => msg!("compare-experience"),
         CompareKey::Year => msg!("compare-year"),
         CompareKey::Once => msg!("compare-once"),
-        CompareKey::PublisherCosts => msg!("compare-publisher_costs"),
         CompareKey::Free => msg!("compare-free"),
         CompareKey::Licence => msg!("compare-licence"),
         CompareKey::Contact => msg!("compare-contact"),
-        CompareKey::Updated => msg!("compare-updated"),
+        CompareKey::NamedUsers => msg!("compare-named_users"),
         CompareKey::Evaluations => msg!("compare-evaluations"),
         CompareKey::Population => msg!("compare-population"),
         CompareKey::Density => msg!("compare-density"),
@@ -133,7 +171,6 @@ fn heading(language: Language, key: &CompareKey) -> String {
         CompareKey::Period
         | CompareKey::Privacy
         | CompareKey::Accessibility
-        | CompareKey::Released
         | CompareKey::MaintainedUntil
         | CompareKey::Other(_) => return terminal::line(key.name()),
     })
@@ -142,7 +179,12 @@ fn heading(language: Language, key: &CompareKey) -> String {
 /// Returns the text for an `entry` that has no value in the row `key`.
 fn missing_text(language: Language, data: &CompareData, key: &CompareKey, entry: &Entry) -> String {
     match key {
-        CompareKey::Free | CompareKey::PublisherCosts => "–".to_owned(),
+        CompareKey::Free
+        | CompareKey::Available
+        | CompareKey::MirroredFrom
+        | CompareKey::NamedUsers
+        | CompareKey::Publisher
+        | CompareKey::Vendor => "–".to_owned(),
         CompareKey::UsedBy => language.say(msg!("use-nobody")),
         CompareKey::Evaluations => "0".to_owned(),
         CompareKey::Once | CompareKey::Year if is_free(data, entry) => {

@@ -247,7 +247,7 @@ fn of_publisher(
     said_by(language, &expected, publisher)
 }
 
-fn said_by(language: Language, costs: &Costs, name: &UntrustedText) -> Option<String> {
+pub(crate) fn said_by(language: Language, costs: &Costs, name: &UntrustedText) -> Option<String> {
     let text = amounts(language, costs);
     let message = if costs.is_estimate {
         msg!("cost-estimated-by", text, name)

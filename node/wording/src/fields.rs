@@ -7,8 +7,8 @@
 use kreisnetz_api::i18n::{Family, Language, day, integer, msg};
 use kreisnetz_api::{Day, ShowData, terminal};
 use kreisnetz_entries::county;
+use kreisnetz_entries::markdown;
 use kreisnetz_entries::schema::{self, Field, FieldName, Shape};
-use kreisnetz_entries::text::unescape_markup;
 use kreisnetz_entries::vocabulary::MAINTENANCE;
 use serde_json::{Map, Value};
 
@@ -183,18 +183,12 @@ pub(super) fn value(language: Language, name: &str, shape: &Shape, raw: &Value) 
     }
 }
 
-/// Puts the text of the field `name` on one line. Release notes lose the marks of their headings.
+/// Puts the text of the field `name` on one line. Release notes lose their Markdown.
 fn line_of(name: &str, text: &str) -> String {
     if name != FieldName::ReleaseNotes.as_str() {
         return terminal::line(text);
     }
-    let lines = text.lines().map(|line| match line.split_once(' ') {
-        Some((marks, heading)) if !marks.is_empty() && marks.chars().all(|mark| mark == '#') => {
-            format!("{heading}:")
-        }
-        _ => line.to_owned(),
-    });
-    unescape_markup(&terminal::line(&join_nonempty(lines, " ")))
+    terminal::line(&markdown::as_one_line(text))
 }
 
 fn table(language: Language, name: &str, fields: &[Field], map: &Map<String, Value>) -> String {

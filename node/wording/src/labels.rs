@@ -4,7 +4,7 @@ use kreisnetz_api::i18n::{Family, Language, integer, msg, utc_day, with_fraction
 use kreisnetz_api::{Admission, ContactInfo, Day, Entry, Freshness, Link, Publisher, terminal};
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::schema::licence::PROPRIETARY;
+use kreisnetz_entries::schema::licence::{OFFICIAL_WORK, PROPRIETARY};
 use kreisnetz_entries::vocabulary::{REL, Vocabulary, WITHDRAW_REASON};
 
 use super::text::{join_nonempty, line};
@@ -36,6 +36,7 @@ pub fn vouch_title(language: Language, kind: &str, slug: &str) -> Option<String>
 pub fn licence(language: Language, value: &str) -> String {
     match value {
         PROPRIETARY => language.say(msg!("licence-proprietary")),
+        OFFICIAL_WORK => language.say(msg!("licence-official")),
         _ => terminal::line(value),
     }
 }

@@ -5,9 +5,9 @@ use kreisnetz_api::{Change, Difference, Operation, terminal};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::path::WHOLE_FOLDER;
 use kreisnetz_entries::schema::FieldName;
-use kreisnetz_entries::vocabulary::{PACKAGE_ROLE, Stage};
+use kreisnetz_entries::vocabulary::{ASSET_TYPE, PACKAGE_ROLE, Stage};
 
-use crate::difference;
+use crate::{difference, labels};
 
 /// A value that is added, changed or removed.
 #[derive(Clone, Debug)]
@@ -37,7 +37,7 @@ pub fn values(language: Language, change: &Change) -> Vec<PublicValue> {
         path: "reason".to_owned(),
         text: language.say(msg!(
             "publish-reason",
-            reason = crate::labels::withdrawal(language, reason)
+            reason = labels::withdrawal(language, reason)
         )),
     });
     values
@@ -66,6 +66,14 @@ fn packages(language: Language, change: &Change) -> impl Iterator<Item = PublicV
         );
         (role.after.as_ref()? == PACKAGE_ROLE).then_some(PublicValue { path, text })
     })
+}
+
+/// Says what sort of entry is changed. Nobody would call a statute by the word for all assets.
+pub fn sort(language: Language, change: &Change) -> String {
+    match &change.subtype {
+        Some(subtype) => labels::term(&ASSET_TYPE, language, subtype),
+        None => labels::kind(language, &change.kind),
+    }
 }
 
 pub fn is_new_mirror(change: &Change) -> bool {
@@ -98,6 +106,10 @@ fn shown_fields(change: &Change, language: Language) -> Vec<Difference> {
         let is_node_key = field.field.ends_with(".peer_id") || field.field.ends_with(".proof");
         if is_node_key && change.op == Operation::Add {
             continue;
+        }
+        // The notes of the previous release stay with that release.
+        if field.field.starts_with(FieldName::ReleaseNotes.as_str()) && field.after.is_some() {
+            field.before = None;
         }
         for value in field.before.iter_mut().chain(&mut field.after) {
             if field.field == FieldName::Stage.as_str()

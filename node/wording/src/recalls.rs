@@ -4,6 +4,9 @@ use kreisnetz_api::i18n::{Language, Message, Value, msg};
 use kreisnetz_api::{
     InboxEvent, InboxItem, InboxKind, RecallInfo, ReleaseInfo, ReleaseLabel, ReleaseState, ShowData,
 };
+use kreisnetz_api::{UntrustedText, terminal};
+use kreisnetz_entries::markdown;
+use kreisnetz_entries::text::shorten;
 
 use super::text::{entry_name, join_nonempty, line, quoted};
 
@@ -11,7 +14,7 @@ use super::text::{entry_name, join_nonempty, line, quoted};
 const REASON_CHARS_MAX: usize = 500;
 /// Maximum number of releases that a sentence names.
 const NAMED_MAX: usize = 10;
-const NOTES_CHARS_MAX: usize = 400;
+const NOTES_CHARS_MAX: usize = 200;
 
 /// Returns the notices to show next to an entry: our open warnings, and the recalls of its release.
 /// Each comes with a flag that is `false` for an all-clear.
@@ -236,6 +239,7 @@ pub fn release_notes(language: Language, item: &InboxItem) -> Option<String> {
     else {
         return None;
     };
+    let notes = notes_excerpt(release_notes.as_ref()?);
     let name = item
         .publisher
         .as_ref()
@@ -245,8 +249,14 @@ pub fn release_notes(language: Language, item: &InboxItem) -> Option<String> {
         entry = entry_name(language, item.title.as_ref(), &item.reference),
         name = name.unwrap_or_default(),
         version = version_after.as_ref().map(line).unwrap_or_default(),
-        notes = quoted(language, release_notes.as_ref()?, NOTES_CHARS_MAX)
+        notes = quoted(language, &notes.as_str().into(), NOTES_CHARS_MAX)
     )))
+}
+
+/// Returns the beginning of release notes, as text.
+pub fn notes_excerpt(notes: &UntrustedText) -> String {
+    let text = markdown::as_one_line(notes.as_untrusted());
+    shorten(&terminal::line(&text), NOTES_CHARS_MAX)
 }
 
 fn sentence(language: Language, recall: &RecallInfo, entry: &str) -> String {

@@ -102,7 +102,7 @@ pub fn after_title(language: Language, solution: &KnownSolution) -> String {
 
 /// Returns the link from an adoption to its mirror, or what the source of a mirror says about the
 /// product's activity and users.
-pub fn product_facts(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
+pub fn product_facts(language: Language, data: &ShowData) -> Vec<Fact> {
     let entry = &data.entry;
     let mut facts = Vec::new();
     if let Some(product) = &entry.product
@@ -111,7 +111,12 @@ pub fn product_facts(language: Language, data: &ShowData, max: usize) -> Vec<Fac
         let text = join_nonempty([line(&product.name), vendor(language, entry)], ", ");
         facts.push(Fact::new(language, msg!("column-product"), text).see(mirror));
     }
+    facts
+}
 
+/// Returns what the source of a mirror says about its last change, and about up to `names_max` users.
+pub fn mirror_facts(language: Language, entry: &Entry, names_max: usize) -> Vec<Fact> {
+    let mut facts = Vec::new();
     if let Some(date) = entry
         .mirror
         .as_ref()
@@ -124,7 +129,6 @@ pub fn product_facts(language: Language, data: &ShowData, max: usize) -> Vec<Fac
         ));
     }
 
-    let names_max = max.saturating_mul(NAMES_MAX);
     if let Some(mirror) = &entry.mirror
         && !mirror.used_by.is_empty()
     {

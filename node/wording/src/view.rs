@@ -12,6 +12,8 @@ use super::{Fact, adopters, costs, entry, fields, labels, related, solution, sou
 
 /// Maximum number of users or related entries in a fact. `--all` has the others.
 const LISTED_MAX: usize = 6;
+/// The same for the users that the source of a mirror names. Their names are long.
+const NAMED_USERS_MAX: usize = 3;
 
 /// Returns the type of an entry, such as "software, link only".
 pub fn sort(language: Language, entry: &Entry) -> String {
@@ -58,7 +60,7 @@ pub fn facts(language: Language, data: &ShowData, all: bool) -> Vec<Fact> {
         body: fields::body(data),
         link: String::new(),
     };
-    let mut facts = view.main_facts();
+    let mut facts = view.main_facts(all);
     if all {
         facts.extend(view.other_facts());
     }
@@ -76,7 +78,7 @@ struct View<'a> {
 }
 
 impl View<'_> {
-    fn main_facts(&mut self) -> Vec<Fact> {
+    fn main_facts(&mut self, all: bool) -> Vec<Fact> {
         let language = self.language;
         let data = self.data;
         let entry = &data.entry;
@@ -84,6 +86,12 @@ impl View<'_> {
 
         self.link = self.main_link();
         let mut facts = vec![fact(msg!("view-link"), self.link.clone())];
+        if entry.mirror.is_some() {
+            let repository = self.take_fact(FieldName::Repository);
+            facts.extend(repository.filter(|repository| repository.text != self.link));
+            let names_max = if all { usize::MAX } else { NAMED_USERS_MAX };
+            facts.extend(solution::mirror_facts(language, entry, names_max));
+        }
         for price in costs::in_view(language, data, LISTED_MAX) {
             facts.push(fact(msg!("view-price"), price));
         }
@@ -149,7 +157,7 @@ impl View<'_> {
             ));
         }
 
-        facts.extend(solution::product_facts(language, data, usize::MAX));
+        facts.extend(solution::product_facts(language, data));
         if entry.kind != Kind::Request {
             facts.extend(sourcing::related_facts(language, data));
         }

@@ -302,7 +302,7 @@ fn best_reading(ours: &Ours, text: &str, limit: usize) -> anyhow::Result<Vec<Str
         ..Query::default()
     };
     let ranked = ours.searcher.search(&query)?.ranked().into_iter();
-    let hits = ranked.take_while(|(_, found)| found.tier >= Tier::Hit);
+    let hits = ranked.filter(|(_, found)| found.tier >= Tier::Hit);
     Ok(hits
         .take(limit)
         .map(|(id, _)| ours.slugs[&id].clone())

@@ -25,6 +25,8 @@ pub(super) enum Piece {
         description: String,
     },
     LineBreak,
+    /// A cell of a table begins.
+    Cell,
     /// A heading or a block of code begins, or the paragraph after it.
     Block(Tag<'static>),
     Comment,
@@ -110,7 +112,8 @@ fn read_tag(tag: &str, pieces: &mut Vec<Piece>) {
             address,
             description: attribute("alt").unwrap_or_default(),
         }),
-        "/td" | "/th" | "/dt" => Some(Piece::Text(" ".to_owned())),
+        "td" | "th" => Some(Piece::Cell),
+        "/dt" => Some(Piece::Text(" ".to_owned())),
         "br" | "p" | "li" | "/p" | "/div" | "/li" | "/ul" | "/ol" | "/tr" | "/dd" | "/summary" => {
             Some(Piece::LineBreak)
         }

@@ -36,7 +36,7 @@ pub(super) const ADOPTION: Schema = Schema {
         Field::optional(
             "about",
             Shape::Ref(Targets::Adoptable),
-            "nachgenutzte Lösung",
+            "genutzter Eintrag",
             "adopted entry",
         ),
         Field::optional(

@@ -33,12 +33,7 @@ pub(super) const ASSET: Schema = Schema {
     ],
     overview: &["period"],
     body: &[
-        Field::required(
-            "type",
-            Shape::Term(&ASSET_TYPE),
-            "Art der Lösung",
-            "type of asset",
-        ),
+        Field::required("type", Shape::Term(&ASSET_TYPE), "Art", "type of asset"),
         Field::optional("state", Shape::Term(&SOLUTION_STATE), "Status", "state"),
         LICENCE,
         VERSION_NAME,

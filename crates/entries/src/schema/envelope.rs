@@ -169,7 +169,7 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
                 min: 1,
                 max: VERSION,
             },
-            "Fassung des Formats",
+            "Version des Formats",
             "format version",
         )
         .set_on_publish(),

@@ -12,6 +12,11 @@ pub const PROPRIETARY: &str = "proprietary";
 /// Accepted synonyms of [`PROPRIETARY`].
 const PROPRIETARY_NAMES: [&str; 4] = [PROPRIETARY, "proprietaer", "commercial", "kommerziell"];
 
+/// The value for a statute or another official work, which has no copyright (§ 5 UrhG).
+pub const OFFICIAL_WORK: &str = "LicenseRef-amtliches-Werk";
+/// Accepted synonyms of [`OFFICIAL_WORK`], as slugs. They may go on with the paragraph.
+const OFFICIAL_WORK_NAMES: [&str; 2] = ["amtliches-werk", "official-work"];
+
 /// A coarse licence category, used as a search facet.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Family {
@@ -64,8 +69,12 @@ pub fn canonical(text: &str) -> Result<String, LicenceError> {
         return Err(error());
     }
     let slug = slugify(text);
-    if PROPRIETARY_NAMES.contains(&slug.strip_prefix("licenseref-").unwrap_or(&slug)) {
+    let name = slug.strip_prefix("licenseref-").unwrap_or(&slug);
+    if PROPRIETARY_NAMES.contains(&name) {
         return Ok(PROPRIETARY.to_owned());
+    }
+    if OFFICIAL_WORK_NAMES.contains(&name.trim_end_matches("-5-urhg")) {
+        return Ok(OFFICIAL_WORK.to_owned());
     }
 
     let spaced = text.replace('(', " ( ").replace(')', " ) ");
@@ -132,8 +141,10 @@ fn nearest(text: &str) -> Option<&'static str> {
         .or_else(|| crate::vocabulary::nearest(&wanted, names()))
 }
 
+/// Whether `expression` names terms that only its author can state.
 pub fn has_custom_licence(expression: &str) -> bool {
-    expression.contains("LicenseRef-")
+    let mut ids = expression.split([' ', '(', ')']);
+    ids.any(|id| id.contains("LicenseRef-") && id != OFFICIAL_WORK)
 }
 
 /// Returns the licence family of an SPDX expression.
@@ -173,7 +184,12 @@ const fn strictness(family: Family) -> u8 {
 
 fn family_of(req: &spdx::LicenseReq) -> Family {
     let Some(id) = req.license.id() else {
-        return Family::NotOpen;
+        let is_official = req.license.to_string() == OFFICIAL_WORK;
+        return if is_official {
+            Family::PublicDomain
+        } else {
+            Family::NotOpen
+        };
     };
     let open_data = [
         "CC-BY-4.0",
@@ -211,6 +227,8 @@ mod tests {
             ("LicenseRef-Kreis", "LicenseRef-Kreis"),
             ("Proprietär", "proprietary"),
             ("LicenseRef-proprietaer", "proprietary"),
+            ("amtliches Werk (§ 5 UrhG)", OFFICIAL_WORK),
+            ("official work", OFFICIAL_WORK),
             ("dl-de-by-2.0", "DL-DE-BY-2.0"),
         ] {
             assert_eq!(canonical(input).as_deref(), Ok(canonical_form));
@@ -254,6 +272,7 @@ mod tests {
             ("MIT OR GPL-3.0-only", Family::Permissive),
             ("MIT AND GPL-3.0-only", Family::Copyleft),
             ("LicenseRef-Kreis", Family::NotOpen),
+            (OFFICIAL_WORK, Family::PublicDomain),
             ("CC-BY-NC-4.0", Family::NotOpen),
             ("CC-BY-NC-SA-4.0", Family::NotOpen),
         ] {

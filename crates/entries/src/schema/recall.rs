@@ -30,7 +30,7 @@ pub(super) const RECALL: Schema = Schema {
         Field::optional(
             "releases",
             Shape::list(&Shape::Line { max: ID_DIGITS }, RECALLED_MAX),
-            "Fassungen, als Kennungen",
+            "Versionen, als Kennungen",
             "releases, by their IDs",
         )
         .set_on_publish(),

@@ -12,7 +12,7 @@ pub(crate) const NUMBER_MAX: u64 = u32::MAX as u64;
 
 pub(super) const RELEASE: Schema = Schema {
     name: "release",
-    de: Label::new("Fassung", "Fassungen"),
+    de: Label::new("Version", "Versionen"),
     en: Label::new("release", "Releases"),
     has_title: false,
     origin: Origin::Command,

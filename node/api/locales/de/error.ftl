@@ -200,11 +200,12 @@ error-not_admitted-publisher = { $publisher } ist nicht aufgenommen
 
 error-not_found = Unter diesem Namen wurde nichts gefunden
 error-not_found-adopted_files = { $ref } hat keine Dateien, oder auf diesem Rechner ist nicht vermerkt, welche Sie einsetzen; lassen Sie --to weg oder ergänzen Sie --update
-error-not_found-adopted_version = Die übernommene Version von { $ref } lag diesem Knoten nie vor
-error-not_found-adoption = Dieser Kreis nutzt { $ref } nicht
+error-not_found-adopted_version = Ihre Version von { $ref } liegt diesem Knoten nicht vor
+error-not_found-after = Die Liste lässt sich nicht fortsetzen, weil { $ref } nicht mehr darin steht
 error-not_found-bare = Ihr Katalog hat keinen Eintrag „{ $typed }“; Einträge anderer Kreise geben Sie als kreis/name an
 error-not_found-catalogs = Es gibt noch keinen Katalog, der sich exportieren ließe
 error-not_found-county = Einen Kreis oder Herausgeber „{ $county }“ gibt es nicht
+error-not_found-diff = Es gibt nichts zu vergleichen, weil { $ref } hier weder heruntergeladen noch nachgenutzt wurde
 error-not_found-file = Eine Datei { $file } gibt es nicht
 error-not_found-held_version = { $ref } ist hier nicht als gespeichert oder eingesetzt vermerkt
 error-not_found-host = Der Hostname { $host } ist nicht freigegeben; tragen Sie ihn in web.allowed_hosts ein
@@ -227,7 +228,7 @@ error-not_found-offer = Von { $ref } wird keine Version angeboten; nennen Sie ei
 error-not_found-old_catalog = Dieser Knoten hat keinen Katalog einer früheren Identität von { $name }
 error-not_found-open_recall = Zu { $ref } gibt es keinen solchen Rückruf; die geltenden zeigt: { $kreisnetz } zeige { QUOTE($ref) } --versions
     .form = Zu { $ref } gibt es keinen solchen Rückruf.
-error-not_found-own_asset = Sie haben keine Lösung { $value } veröffentlicht
+error-not_found-own_asset = Sie haben keinen Eintrag { $value } veröffentlicht
 error-not_found-own_catalog = Weder dieser Rechner noch die erreichten Knoten haben Ihren Katalog
 error-not_found-pattern = Kein Eintrag passt zu „{ $pattern }“
 error-not_found-proposal = Diesen Vorschlag gibt es nicht mehr. Er wurde veröffentlicht oder verworfen.
@@ -280,7 +281,7 @@ error-quota-daily = Für einen Herausgeber holt ein Knoten täglich höchstens {
 error-quota-publisher = Von den Dateien eines Herausgebers verwahrt ein Knoten höchstens { $limit } Bytes
 error-quota-total = Für die Dateien anderer stehen nur { $limit } Bytes zur Verfügung (assets.total und assets.free_min)
 error-recalled = Der Eintrag wurde vom Herausgeber zurückgerufen
-error-recalled-proposal = Der Herausgeber hat diese Lösung zurückgerufen. Bitte lesen Sie den Rückruf und bestätigen Sie im Formular, dass Sie die Lösung dennoch nutzen.
+error-recalled-proposal = Der Herausgeber hat diesen Eintrag zurückgerufen. Bitte lesen Sie den Rückruf und bestätigen Sie im Formular, dass Sie dennoch bei der Nutzung bleiben.
 
 error-recalled-ref = Diese Version von { $ref } wurde vom Herausgeber zurückgerufen
 error-recalled-unresolved = Diese Dateien von { $ref } waren zurückgerufen, zurückgezogen oder gesperrt, und die Warnung ist hier noch offen
@@ -370,6 +371,7 @@ error-usage-choice =
         [KIND] die Art des Eintrags
        *[other] { $flag }
     }. Zur Auswahl stehen: { TERM($allowed, $vocabulary) }
+error-usage-choice_number = Bitte geben Sie eine der Nummern ein
 error-usage-compare_kinds = Einträge dieser Arten lassen sich nicht miteinander vergleichen: { TERM($kinds, of: "kind") }
 error-usage-compare_number = Vergleichen lassen sich 2 bis 6 Einträge, nicht { $number }
 error-usage-compare_same = Sie haben nur einen Eintrag genannt, diesen aber mehrmals: { $ref }
@@ -440,7 +442,7 @@ error-usage-recall_kind = { $ref } lässt sich nicht nachnutzen und daher nicht 
     .form = { $ref } lässt sich nicht nachnutzen und daher nicht zurückrufen; ziehen Sie den Eintrag zurück.
 error-usage-recall_text = Geben Sie entweder den Grund an (--reason TEXT) oder die Entwarnung (--all-clear TEXT)
     .form = Geben Sie entweder den Grund an oder die Entwarnung.
-error-usage-recall_versions = { $ref } führt keine Fassungen auf und wird als Ganzes zurückgerufen; lassen Sie die Version weg
+error-usage-recall_versions = { $ref } führt keine Versionen auf und wird als Ganzes zurückgerufen; lassen Sie die Version weg
 error-usage-reference = „{ $ref }“ bezeichnet keinen Eintrag; erwartet wird kreis/name, klein geschrieben
 error-usage-repeated = { $flag } ist doppelt angegeben
 error-usage-resolution = Geben Sie an, ob Sie die betroffene Version entfernt haben (--gone) oder weiter einsetzen (--keep)
@@ -472,6 +474,6 @@ error-withdrawn = Der Eintrag wurde zurückgezogen
 error-withdrawn-copy = { $ref } wurde vom Herausgeber aus Rechts- oder Datenschutzgründen zurückgezogen
 error-withdrawn-proposal = Der Eintrag wurde zurückgezogen und lässt sich nicht mehr ändern. Sie können einen neuen anlegen.
 error-withdrawn-reason = { $ref } wurde vom Herausgeber zurückgezogen: { TERM($reason, of: "withdraw-reason") }
-error-withdrawn-recall = { $ref } wurde zurückgezogen. Außerdem liegt ein Rückruf für den Eintrag oder eine seiner Fassungen vor: { $text }
+error-withdrawn-recall = { $ref } wurde zurückgezogen. Außerdem liegt ein Rückruf für den Eintrag oder eine seiner Versionen vor: { $text }
 error-withdrawn-release = Der Herausgeber führt diese Version von { $ref } nicht mehr auf
 error-withdrawn-unblocked = { $ref } war von den Treuhändern gesperrt. Die Sperre ist aufgehoben, der Eintrag liegt hier aber noch nicht wieder vor

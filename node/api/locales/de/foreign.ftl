@@ -4,12 +4,12 @@ foreign-changed =
        *[other] {" "}und { $more } weitere
     }
 foreign-lost =
-    verdrängte Fassungen, unter conflicts/ gesichert: { $slugs }{ $more ->
+    verdrängte Einträge, unter conflicts/ gesichert: { $slugs }{ $more ->
         [0] {""}
        *[other] {" "}und { $more } weitere
     }
 foreign-lost-unsaved =
-    verdrängte Fassungen, noch nicht alle unter conflicts/ gesichert (siehe Protokoll): { $slugs }{ $more ->
+    verdrängte Einträge, noch nicht alle unter conflicts/ gesichert (siehe Protokoll): { $slugs }{ $more ->
         [0] {""}
        *[other] {" "}und { $more } weitere
     }

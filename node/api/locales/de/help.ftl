@@ -106,7 +106,7 @@ help-command-charter =
 help-command-compare =
     kreisnetz vergleiche EINTRAG EINTRAG…: 2 bis 6 Einträge nebeneinander
 
-    Vergleichen lassen sich Kreise oder Lösungen und Dienste. Die jährlichen Kosten
+    Vergleichen lassen sich Kreise oder Einträge. Die jährlichen Kosten
     gelten für Ihren Kreis, soweit der Eintrag sie nennt.
 
       --all                alle Zeilen, auch wenn sie nicht ins Fenster passen
@@ -165,7 +165,7 @@ help-command-download =
 
     Veröffentlicht nichts und braucht keine Identität. Jede Version kommt ganz oder
     gar nicht in einen eigenen Ordner. Nach einem Abbruch einfach erneut aufrufen.
-    Eine andere als die angebotene Fassung: EINTRAG@VERSION oder EINTRAG@KENNUNG
+    Eine andere als die angebotene Version: EINTRAG@VERSION oder EINTRAG@KENNUNG
 
       -o, --to ORDNER      ein neuer oder leerer Ordner (sonst KURZNAME-VERSION)
       --despite-recall     die Dateien trotz eines Rückrufs speichern
@@ -254,11 +254,14 @@ help-command-list =
       meistgenutzt         Einträge, die die meisten Kreise nutzen
       dokumente            Leitfäden, Vorlagen, Verträge und andere Dokumente
       FELD, ART            die Einträge dazu, etwa Verkehr, Dienste, Strategien
-      KREIS                was er anbietet und nutzt
+      KREIS                seine Einträge
 
     Mit den Optionen der Suche grenzen Sie eine Liste ein:
       --kind --topic --land --licence --publisher --adopted-by --min-adopters
       --has --where --since --all --sort --limit --offset
+
+    Im Terminal erscheinen bis zu 1.000 Zeilen, umgeleitet alle. Die Spalten sind
+    dann: Eintrag, Art, Nutzer, files oder link, Änderung, Status, Titel, Zweck.
 help-command-man =
     kreisnetz man: gibt die Handbuchseite kreisnetz(1) aus
 
@@ -294,7 +297,7 @@ help-command-publish =
       --title, --summary, --type, --task, --licence, --version, --date,
       --requirements       die Antworten
       --searchable=nein    den Text eines Dokuments nicht durchsuchbar machen
-      --replace KURZNAME   der Eintrag, dessen neue Fassung das ist
+      --replace KURZNAME   der Eintrag, dessen neue Version das ist
       --allow-secret PFAD  trotz vermuteter Zugangsdaten veröffentlichen
       --latest[=nein]      anbieten oder nicht (sonst ja, außer bei niedrigeren
                            Versionen und Vorabversionen)
@@ -306,15 +309,15 @@ help-command-publish =
 
     Läuft kein Knoten, übergibt der Befehl Änderung und Dateien selbst.
 help-command-recall =
-    kreisnetz rückruf NAME@VERSION…: warnt vor Fassungen eines eigenen Eintrags
-    Gewarnt wird, wer den Eintrag nachnutzt oder eine solche Fassung gespeichert
-    hat. An die Stelle einer zurückgerufenen Fassung tritt keine andere. Ein Eintrag
-    ohne Fassungen wird als Ganzes zurückgerufen.
-    Die Fassungen zeigt: { $kreisnetz } zeige NAME --versions
+    kreisnetz rückruf NAME@VERSION…: warnt vor Versionen eines eigenen Eintrags
+    Gewarnt wird, wer den Eintrag nachnutzt oder eine solche Version gespeichert
+    hat. An die Stelle einer zurückgerufenen Version tritt keine andere. Ein Eintrag
+    ohne Versionen wird als Ganzes zurückgerufen.
+    Die Versionen zeigt: { $kreisnetz } zeige NAME --versions
       --reason TEXT        was nicht stimmt und was zu tun ist
       --before VERSION     alle niedrigeren Versionen sowie frühere, die nicht
                            höher sind
-      --all                alle bisherigen Fassungen
+      --all                alle bisherigen Versionen
       --all-clear TEXT     Entwarnung: hebt die Rückrufe des Eintrags auf, mit
                            Versionen nur die, die keine weitere nennen
 help-command-recover =
@@ -389,7 +392,7 @@ help-command-show =
       --limit 10           Höchstzahl der Zeilen; --offset N überspringt N
       --files              seine Dateien mit SHA-256
       --versions           seine Versionen; bei einem Kreis die Katalogstände
-      --diff               was sich seit der nachgenutzten Version geändert hat
+      --diff               was sich seit Ihrer Version geändert hat
       --file PFAD -o DATEI eine Datei davon holen und prüfen, ohne Nachnutzung
       --despite-recall     mit --file, auch trotz eines Rückrufs
 help-command-status =
@@ -453,8 +456,8 @@ help-command-withdraw =
     rechtlich oder Personenbezug ändern. Nennen Sie dazu den genauen Namen:
     Muster und --all übergehen, was bereits zurückgezogen ist. Vor einer
     fehlerhaften Lösung warnen Sie mit { $kreisnetz } rückruf.
-    NAME@VERSION zieht eine Fassung zurück; wer sie gespeichert hat, wird gewarnt.
-    Mit einem Eintrag entfallen seine Fassungen, außer beim Grund „ersetzt“.
+    NAME@VERSION zieht eine Version zurück; wer sie gespeichert hat, wird gewarnt.
+    Mit einem Eintrag entfallen seine Versionen, außer beim Grund „ersetzt“.
 
       --reason GRUND       Irrtum, ersetzt, rechtlich oder Personenbezug
       --all                alles außer Profil, Knoten, Bürgschaften und Rückrufen
@@ -611,7 +614,7 @@ help-slug-seq_exhausted = Der neueste Stand dieses Kreises trägt die höchstmö
 help-slug-signature_invalid = Die Daten sind nicht mit dem angegebenen Schlüssel signiert. Sie wurden nicht gespeichert.
 help-slug-signatures_missing = Eine neue Fassung der Satzung benötigt die Unterschriften von mehr als der Hälfte der Treuhänder. Die vorhandenen bleiben gültig; geben Sie die Datei an die übrigen Treuhänder weiter.
 help-slug-store_damaged = Gespeicherte Daten stimmen nicht mit ihrer Prüfsumme überein. Halten Sie den Knoten an und spielen Sie mit `{ $kreisnetz } backup restore --replace DATEI` eine Sicherung ein. Die Kataloge anderer Kreise lassen sich erneut aus dem Netz laden.
-help-slug-store_incompatible = Jede Version öffnet die Datenordner früher veröffentlichter Versionen, aber nicht den einer späteren Version oder einer Entwicklungsfassung. Müssen Sie zu einer früheren Version zurückkehren, spielen Sie eine von ihr erstellte Sicherung zurück: `{ $kreisnetz } backup restore DATEI --replace`. Dafür benötigen Sie das Wiederherstellungsblatt.
+help-slug-store_incompatible = Jede Version öffnet die Datenordner früher veröffentlichter Versionen, aber nicht den einer späteren Version oder einer Entwicklungsversion. Müssen Sie zu einer früheren Version zurückkehren, spielen Sie eine von ihr erstellte Sicherung zurück: `{ $kreisnetz } backup restore DATEI --replace`. Dafür benötigen Sie das Wiederherstellungsblatt.
 help-slug-terminated = Der Prozess erhielt SIGTERM und endete geordnet.
 help-slug-timeout = Der Knoten hat nicht rechtzeitig geantwortet, bearbeitet den Auftrag aber möglicherweise noch. Ohne `--timeout` wartet ein Befehl, bis der Knoten 30 Sekunden lang nicht vorangekommen ist. Den Stand zeigt `{ $kreisnetz } status`. Bei `recover` war kein anderer Knoten erreichbar, und nichts wurde geändert. Einem neuen Rechner fehlen oft die Einstellungen für den Proxy oder für private Adressen: `kreisnetz hilfe recovery`.
 help-slug-too_large = Ein Eintrag hat höchstens 32 KiB, eine Datei oder eine Anfrage eine feste Größe. Die Meldung nennt die größten Felder.

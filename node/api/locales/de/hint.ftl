@@ -59,7 +59,7 @@ hint-draft_invalid-secrets = entfernen und ändern Sie echte Zugangsdaten; für 
 hint-encoding_invalid = aus anderer Quelle noch einmal holen
 hint-encoding_invalid-entry_files = die Gründe nennt: { $kreisnetz } zeige { QUOTE($ref) }
 
-hint-encoding_invalid-hazard = bitten Sie den Herausgeber um eine Fassung ohne diese Datei
+hint-encoding_invalid-hazard = bitten Sie den Herausgeber um eine Version ohne diese Datei
 hint-encoding_invalid-node_file = Starten Sie den Knoten neu. Tritt der Fehler wieder auf, hat womöglich jemand sein Benutzerkonto übernommen
 hint-exists = anderen Namen wählen oder das Vorhandene bearbeiten
 hint-exists-occupied = jede Version braucht einen neuen oder leeren Ordner: --to ORDNER
@@ -201,6 +201,7 @@ hint-node_starting = { $kreisnetz } status --wait
 hint-not_admitted = kreisnetz hilfe admission
 
 hint-not_found = { $kreisnetz } suche WORT
+hint-not_found-after = die Liste noch einmal abrufen
 hint-not_found-compare_counties =
     was ein Kreis anbietet: { $kreisnetz } zeige KREIS
     wer teilnimmt: { $kreisnetz } liste kreise
@@ -347,7 +348,7 @@ hint-timeout-web_certificate =
     diese Meldung an den Kreis mit dieser Adresse senden; sein Webserver muss ein gültiges Zertifikat mit vollständiger Kette senden
     falls Ihr Proxy TLS aufbricht, sein Zertifikat nach /usr/local/share/ca-certificates legen, dann: sudo update-ca-certificates
 hint-timeout-web_server = diese Meldung an den Kreis mit dieser Adresse senden: Sein Knoten ist angehalten, oder sein Webserver gibt /kreisnetz/ nicht an ihn weiter
-hint-too_large = kürzen; große Texte gehören in eine Datei einer Lösung
+hint-too_large = kürzen; große Texte gehören in eine angehängte Datei
 hint-too_large-file = prüfen Sie, ob es die richtige Datei ist
 hint-too_large-response = fragen Sie weniger Einträge auf einmal ab
 hint-unknown_command = kreisnetz hilfe
@@ -406,7 +407,7 @@ hint-usage-name_invalid = 3 bis 100 Zeichen in lateinischer Schrift, in einer Ze
 hint-usage-nearest = meinten Sie „{ $nearest }“?
 hint-usage-new_kind = verwenden Sie { $kreisnetz } bearbeiten county, { $kreisnetz } bearbeiten node, { $kreisnetz } bürgen oder { $kreisnetz } rückruf
 hint-usage-other_county =
-    um eine Lösung zu übernehmen, laden Sie ihre Dateien: { $kreisnetz } herunterladen { QUOTE($old) }/NAME
+    um einen Eintrag zu übernehmen, laden Sie seine Dateien: { $kreisnetz } herunterladen { QUOTE($old) }/NAME
     veröffentlichen Sie sie als eigenen Eintrag: { $kreisnetz } neu Lösung
     danach trägt { $name } mit { $kreisnetz } bearbeiten NAME ein: successor = "{ $own }/NAME"
     alle Nachnutzer erhalten dann eine Nachricht mit dem Befehl zum Umstellen

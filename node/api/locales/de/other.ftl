@@ -155,8 +155,10 @@ course-on = { $stage } am { $day }
 course-reused = nachgenutzt
 course-running = in { $stage } seit { $day }
 course-since = { $stage } seit { $day }
+document-again = Noch einmal die Fragen zu { $name }. Mit der Eingabetaste bleibt die Antwort bestehen.
 
 document-date = Datum des Dokuments, etwa 31.01.2026 (mit der Eingabetaste überspringen):
+document-date-again = Datum des Dokuments, oder - für keines [{ $default }]:
 document-description = Beschreibung, oder - für keine [wie oben]:
 document-description-suggested = Vorschlag für die Beschreibung, aus den Überschriften der Unterlage:
 document-licence = Was dürfen andere damit tun? Wählen Sie, oder nennen Sie das SPDX-Kürzel einer Lizenz.
@@ -167,7 +169,7 @@ document-pages =
         [one] 1 Seite
        *[other] { $count } Seiten
     }
-document-replace = Ist das eine neue Fassung eines Ihrer Einträge? Sie können auch dessen Kurznamen eingeben.
+document-replace = Ist das eine neue Version eines Ihrer Einträge? Sie können auch dessen Kurznamen eingeben.
 document-replace-entry = ja, sie ersetzt { $title } ({ $slug })
 document-replace-none = nein, ein neuer Eintrag
 document-repositories = Welche öffentliche Adresse hat Ihr Repository? Wählen Sie eine aus oder geben Sie eine andere ein; - steht für keine.
@@ -185,6 +187,7 @@ document-task = Um welche kommunale Aufgabe geht es? Wählen Sie eine aus oder s
 document-title = Titel [{ $default }]:
 document-titles = Wählen Sie einen Titel aus oder geben Sie einen eigenen ein.
 document-type = Worum handelt es sich?
+document-type-line = Worum handelt es sich? [{ $default }]:
 document-version = Version [{ $default }]:
 document-versions = Um welche Version handelt es sich bei diesem Commit? Wählen Sie eine aus oder geben Sie eine eigene ein.
 document-words = Die Suchwörter von { $slug }:
@@ -235,7 +238,7 @@ file-would-fetch = { $path }, { $size }, davon { $missing } zu holen bei { $hold
 file-would-held = { $path }, { $size }: bereits vorhanden.
 file-written = { $path }, { $size }: geprüft und nach { $to } geschrieben
 
-finding-by-maker = { $kind } von { $name } (Herausgeber der Lösung)
+finding-by-maker = { $kind } von { $name } (Herausgeber)
 finding-limits = Grenzen: { $text }
 finding-more =
     { $count ->
@@ -386,6 +389,7 @@ layout-see = Siehe: { $command }
 leave-done = Sie sind ausgetreten, die Schlüssel sind vernichtet. Schalten Sie den Dienst ab und bewahren Sie das Wiederherstellungsblatt auf: Mit { $kreisnetz } recover machen Sie den Austritt rückgängig.
 leave-go-on = Dies ist Ihre letzte Veröffentlichung. Sie wird an etwaige weitere Mitglieder übergeben; danach werden die Schlüssel auf diesem Rechner vernichtet. Austreten? [j/n]
 leave-title = { $name } tritt aus dem Netz aus; Einträge und Bürgschaften bleiben erhalten
+licence-official = amtliches Werk (§ 5 UrhG)
 
 licence-proprietary = proprietär
 licence-unstated = nicht angegeben; Bedingungen beim Herausgeber erfragen
@@ -398,7 +402,7 @@ mark-note = Hinweis
 mark-warning = Warnung
 
 mirror-mark = Angaben aus { $source }, ungeprüft
-mirror-variant = in der Fassung von { $name }
+mirror-variant = in der Beschreibung von { $name }
 money = { $amount }{"\u00A0"}€
 
 next-answer = Antworten: { $kreisnetz } neu --answer { QUOTE($ref) }

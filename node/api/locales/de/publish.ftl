@@ -5,7 +5,9 @@ publish-addresses =
        *[other] Die Namen der Einträge bleiben auch nach einer Löschung öffentlich:
     } { $refs }
 publish-change = geändert
+publish-commit-files = Öffentliche Dateien: { $count } mit { $size }, aus dem Commit { $commit }
 publish-contact-details = Diese E-Mail-Adressen und Telefonnummern werden öffentlich und sollten deshalb zu einer Stelle gehören, nicht zu einer Person: { $details }
+publish-correct-which = Welche Angaben möchten Sie korrigieren?
 publish-done = Im Katalog von { $name } veröffentlicht:
 publish-done-first = Katalog von { $name } erstmals veröffentlicht:
 publish-entries = { $count } Einträge
@@ -24,6 +26,9 @@ publish-files-held =
     }
 publish-files-more = … und { $count } weitere, alle mit: --dry-run --json
 publish-go-on = Diese Angaben werden im Namen Ihres Kreises signiert und veröffentlicht. Sie können sie später ändern, aber Kopien bei anderen nicht zurückholen. Signieren? [j/n]
+publish-go-on-or-correct =
+    Diese Angaben werden im Namen Ihres Kreises signiert und veröffentlicht. Sie können sie später ändern, aber Kopien bei anderen nicht zurückholen.
+    Signieren? [j/n, oder k zum Korrigieren]
 publish-held =
     Den Katalog { $count ->
         [one] hat auch 1 anderer Knoten
@@ -32,6 +37,10 @@ publish-held =
 publish-incomplete-go-on = Andere erhielten eine unvollständige Kopie. Veröffentlichen Sie besser ein Archiv, das alles enthält. Trotzdem fortfahren? [j/n]
 publish-latest-instead = Stattdessen als aktuelle Version anbieten? [j/N]
 publish-mirrors = { $count } Einträge aus öffentlichen Listen, jeweils mit ihrer Quelle
+publish-new-entry = { $count ->
+        [one] Es entsteht ein neuer Eintrag.
+       *[other] Es entstehen { $count } neue Einträge.
+    } Für eine neue Version eines Ihrer Einträge geben Sie --replace KURZNAME an.
 publish-next-alone = Weiter: { $kreisnetz } web · { $kreisnetz } exportieren site ORDNER · { $kreisnetz } einladen
 publish-not-held = Noch hat kein anderer Knoten den Empfang bestätigt. Lassen Sie den Knoten laufen; er gibt die Änderung weiter.
 publish-nothing = Nichts zu veröffentlichen; der Katalog von { $name } bleibt unverändert.
@@ -41,11 +50,16 @@ publish-reason = Grund: { $reason }
 publish-repeat-go-on = Trotzdem veröffentlichen? [j/n]
 publish-secrets = Diese Dateien enthalten möglicherweise Kennwörter, Schlüssel oder Zugangstoken:
 publish-secrets-go-on = Haben Sie jede geprüft, und dürfen alle öffentlich werden? [j/n]
-publish-shared = Für jede dieser Lösungen gilt:
+publish-shared = Für jeden dieser Einträge gilt:
 publish-spreadsheet = Von { $names } werden alle Zeilen und Blätter öffentlich, auch ausgeblendete.
 publish-spreadsheet-go-on = Fortfahren? [j/n]
+publish-warnings-above = { $count ->
+        [one] Bitte lesen Sie auch die Warnung weiter oben.
+       *[other] Bitte lesen Sie auch die Warnungen weiter oben.
+    }
 publish-what = Nennen Sie, was veröffentlicht werden soll, etwa: { $kreisnetz } veröffentlichen konzept.pdf. Einen Eintrag schreiben: { $kreisnetz } neu ART
 publish-whole-folder = der ganze Ordner
 publish-withdraw = zurückgezogen
 publish-would = Vorschau der Änderungen am Katalog von { $name }:
 publish-would-first = Vorschau: erste Veröffentlichung des Katalogs von { $name }:
+publish-yes-no-or-correct = Bitte antworten Sie mit j, n oder k.

@@ -2,8 +2,8 @@ recall-blocked = { $entry } oder der Herausgeber wurde gesperrt.
 recall-check = Bitte prüfen Sie, ob Sie selbst oder ein mitgenutzter Dienst betroffen sind.
 recall-cleared = Entwarnung vom { $day } zum Rückruf von { $entry } ({ $versions }): { $text }
 recall-confirm = Bitte lassen Sie sich die Entwarnung vom Herausgeber bestätigen; sie könnte auch von Unbefugten stammen.
-recall-dated = Fassung vom { $day }
-recall-disowned = { $name } verwendet neue Schlüssel und führt diese Fassung von { $entry } nicht mehr auf. Bitte fragen Sie nach, ob sie wirklich von dort stammt. Unbefugte könnten sie mit einem entwendeten Schlüssel veröffentlicht haben.
+recall-dated = Version vom { $day }
+recall-disowned = { $name } verwendet neue Schlüssel und führt diese Version von { $entry } nicht mehr auf. Bitte fragen Sie nach, ob sie wirklich von dort stammt. Unbefugte könnten sie mit einem entwendeten Schlüssel veröffentlicht haben.
 recall-erased = Der Herausgeber hat { $entry } aus Rechts- oder Datenschutzgründen zurückgezogen.
 recall-go-on = Alle Mitglieder können das lesen; wer den Eintrag nachnutzt, wird benachrichtigt. Signieren? [j/n]
 recall-marked = { $name } (zurückgerufen)
@@ -30,10 +30,10 @@ recall-steps-no-fix =
     Soll sie im Einsatz bleiben, geben Sie stattdessen --keep an.
 recall-text = RÜCKRUF: { $name } hat { $entry } ({ $versions }) am { $day } zurückgerufen. { $reason }
 recall-unknown-version = eine nicht näher bekannte Version
-recall-unlisted = { $name } führt eine bei Ihnen gespeicherte Fassung von { $entry } nicht mehr auf. Bitte erfragen Sie den Grund.
-recall-unlisted-version = eine zurückgezogene Fassung
+recall-unlisted = { $name } führt eine bei Ihnen gespeicherte Version von { $entry } nicht mehr auf. Bitte erfragen Sie den Grund.
+recall-unlisted-version = eine zurückgezogene Version
 recall-unresolved = Bei Ihnen betroffen: { $versions }.
-recall-unresolved-unnamed = Der Rückruf nennt Ihre Fassung nicht, kann sie aber ebenfalls betreffen: { $versions }.
+recall-unresolved-unnamed = Der Rückruf nennt Ihre Version nicht, kann sie aber ebenfalls betreffen: { $versions }.
 recall-vanished = { $entry } wurde ZURÜCKGERUFEN. Der Rückruf ist inzwischen zurückgezogen oder hier nicht einsehbar; eine Entwarnung ist das nicht.
 recall-versions =
     { $count ->

@@ -7,11 +7,11 @@ show-basis-trustee = laut Satzung Treuhänder
 show-basis-vouches = genügend Mitglieder bürgen
 show-charter-value = Fassung { $version }, Prüfziffern { $digits }
 show-diff =
-    Geändert seit der nachgenutzten Version: { $count ->
+    Geändert seit Ihrer Version: { $count ->
         [one] 1 Feld
        *[other] { $count } Felder
     }
-show-diff-none = Seit der nachgenutzten Version hat sich nichts geändert.
+show-diff-none = Seit Ihrer Version hat sich nichts geändert.
 show-expired = abgelaufen: Die Frist oder der letzte Termin ist vorbei
 show-files = Dateien
 show-files-known =
@@ -31,9 +31,9 @@ show-signed = Signiert
 show-silent = Herausgeber inaktiv seit { $day }: Seitdem hat er seinen Katalog nicht mehr signiert. Die Angaben können überholt sein.
 show-version-aside = zurückgestellt
 show-version-blocked = gesperrt
-show-version-earlier = frühere Fassung
+show-version-earlier = frühere Version
 show-version-offered = wird angeboten
 show-version-recalled = ZURÜCKGERUFEN
 show-version-unlisted = nicht mehr aufgeführt
-show-versions-note = Der Eintrag führt keine Fassungen auf.
+show-versions-note = Der Eintrag führt keine Versionen auf.
 show-vouchers = Bürgen

@@ -42,6 +42,7 @@ web-compare-common = Bei allen gleich:
 web-compare-group-costs = Gemeldete Kosten
 web-compare-group-operation = Betrieb und Recht
 web-compare-group-proof = Nutzung und Berichte
+web-compare-group-purpose = Auf einen Blick
 web-compare-most = die meisten
 web-compare-picked = Auswahl vergleichen
 web-compare-property = Merkmal
@@ -212,7 +213,7 @@ web-health-foreign_head = Unser Katalog wurde auf einem anderen Rechner signiert
 web-health-index_rebuilding = Der Suchindex wird neu aufgebaut.
 web-health-key_missing = Der Signierschlüssel fehlt.
 web-health-lag = Der Abgleich mit anderen Kreisen ist überfällig.
-web-health-local_releases_damaged = Warnungen zu heruntergeladenen Lösungen können fehlen.
+web-health-local_releases_damaged = Warnungen zu heruntergeladenen Dateien können fehlen.
 web-health-mail = E-Mails lassen sich nicht zustellen.
 web-health-memory_short = Der Arbeitsspeicher des Knotens ist knapp.
 web-health-moved = Unser Kreis veröffentlicht von einem anderen Rechner aus.
@@ -223,15 +224,15 @@ web-health-not_admitted = Unser Kreis ist nicht Mitglied des Netzes.
 web-health-part_failed = Ein Teil des Programms ist ausgefallen.
 web-health-pictures = Bilder lassen sich nicht speichern oder löschen.
 web-health-proposal_damaged = Ein Vorschlag ist nicht lesbar.
-web-health-provider_behind = Neuigkeiten zu einer Lösung, die wir nutzen, sind nicht angekommen.
-web-health-recalled = Eine Lösung, die wir gespeichert haben oder nutzen, wurde zurückgerufen, gelöscht oder gesperrt.
+web-health-provider_behind = Neuigkeiten zu etwas, das wir nutzen, sind nicht angekommen.
+web-health-recalled = Etwas, das wir gespeichert haben oder nutzen, wurde zurückgerufen, gelöscht oder gesperrt.
 web-health-settings_changed = Geänderte Einstellungen sind noch nicht wirksam.
 web-health-silent = Unser Katalog wurde lange nicht mehr signiert.
 web-health-site_outdated = Unsere exportierte Website zeigt noch Einträge, die gelöscht oder zurückgerufen wurden.
 web-health-slots_full = Es möchten sich mehr Mitglieder verbinden, als dieser Server aufnehmen kann.
 web-health-stopped = Der Knoten läuft nicht.
 web-health-store_full = Der Bestand ist voll; neue Herausgeber werden nicht aufgenommen.
-web-health-support_ending = Die Wartung einer nachgenutzten Lösung ist nicht gesichert.
+web-health-support_ending = Die Pflege eines nachgenutzten Eintrags ist nicht gesichert.
 web-health-upgrade_needed = Eine neuere Programmversion ist erforderlich.
 
 web-hits = { $value } Treffer
@@ -244,7 +245,7 @@ web-index-title = Alles von A bis Z
 web-info-text-about =
     Viele Kreise stehen vor denselben Aufgaben. Hier sehen Sie, was andere schon gelöst haben, wer es nutzt, was es dort kostet und wen Sie fragen können.
     # Was Sie hier finden
-    Eine Lösung ist etwas, das unser Kreis übernehmen kann: Software, ein Leitfaden, ein Vertragsmuster. Ein Dienst ist ein Angebot, das ein Kreis vor Ort betreibt. Erprobungen und Evaluationen berichten, wie es gelaufen ist.
+    Software und Unterlagen, etwa Leitfäden und Vertragsmuster, kann unser Kreis übernehmen. Ein Dienst ist ein Angebot, das ein Kreis vor Ort betreibt. Erprobungen und Evaluationen berichten, wie es gelaufen ist.
     # Woher die Angaben kommen
     Jeder Kreis führt seinen eigenen Katalog und signiert ihn elektronisch. Die Kreise tauschen ihre Kataloge untereinander aus; eine Zentrale gibt es nicht. Wer eine Lösung nutzt oder nicht mehr nutzt, meldet das selbst.
     Die Signatur belegt, von wem eine Angabe stammt. Ob sie zutrifft, erfahren Sie am besten von einem Kreis, der die Lösung nutzt.
@@ -321,7 +322,7 @@ web-join-title = So macht Ihr Kreis mit
 web-json = Alle Angaben als JSON
 web-key-data = Eckdaten
 web-kind = Art des Eintrags
-web-kind-asset = Lösung zum Übernehmen
+web-kind-asset = Software oder Unterlage
 web-kinds-other = Sonstiges
 web-language = Deutsch
 
@@ -349,9 +350,9 @@ web-map-other-topic = Anderes Handlungsfeld wählen
 web-map-own = Unser Kreis
 web-map-preparing = In Vorbereitung
 web-map-provider = Herausgeber
-web-map-reusable = Lösungen zum Nachnutzen
+web-map-reusable = Lösungen und Unterlagen zum Nachnutzen
 web-map-running = In Betrieb
-web-map-same = Die Tabelle enthält dieselben Angaben. Hanau ist nur schematisch dargestellt.
+web-map-same = Die Tabelle enthält dieselben Angaben.
 web-map-shows = Inhalt der Karte
 web-map-topic = Kreise mit Lösungen zu „{ $value }“
 web-map-unused = keine Nutzung gemeldet
@@ -373,7 +374,7 @@ web-need-all = Alle Fragen
 web-need-open = Offene Fragen
 web-needs = Voraussetzungen
 web-needs-unstated = Der Herausgeber hat nicht angegeben, was für den Betrieb nötig ist.
-web-newer = Inzwischen wird eine andere Fassung angeboten als die, die wir nutzen.
+web-newer = Inzwischen wird eine andere Version angeboten als die, die wir nutzen.
 web-newer-version = Wir nutzen Version { $before }. Angeboten wird inzwischen Version { $after }.
 
 web-news = Neu für uns
@@ -404,7 +405,7 @@ web-news-label-request = Frage
 web-news-label-revised = Überarbeitet
 web-news-label-superseded = Nachfolger benannt
 web-news-label-unavailable = Nicht mehr verfügbar
-web-news-label-unlisted = Fassung zurückgezogen
+web-news-label-unlisted = Version zurückgezogen
 web-news-label-variant = Weiterentwicklung
 web-news-label-vouch_request = Bitte um Bürgschaft
 web-news-label-withdrawn = Zurückgezogen
@@ -417,7 +418,7 @@ web-news-text-adoption-interest = { $name } interessiert sich für „{ $about }
 web-news-text-adoption-introduction = { $name } führt „{ $about }“ ein.
 web-news-text-adoption-operation = { $name } nutzt jetzt „{ $about }“.
 web-news-text-answer = { $name } hat auf unsere Frage „{ $about }“ geantwortet.
-web-news-text-new_version = { $name } hat eine neue Version dieser Lösung veröffentlicht, die wir nachnutzen.
+web-news-text-new_version = { $name } hat eine neue Version veröffentlicht. Wir nutzen eine frühere oder haben sie heruntergeladen.
 web-news-text-offer = { $name } bietet Hilfe an, die zu „{ $about }“ passt: { $title }
 web-news-text-refused = Dieser Eintrag unseres Kreises enthält Fehler und erscheint deshalb nicht in der Suche.
 web-news-text-report = { $name } berichtet über „{ $about }“: { $title }
@@ -485,7 +486,7 @@ web-public-privacy = Datenschutz
 web-public-text-about =
     Viele Kreise stehen vor denselben Aufgaben. Hier sehen Sie, was sie schon gelöst haben, wer es nutzt, was es dort kostet und wen Sie fragen können.
     # Was Sie hier finden
-    Eine Lösung ist etwas, das eine Verwaltung übernehmen kann: Software, ein Leitfaden, ein Vertragsmuster. Ein Dienst ist ein Angebot, das ein Kreis vor Ort betreibt. Erprobungen und Evaluationen berichten, wie es gelaufen ist.
+    Software und Unterlagen, etwa Leitfäden und Vertragsmuster, kann eine Verwaltung übernehmen. Ein Dienst ist ein Angebot, das ein Kreis vor Ort betreibt. Erprobungen und Evaluationen berichten, wie es gelaufen ist.
     # Woher die Angaben kommen
     Jedes Mitglied führt seinen eigenen Katalog, signiert ihn elektronisch und verantwortet seinen Inhalt. Wir geben die Kataloge unverändert wieder. Die Signatur belegt, von wem eine Angabe stammt, nicht, ob sie zutrifft.
     # Wie die Kosten berechnet werden
@@ -526,7 +527,7 @@ web-read-origin = Datei { $path } aus dem Eintrag „{ $title }“ ({ $name })
 web-read-picture = Bild
 web-read-unreadable = Diese Datei ist zu groß oder keine Textdatei und kann hier nicht angezeigt werden. Sie können sie herunterladen.
 
-web-recalled = Vom Herausgeber zurückgerufen. Bitte fragen Sie dort nach, bevor Sie die Lösung weiter verwenden.
+web-recalled = Vom Herausgeber zurückgerufen. Bitte fragen Sie dort nach, bevor Sie damit weiterarbeiten.
 
 web-refused-address = Diese Seite ist nur aus dem Intranet erreichbar. Für die IT: Weitere Adressbereiche stehen in web.allowed_clients; für das Internet gibt es web.public.
 web-refused-forwarding = Diese Seite ist nur aus dem Intranet erreichbar. Für die IT: Der Webserver muss den Header X-Forwarded-For selbst auf die Adresse des Browsers setzen.
@@ -537,7 +538,7 @@ web-refused-title = Diese Seite kann nicht angezeigt werden
 web-refused-unavailable = kreisnetz ist ausgelastet oder gestört. Bitte versuchen Sie es in einer Minute noch einmal.
 
 web-related = Passt vielleicht weniger gut
-web-releases = Fassungen
+web-releases = Versionen
 web-remove = entfernen
 web-reusable = Zum Nachnutzen
 web-reusable-lead = Von Kreisen erarbeitet, quelloffen oder öffentlich angeboten.
@@ -642,7 +643,7 @@ web-step-read-text = Prüfen Sie mit der Fachabteilung, ob die Unterlage aktuell
 web-step-read-title = Lesen und anpassen
 web-step-report-text = Dann erfahren Sie von Neuigkeiten dazu, und andere Kreise finden Sie.
 web-step-report-title = Nutzung melden
-web-step-report_reuse-text = Dann erfahren Sie von einer überarbeiteten Fassung, und der Herausgeber weiß, dass sie geholfen hat.
+web-step-report_reuse-text = Dann erfahren Sie von einer überarbeiteten Version, und der Herausgeber weiß, dass sie geholfen hat.
 web-step-report_reuse-title = Nachnutzung melden
 web-step-take_part-text = Der betreibende Kreis wird benachrichtigt. Die Meldung ist öffentlich und verpflichtet Sie zu nichts.
 web-step-take_part-title = Interesse melden

@@ -245,11 +245,14 @@ help-command-list =
       most-used            entries that most counties use
       documents            guides, templates, contracts and other documents
       TOPIC, KIND          its entries, such as mobility, services or guides
-      COUNTY               what it offers and uses
+      COUNTY               its entries
 
     The flags of search narrow a list:
       --kind --topic --land --licence --publisher --adopted-by --min-adopters
       --has --where --since --all --sort --limit --offset
+
+    A terminal gets up to 1,000 rows. A pipe gets all, with these columns:
+    reference, type, users, files or link, last change, standing, title, summary.
 help-command-man =
     kreisnetz man: print the manual page kreisnetz(1)
 
@@ -377,7 +380,7 @@ help-command-show =
       --limit 10           maximum number of rows; --offset N skips the first N
       --files              list its files with their SHA-256
       --versions           list its versions, or those of a county's catalog
-      --diff               show changes since the version your county adopted
+      --diff               show changes since the version you adopted or saved
       --file PATH -o FILE  download and verify one file without adopting
       --despite-recall     with --file, even though it is recalled
 help-command-status =

@@ -201,6 +201,7 @@ hint-node_starting = { $kreisnetz } status --wait
 hint-not_admitted = kreisnetz help admission
 
 hint-not_found = { $kreisnetz } search WORD
+hint-not_found-after = ask for the list again
 hint-not_found-compare_counties =
     to see what a county offers: { $kreisnetz } show COUNTY
     to see who takes part: { $kreisnetz } list counties

@@ -133,8 +133,10 @@ course-on = { $stage } on { $day }
 course-reused = reused
 course-running = in { $stage } since { $day }
 course-since = { $stage } since { $day }
+document-again = The questions about { $name } again. Enter keeps each answer.
 
 document-date = Date of the document, such as 31.01.2026, or press Enter for none:
+document-date-again = Date of the document, or - for none [{ $default }]:
 document-description = Description, or - for none [as above]:
 document-description-suggested = This description is made from the document's headings:
 document-licence = What may others do with it? Choose, or type the SPDX name of a licence.
@@ -163,6 +165,7 @@ document-task = Which county task does it help with? Choose one, or type a Germa
 document-title = Title [{ $default }]:
 document-titles = Choose a title, or type your own.
 document-type = What is it?
+document-type-line = What is it? [{ $default }]:
 document-version = Version [{ $default }]:
 document-versions = Which version is this commit? Choose one, or type your own.
 document-words = The words of { $slug }:
@@ -365,6 +368,7 @@ layout-see = See: { $command }
 leave-done = You have left, and the keys are destroyed. Disable the service, and keep the recovery sheet: { $kreisnetz } recover undoes this.
 leave-go-on = This is your last publication. It is handed over to the other members, if there are any, and then the keys on this machine are destroyed. Leave? [y/n]
 leave-title = { $name } leaves the network; its entries and vouches stay
+licence-official = official work (§ 5 UrhG)
 
 licence-proprietary = proprietary
 licence-unstated = not stated; ask the publisher for the terms

@@ -5,7 +5,9 @@ publish-addresses =
        *[other] The names of the entries stay public even if you erase the entries:
     } { $refs }
 publish-change = changed
+publish-commit-files = Public files: { $count } with { $size }, from the commit { $commit }
 publish-contact-details = These mail addresses and telephone numbers become public, so they should belong to an office and not to a person: { $details }
+publish-correct-which = Which answers do you want to correct?
 publish-done = Published in the catalog of { $name }:
 publish-done-first = Published the catalog of { $name } for the first time:
 publish-entries = { $count } entries
@@ -24,6 +26,9 @@ publish-files-held =
     }
 publish-files-more = … and { $count } more, all of them with: --dry-run --json
 publish-go-on = This will be signed and published on behalf of your county. You can change it later, but others may keep the copies they have made. Sign it? [y/n]
+publish-go-on-or-correct =
+    This will be signed and published on behalf of your county. You can change it later, but others may keep the copies they have made.
+    Sign it? [y/n, or c to correct]
 publish-held =
     { $count ->
         [one] 1 other node has
@@ -32,6 +37,10 @@ publish-held =
 publish-incomplete-go-on = Others would get an incomplete copy. It is better to publish an archive that has everything. Go on anyway? [y/n]
 publish-latest-instead = Make it the latest instead? [y/N]
 publish-mirrors = { $count } entries from public lists, each with its source
+publish-new-entry = { $count ->
+        [one] This makes a new entry.
+       *[other] This makes { $count } new entries.
+    } For a new version of one of your entries, use --replace SLUG.
 publish-next-alone = Next: { $kreisnetz } web · { $kreisnetz } export site FOLDER · { $kreisnetz } invite
 publish-not-held = No other node is known to hold this yet. Keep the node running; it passes the change on.
 publish-nothing = Nothing to publish; the catalog of { $name } stays as it is.
@@ -44,8 +53,13 @@ publish-secrets-go-on = Have you checked each one, and may all of them become pu
 publish-shared = For each of these assets:
 publish-spreadsheet = Every row and every sheet of { $names } will be public, also hidden ones.
 publish-spreadsheet-go-on = Go on? [y/n]
+publish-warnings-above = { $count ->
+        [one] Please also read the warning above.
+       *[other] Please also read the warnings above.
+    }
 publish-what = Name what to publish, such as: { $kreisnetz } publish konzept.pdf. To write an entry: { $kreisnetz } new KIND
 publish-whole-folder = the whole folder
 publish-withdraw = withdrawn
 publish-would = Would change the catalog of { $name }:
 publish-would-first = Would publish the catalog of { $name } for the first time:
+publish-yes-no-or-correct = Please answer y, n or c.

@@ -7,11 +7,11 @@ show-basis-trustee = the charter names it as a trustee
 show-basis-vouches = enough members vouch for it
 show-charter-value = version { $version }, check digits { $digits }
 show-diff =
-    Changed since the version that was adopted: { $count ->
+    Changed since your version: { $count ->
         [one] 1 field
        *[other] { $count } fields
     }
-show-diff-none = Nothing has changed since the version that was adopted.
+show-diff-none = Nothing has changed since your version.
 show-expired = expired: its deadline or last day has passed
 show-files = Files
 show-files-known =

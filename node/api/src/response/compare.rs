@@ -68,26 +68,26 @@ compare_keys! {
     Summary "summary",
     Publisher "publisher",
     Vendor "vendor",
-    Kind "kind",
+    Requirements "requirements",
+    Available "available",
+    Changed "changed",
     Type "type",
     Tasks "tasks",
     State "state",
     Period "period",
     InUse "in_use",
     UsedBy "used_by",
+    NamedUsers "named_users",
     LikeMine "like_mine",
     Experience "experience",
     Year "year",
     Once "once",
-    PublisherCosts "publisher_costs",
     Free "free",
     Licence "licence",
     Privacy "privacy",
     Accessibility "accessibility",
-    Released "released",
     MaintainedUntil "maintained_until",
     Contact "contact",
-    Updated "updated",
     Evaluations "evaluations",
     Population "population",
     Density "density",
@@ -106,13 +106,14 @@ impl Document for CompareData {
 impl CompareData {
     /// Returns the schema field that the row named `key` displays, if any.
     pub fn field(&self, key: &CompareKey) -> Option<(Kind, &'static Field)> {
-        use CompareKey::{Accessibility, MaintainedUntil, Period, Privacy, Released};
+        use CompareKey::{Accessibility, MaintainedUntil, Period, Privacy, Requirements};
         use Kind::{Asset, County, Service};
         let kind = self.items.first()?.kind.known()?;
         let kind = match (kind, key) {
-            (Asset | Service, Released | MaintainedUntil | Period | Privacy | Accessibility) => {
-                Asset
-            }
+            (
+                Asset | Service,
+                Requirements | MaintainedUntil | Period | Privacy | Accessibility,
+            ) => Asset,
             (Asset | Service | County, _) => return None,
             (kind, _) => kind,
         };

@@ -251,7 +251,7 @@ events! {
         /// The version that is on offer now.
         version_after: Option<UntrustedText>,
     },
-    /// An adopted entry offers a later release than the one in use.
+    /// An adopted or downloaded entry offers a later release than the one in use.
     "new_version" => NewVersion {
         /// The version that is on offer now.
         version_after: Option<UntrustedText>,

@@ -65,6 +65,9 @@ pub struct Change {
     pub reference: EntryName,
     /// Kind of the entry, such as `asset`.
     pub kind: EntryKind,
+    /// The type of an asset, such as `software` or `statute`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub subtype: Option<String>,
 
     /// Whether the new entry is the adoption of a document.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]

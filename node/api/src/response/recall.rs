@@ -75,9 +75,21 @@ impl ReleaseInfo {
     ///
     /// That leaves out a fix for an old line, and a preview of a later version.
     pub fn since_adopted(releases: &[Self], target: Option<&str>) -> Vec<Self> {
-        let is_target = |release: &Self| release.label.release_id.as_deref() == target;
-        let adopted = releases.iter().position(|release| release.is_adopted);
-        let Some((adopted, target)) = adopted.zip(releases.iter().position(is_target)) else {
+        let adopted = releases.iter().find(|release| release.is_adopted);
+        let adopted = adopted.and_then(|release| release.label.release_id.as_deref());
+        Self::between(releases, adopted, target)
+    }
+
+    /// Like [`Self::since_adopted`], from the release with the ID `own`.
+    pub fn between(releases: &[Self], own: Option<&str>, target: Option<&str>) -> Vec<Self> {
+        let position = |id: Option<&str>| {
+            let id = id?;
+            let mut ids = releases
+                .iter()
+                .map(|release| release.label.release_id.as_deref());
+            ids.position(|other| other == Some(id))
+        };
+        let Some((adopted, target)) = position(own).zip(position(target)) else {
             return Vec::new();
         };
 

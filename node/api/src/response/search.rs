@@ -24,6 +24,8 @@ pub struct SearchData {
     pub filters: BTreeMap<String, Value>,
     /// Total number of hits, ignoring pagination.
     pub total: u64,
+    /// Number of those hits that have files.
+    pub with_files: u64,
     /// Number of expired hits that were omitted.
     pub hidden_expired: u64,
     /// Number of catalogs searched.
@@ -33,7 +35,7 @@ pub struct SearchData {
     pub facets: BTreeMap<String, Vec<FacetValue>>,
     /// Id of the task that the words name, even if nothing is listed for it. It raises the score.
     pub task: Option<String>,
-    /// The requested page of hits. Those with all the words come first.
+    /// The requested page of hits, the best first.
     pub items: Vec<SearchHit>,
     /// Up to five weak results, on the last page. They are not counted.
     pub related: Vec<SearchHit>,

@@ -119,6 +119,13 @@ pub struct TaskCount {
     pub has_entries: bool,
 }
 
+impl TaskCount {
+    /// Whether the task's page has something to show.
+    pub const fn is_in_use(&self) -> bool {
+        self.has_entries || self.counties > 0
+    }
+}
+
 impl TaskData {
     /// Whether anything is used or offered for the task.
     pub fn has_solution(&self) -> bool {

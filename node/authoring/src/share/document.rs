@@ -53,9 +53,20 @@ pub fn type_named_in(text: &str) -> Option<AssetType> {
     found.map(|(asset_type, _)| *asset_type)
 }
 
+/// Returns the title inside a document, if it can be that of an entry. For a person who sees it, it is a
+/// better suggestion than the file's name.
+pub(crate) fn own_title(reading: &Reading) -> Option<String> {
+    reading.title.as_deref().and_then(evidence::title)
+}
+
+/// Returns the title that the file's `name` suggests.
+pub fn title_of_file(name: &str) -> String {
+    evidence::title_of_name(evidence::without_extension(name))
+}
+
 /// Returns the fields that the file's `name` and its text suggest.
 pub(crate) fn suggest(name: &str, reading: &Reading) -> Table {
-    let title = evidence::title_of_name(evidence::without_extension(name));
+    let title = title_of_file(name);
     let asset_type = if has_extension(name, PACKAGES) {
         AssetType::Software
     } else {
@@ -65,7 +76,13 @@ pub(crate) fn suggest(name: &str, reading: &Reading) -> Table {
     };
 
     let mut fields = Table::new();
-    if let Some(task) = suggest_task(&title).or_else(|| suggest_task(&reading.opening)) {
+    // The text of a document touches on many tasks, so only its titles count.
+    let titles = [own_title(reading), Some(title.clone())];
+    if let Some(task) = titles
+        .iter()
+        .flatten()
+        .find_map(|title| suggest_task(title))
+    {
         fields.insert("tasks".into(), vec![task.id()].into());
     }
     evidence::suggest(&mut fields, "title", evidence::title(&title));

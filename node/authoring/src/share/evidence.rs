@@ -11,6 +11,12 @@ const SUMMARY_CHARS_MAX: usize = 150;
 /// A shorter paragraph is a row of links or a slogan.
 const SUMMARY_WORDS_MIN: usize = 4;
 
+const ABBREVIATION_CHARS_MAX: usize = 4;
+/// The ends of longer abbreviations, such as "einschl.", "öffentl." and "insbes.".
+const ABBREVIATION_ENDS: [&str; 8] = [
+    "chl", "tl", "ndl", "gl", "insbes", "versch", "entspr", "approx",
+];
+
 /// Frequent words that only one of the two languages has.
 const GERMAN_WORDS: &str = "der die das den dem des ein eine einer einen und oder für mit von zu zum zur \
     im bei auf aus ist sind wird werden sich nicht";
@@ -157,7 +163,7 @@ pub(super) fn title_and_summary(source: &str) -> (Option<String>, Option<String>
             Event::End(TagEnd::Heading(_)) => title = self::title(&block),
             Event::End(TagEnd::Paragraph) if is_prose(&block) => {
                 let is_short = block.chars().count() <= SUMMARY_CHARS_MAX;
-                let first = block.split_inclusive(". ").next().unwrap_or(&block);
+                let first = first_sentence(&block);
                 return (
                     title,
                     line("summary", if is_short { &block } else { first }),
@@ -167,6 +173,45 @@ pub(super) fn title_and_summary(source: &str) -> (Option<String>, Option<String>
         }
     }
     (title, None)
+}
+
+/// Returns `paragraph` up to the first full stop that certainly ends a sentence. In doubt it goes on,
+/// since a summary that is too long is left out, whereas one that is cut says something else.
+fn first_sentence(paragraph: &str) -> &str {
+    let is_end = |at: &usize| {
+        let word = paragraph[..*at]
+            .rsplit([' ', '('])
+            .next()
+            .unwrap_or_default();
+        let next = paragraph[at + 1..].trim_start();
+        !may_be_abbreviation(word) && next.starts_with(char::is_uppercase)
+    };
+    let mut stops = paragraph.match_indices(". ").map(|(at, _)| at);
+    stops.find(is_end).map_or(paragraph, |at| &paragraph[..=at])
+}
+
+/// Whether `word` may stand for a longer one, as in "ggf.", "z.B.", "einschl." or "3.".
+fn may_be_abbreviation(word: &str) -> bool {
+    let word = word.to_lowercase();
+    word.chars().count() <= ABBREVIATION_CHARS_MAX
+        || word.contains('.')
+        || ABBREVIATION_ENDS.iter().any(|end| word.ends_with(end))
+}
+
+/// Returns a licence text without the years in its copyright notices.
+pub(super) fn without_years(text: &str) -> String {
+    let lines = text.lines().map(|line| {
+        let lower = line.trim_start().to_lowercase();
+        let is_notice = ["copyright", "©", "(c)"]
+            .iter()
+            .any(|start| lower.starts_with(start));
+        if is_notice {
+            line.replace(|c: char| c.is_ascii_digit() || "-–, ".contains(c), "")
+        } else {
+            line.to_owned()
+        }
+    });
+    lines.collect::<Vec<_>>().join("\n")
 }
 
 /// Rules out a slogan, and a field such as `Contributors: …`.
@@ -232,6 +277,20 @@ mod tests {
         );
         assert_eq!(title.as_deref(), Some("Deichwart"));
         assert_eq!(summary.as_deref(), Some("Erfasst Schäden am Deich."));
+    }
+
+    #[test]
+    fn abbreviation_ends_no_summary() {
+        let rest = "Außerdem gibt es noch viel mehr zu sagen. ".repeat(4);
+        for sentence in [
+            "Erfasst Schäden und ggf. Fotos am Deich.",
+            "Erfasst Schäden, z. B. Risse, einschl. Fotos vom 3. Abschnitt.",
+        ] {
+            let (_, summary) = title_and_summary(&format!("{sentence} {rest}"));
+            assert_eq!(summary.as_deref(), Some(sentence));
+        }
+        let long = format!("Erfasst ggf. {}am Deich.", "Schäden und ".repeat(15));
+        assert_eq!(title_and_summary(&long).1, None);
     }
 
     #[test]

@@ -93,9 +93,23 @@ impl Heading {
         if is_preliminary {
             return None;
         }
-        let versions = self.words().filter_map(bare_version);
-        versions.min_by_key(|version| !version.contains('.'))
+        let words: Vec<&str> = self.words().collect();
+        let versions = words.iter().enumerate().filter_map(|(index, word)| {
+            let version = bare_version(word)?;
+            let before = index.checked_sub(1).map(|index| words[index]);
+            let is_named = before.is_some_and(|before| before.eq_ignore_ascii_case("version"));
+            let doubts = (!is_named, is_date(version), !version.contains('.'));
+            Some((doubts, version))
+        });
+        let (_, version) = versions.min_by_key(|(doubts, _)| *doubts)?;
+        Some(version)
     }
+}
+
+/// Whether `word` has three numbers, of which the first or the last is a year.
+fn is_date(word: &str) -> bool {
+    let parts: Vec<&str> = word.split(['.', '-']).collect();
+    matches!(parts[..], [first, _, last] if first.len() == 4 || last.len() == 4)
 }
 
 fn headings(text: &str) -> Vec<Heading> {
@@ -161,6 +175,18 @@ mod tests {
         assert_eq!(notes(changelog, "1.2").unwrap(), "### Neu\nc");
         assert_eq!(notes(changelog, "1.0").unwrap(), "e");
         assert_eq!(notes(changelog, "1"), None);
+    }
+
+    #[test]
+    fn date_in_a_heading_is_not_its_version() {
+        for heading in [
+            "14.12.2026 – Version 2.7",
+            "14.12.26 Version 2.7",
+            "14.12.2026: 2.7",
+        ] {
+            let changelog = format!("## {heading}\na\n## 01.11.2026 – Version 2.6\nb");
+            assert_eq!(notes(&changelog, "2.7").unwrap(), "a", "{heading}");
+        }
     }
 
     #[test]

@@ -1,8 +1,9 @@
-//! Diffs the adopted version of an entry against the current one.
+//! Diffs the adopted or downloaded version of an entry against the current one.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Difference, ReleaseInfo, Update};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::schema::FieldName;
 use kreisnetz_replica::LiveEntry;
@@ -15,38 +16,23 @@ use crate::QueryView;
 const IGNORED: [&str; 2] = ["modified", "v"];
 
 impl QueryView {
-    /// Returns the changed fields and the releases since we adopted the entry.
+    /// Returns the changed fields and the releases since we adopted or downloaded the entry.
     ///
     /// # Errors
     ///
-    /// `not_found` if this county does not use the entry, or the adopted version is not stored
-    /// locally.
+    /// `not_found` if this county has done neither, or that version is not stored locally.
     pub(crate) fn difference(
         &self,
         found: &LiveEntry<'_>,
         lang: &str,
     ) -> Result<(Vec<Difference>, Update), Failure> {
-        let name = found.reference();
-        let missing = |message| Failure::new(ErrorCode::NotFound, message);
-        let adoption = in_use(&self.derived, self.membership.own, &found.key())
-            .ok_or_else(|| missing(msg!("error-not_found-adoption", ref = name)))?;
-        if self
-            .derived
-            .local_releases
-            .adopted_digest(adoption)
-            .is_none()
-        {
-            return Err(missing(msg!("error-not_found-unknown_version", ref = name)));
-        }
+        let (signed_as, held) = self.compared_release(found)?;
+        let before = self.recorded_entry(signed_as, held)?.ok_or_else(|| {
+            let message = msg!("error-not_found-adopted_version", ref = found.reference());
+            Failure::new(ErrorCode::NotFound, message)
+        })?;
 
-        let before = self
-            .adopted_entry(adoption)?
-            .ok_or_else(|| missing(msg!("error-not_found-adopted_version", ref = name)))?;
-        let files = self
-            .derived
-            .local_releases
-            .adopted(adoption)
-            .and_then(LocalRelease::manifest);
+        let files = held.manifest();
         let earlier_files = if files == found.to_local().manifest() {
             None
         } else {
@@ -54,7 +40,11 @@ impl QueryView {
         };
         let shown = found.release_id().map(|id| id.to_string());
         let listed = self.release_list(found, lang)?;
-        let releases = ReleaseInfo::since_adopted(&listed, shown.as_deref());
+        let own = held
+            .release
+            .as_ref()
+            .map(|release| release.id().to_string());
+        let releases = ReleaseInfo::between(&listed, own.as_deref(), shown.as_deref());
 
         let [before, after] = [&before, &found.entry].map(|entry| {
             let mut fields = self.diffed_fields(entry);
@@ -69,6 +59,37 @@ impl QueryView {
             files: None,
         };
         Ok((Difference::between(&before, &after), update))
+    }
+
+    /// Returns the adopted release of `found`, or else the newest saved one, with the entry that had it.
+    fn compared_release(
+        &self,
+        found: &LiveEntry<'_>,
+    ) -> Result<(&EntryKey, &LocalRelease), Failure> {
+        let records = &self.derived.local_releases;
+        let adoption = in_use(&self.derived, self.membership.own, &found.key());
+        if let Some(adoption) = adoption
+            && let Some(adopted) = records.adopted(adoption)
+            && adopted.revision.is_some()
+        {
+            return Ok((&adoption.target, adopted));
+        }
+
+        let of_entry = || {
+            let all = records.iter();
+            all.filter(|(signed_as, _)| self.derived.current_key(signed_as) == found.key())
+        };
+        let saved = LocalRelease::newest_saved(of_entry().map(|(_, local)| local));
+        of_entry()
+            .find(|(_, local)| Some(*local) == saved)
+            .ok_or_else(|| {
+                let name = found.reference();
+                let message = match adoption {
+                    Some(_) => msg!("error-not_found-unknown_version", ref = name),
+                    None => msg!("error-not_found-diff", ref = name),
+                };
+                Failure::new(ErrorCode::NotFound, message)
+            })
     }
 
     /// Returns the entry's fields to compare, as one JSON object.

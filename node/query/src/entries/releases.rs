@@ -1,13 +1,17 @@
 //! Lists the releases of an asset, and compares the one that this county runs with the one on offer.
 
+use std::collections::BTreeMap;
+
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::SuggestedCommand;
 use kreisnetz_api::{InboxEvent, InboxItem, ReleaseInfo, ReleaseState, UntrustedText, moment_of};
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::language::LangMap;
 use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::text::unescape_markup;
 use kreisnetz_entries::tree::{Tree, TreeMap};
+use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_replica::LiveEntry;
 use kreisnetz_replica::derived::{Adoption, LocalRelease, Objection, in_use};
 
@@ -41,7 +45,77 @@ struct Change {
     key: String,
 }
 
+impl Change {
+    /// Announces the release that `live` offers to a county that has `held`.
+    fn new_version(live: &LiveEntry<'_>, held: Option<&LocalRelease>, lang: &str) -> Self {
+        let offer = live.to_local();
+        let notes = live.entry.asset().and_then(|asset| asset.release_notes());
+        Self {
+            event: InboxEvent::NewVersion {
+                version_after: offer.version().map(Into::into),
+                release_notes: best_notes(notes, lang),
+            },
+            // An offer is news again to a county that has moved past it, and has to go back.
+            key: format!(
+                "{:?}",
+                (
+                    held.and_then(LocalRelease::manifest),
+                    offer.manifest(),
+                    offer.version()
+                )
+            ),
+        }
+    }
+}
+
 impl QueryView {
+    /// Announces the releases on offer that follow one that was only downloaded.
+    pub(crate) fn download_messages(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
+        let derived = &self.derived;
+        let mut by_entry: BTreeMap<EntryKey, Vec<&LocalRelease>> = BTreeMap::new();
+        for (entry_key, local) in derived.local_releases.iter() {
+            let records = by_entry.entry(derived.current_key(entry_key)).or_default();
+            records.push(local);
+        }
+        // An adoption has messages of its own, and an ended one wants none.
+        for (entry_key, adoption) in derived.adoptions_by(self.own_id()) {
+            let has_release = derived.local_releases.adopted_files(adoption).is_some();
+            if has_release || adoption.stage == Stage::Ended {
+                by_entry.remove(entry_key);
+            }
+        }
+        by_entry.retain(|entry_key, _| entry_key.publisher != self.own_id());
+
+        let mut items = Vec::new();
+        for (entry_key, records) in by_entry {
+            let Some(live) = self.valid_entry(&entry_key)? else {
+                continue;
+            };
+            let Some(offer) = self.offer(&live)? else {
+                continue;
+            };
+            let is_saved = records.iter().any(|held| !held.differs_from(&offer));
+            if is_saved || live.entry.is_discontinued() {
+                continue;
+            }
+            let earlier = records.into_iter().filter(|held| held.precedes(&offer));
+            let Some(saved) = LocalRelease::newest_saved(earlier) else {
+                continue;
+            };
+
+            let Change { event, key } = Change::new_version(&live, Some(saved), lang);
+            let name = live.reference();
+            let at = moment_of(live.updated_at());
+            items.push(InboxItem {
+                title: Some(title(&live.entry, lang)),
+                version_before: saved.version().map(Into::into),
+                next: SuggestedCommand::new(["download", &name]),
+                ..self.message(event, &name, Some(live.known), at, &key)
+            });
+        }
+        Ok(items)
+    }
+
     /// Returns the version that our county uses. It must not be published.
     pub(crate) fn own_version(&self, adoption: &Adoption) -> Option<UntrustedText> {
         Some(
@@ -181,34 +255,18 @@ impl QueryView {
         let held = self.derived.local_releases.adopted(adoption);
         let offer = live.to_local();
         if self.has_other_offer(live, adoption)? {
-            let version_after = offer.version().map(Into::into);
             let is_earlier = match held.zip(offer.release.as_ref()) {
                 Some((held, offered)) if held.follows(offered) => {
                     !self.objections(&live.key(), held.digest())?.is_empty()
                 }
                 _ => false,
             };
-            let event = if is_earlier {
-                InboxEvent::EarlierVersion { version_after }
-            } else {
-                let notes = entry.asset().and_then(|asset| asset.release_notes());
-                InboxEvent::NewVersion {
-                    version_after,
-                    release_notes: best_notes(notes, lang),
-                }
-            };
-            return Ok(Some(Change {
-                event,
-                // An offer is news again to a county that has moved past it, and has to go back.
-                key: format!(
-                    "{:?}",
-                    (
-                        held.and_then(LocalRelease::manifest),
-                        offer.manifest(),
-                        offer.version()
-                    )
-                ),
-            }));
+            let mut change = Change::new_version(live, held, lang);
+            if is_earlier {
+                let version_after = offer.version().map(Into::into);
+                change.event = InboxEvent::EarlierVersion { version_after };
+            }
+            return Ok(Some(change));
         }
 
         // A new identity's copy differs from the original in any case.

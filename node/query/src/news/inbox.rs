@@ -120,7 +120,7 @@ impl QueryView {
 
     /// Returns all messages, read and unread, sorted by urgency.
     pub fn all_messages(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
-        let mut items = Vec::new();
+        let mut items = self.download_messages(lang)?;
         for (entry_key, adoption) in self.derived.adoptions_by(self.membership.own) {
             if adoption.stage != Stage::Ended && entry_key.publisher != self.membership.own {
                 items.extend(self.upstream_message(entry_key, adoption, lang)?);

@@ -106,8 +106,12 @@ fn inherited(found: Match) -> Match {
     }
 }
 
+/// Combines two matches of one entry. The tier says nothing about the score, so each is the better one.
 fn better(one: Match, other: Match) -> Match {
-    if other > one { other } else { one }
+    Match {
+        tier: one.tier.max(other.tier),
+        score: one.score.max(other.score),
+    }
 }
 
 impl QueryView {

@@ -3,12 +3,12 @@
 
 use std::collections::BTreeSet;
 
-use kreisnetz_api::FactValue::{Adoptions, Bool, Counties, Decimal, Json, Number, Term, Time};
+use kreisnetz_api::FactValue::{Adoptions, Bool, Counties, Decimal, Json, Number, Term};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{
-    ApiResponse, ApiResult, CompareData, CompareKey, CompareRequest, CompareRow, FactValue,
-    UntrustedText, VocabularyTerm, Warning,
+    AdoptionCounts, ApiResponse, ApiResult, CompareData, CompareKey, CompareRequest, CompareRow,
+    Costs, FactValue, Price, UntrustedText, VocabularyTerm, Warning,
 };
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
@@ -201,7 +201,10 @@ impl QueryView {
 
         let asset = found.entry.asset();
         let asset_type = asset.and_then(|asset| asset.asset_type());
-        let asset_type = asset_type.map(|asset_type| term(&ASSET_TYPE, asset_type.value()));
+        let sort = match asset_type {
+            Some(asset_type) => term(&ASSET_TYPE, asset_type.value()),
+            None => FactValue::Kind(item.kind.to_string()),
+        };
         let mut body = asset
             .and(found.entry.body())
             .map(|body| self.body(body))
@@ -219,18 +222,37 @@ impl QueryView {
             .and_then(|product| product.vendor.as_ref());
         let tasks = item.tasks.iter().cloned().map(FactValue::Task);
         let email = usage.contact.as_ref().map(|contact| &contact.email);
+        let named_users = item
+            .mirror
+            .as_ref()
+            .map_or(0, |mirror| mirror.used_by.len() as u64);
+
         let costs = usage.costs;
+        let stated = costs.publisher.unwrap_or_default();
+        let yearly = Costs {
+            once_cents: None,
+            ..stated.clone()
+        };
+        let one_off = Costs {
+            year_cents: None,
+            ..stated
+        };
+        let year = price(costs.year, yearly);
+        let once = price(costs.once, one_off);
 
         let text = |text: &UntrustedText| FactValue::Text(text.clone());
         Ok(vec![
             (CompareKey::Title, Some(text(&item.title))),
+            (CompareKey::Summary, item.summary.as_ref().map(text)),
+            field(CompareKey::Requirements),
+            (
+                CompareKey::Available,
+                asset.map(|_| Bool(item.files.is_some())),
+            ),
+            (CompareKey::Changed, item.last_change().map(FactValue::Day)),
             (CompareKey::Publisher, publisher.map(text)),
             (CompareKey::Vendor, vendor.map(text)),
-            (
-                CompareKey::Kind,
-                Some(FactValue::Kind(item.kind.to_string())),
-            ),
-            (CompareKey::Type, asset_type),
+            (CompareKey::Type, Some(sort)),
             (CompareKey::Tasks, FactValue::list(tasks)),
             (
                 CompareKey::State,
@@ -239,25 +261,23 @@ impl QueryView {
             field(CompareKey::Period),
             (CompareKey::InUse, Some(Adoptions(item.adopters))),
             (CompareKey::UsedBy, texts(usage.used_by.iter().cloned())),
+            (
+                CompareKey::NamedUsers,
+                (named_users > 0).then_some(Number(named_users)),
+            ),
             (CompareKey::LikeMine, like_mine.map(Counties)),
             (
                 CompareKey::Experience,
                 texts(self.experience(found, &item.lang)?.into_iter()),
             ),
-            (CompareKey::Year, costs.year.map(FactValue::Price)),
-            (CompareKey::Once, costs.once.map(FactValue::Price)),
-            (
-                CompareKey::PublisherCosts,
-                costs.publisher.map(FactValue::Costs),
-            ),
+            (CompareKey::Year, year),
+            (CompareKey::Once, once),
             (CompareKey::Free, costs.is_free.then_some(Bool(true))),
             (CompareKey::Licence, item.licence.as_ref().map(text)),
             field(CompareKey::Privacy),
             field(CompareKey::Accessibility),
-            field(CompareKey::Released),
             field(CompareKey::MaintainedUntil),
             (CompareKey::Contact, email.map(text)),
-            (CompareKey::Updated, Some(Time(item.updated))),
             (
                 CompareKey::Evaluations,
                 (item.evaluations > 0).then_some(Number(item.evaluations)),
@@ -379,8 +399,10 @@ fn rows(columns: &[Cells], only_diff: bool) -> (Vec<CompareRow>, u64) {
             .map(|(_, cell)| cell.clone())
             .collect();
         let differs = cells.windows(2).any(|pair| pair[0] != pair[1]);
-        // Skip rows that are empty for every entry.
-        if cells.iter().all(Option::is_none) {
+        if cells
+            .iter()
+            .all(|cell| cell.as_ref().is_none_or(says_nothing))
+        {
             continue;
         }
         if only_diff && !differs {
@@ -394,6 +416,24 @@ fn rows(columns: &[Cells], only_diff: bool) -> (Vec<CompareRow>, u64) {
         }
     }
     (rows, equal)
+}
+
+/// Whether `value` only says that nobody has stated or done anything.
+fn says_nothing(value: &FactValue) -> bool {
+    match value {
+        Adoptions(counts) => *counts == AdoptionCounts::default(),
+        Counties(count) => *count == 0,
+        Json(json) => json == "unknown",
+        _ => false,
+    }
+}
+
+/// Returns what users pay and the amount that the publisher states.
+fn price(of_users: Option<Price>, of_publisher: Costs) -> Option<FactValue> {
+    let stated = of_publisher
+        .has_amount()
+        .then_some(FactValue::Costs(of_publisher));
+    FactValue::list(of_users.map(FactValue::Price).into_iter().chain(stated))
 }
 
 fn count(count: usize) -> Option<FactValue> {

@@ -63,6 +63,48 @@ fn task_is_no_sort_key_but_adds_its_entries() {
     );
 }
 
+/// Returns a world with a dozen long statutes, each of which has every everyday word somewhere, and an app.
+fn statutes_and_an_app() -> World {
+    let subjects = "Plakatierung Hundesteuer Friedhof Feuerwehr Marktwesen Sondernutzung Straßenreinigung \
+        Entwässerung Kindergarten Bücherei Erschließung Vergnügungssteuer";
+    let everyday = "Müllabfuhr App kommt Termin Abfall Kalender Gemeinde Gebühr Antrag Frist";
+    let statutes = subjects.split(' ').enumerate().map(|(number, subject)| {
+        let title = format!("Satzung über {subject}");
+        let others = (0..800).map(|word| format!("Vorschrift{}", word * (number + 1)));
+        let words = format!("{everyday} {}", others.collect::<Vec<_>>().join(" "));
+        let statute = template(&format!("satzung-{number}"), &title, "sonstiges");
+        with_field(statute, "words", words.as_str().into())
+    });
+    let app = json!({
+        "kind": "asset", "title": { "de": "Tonnenwecker" }, "tasks": ["sonstiges"],
+        "summary": { "de": "App, die an die Müllabfuhr erinnert." },
+        "body": { "type": "software", "licence": "MIT", "repository": "https://git.example/tonne" },
+    });
+
+    let mut world = world();
+    world.publish(UELZEN, statutes.collect());
+    world.publish(COESFELD, vec![put("tonnenwecker", &app)]);
+    world
+}
+
+#[test]
+fn long_documents_do_not_bury_the_best_answer() {
+    let found = find(
+        &statutes_and_an_app().view(9),
+        "Wann kommt die Müllabfuhr App",
+        |_| {},
+    );
+    assert_eq!(references(&found.items)[0], "coesfeld/tonnenwecker");
+    // Having every word still keeps a document above the line.
+    assert_eq!(found.total, 13);
+}
+
+#[test]
+fn list_begins_with_programs() {
+    let found = find(&statutes_and_an_app().view(9), "", |_| {});
+    assert_eq!(references(&found.items)[0], "coesfeld/tonnenwecker");
+}
+
 #[test]
 fn task_gives_no_county_more_than_its_share() {
     let mut world = world();
@@ -165,11 +207,12 @@ fn only_the_use_by_others_raises_a_hit() {
         found.items[0].entry.reference.clone()
     };
 
-    let about = world.entry_ref(UELZEN, "b");
-    world.publish(UELZEN, vec![service_on("bus", &about, "operation")]);
-    assert_eq!(ranked(&world), "coesfeld/a");
-    world.publish(LUECHOW, vec![adoption("bus", &about, "operation")]);
     assert_eq!(ranked(&world), "uelzen/b");
+    let about = world.entry_ref(COESFELD, "a");
+    world.publish(COESFELD, vec![service_on("bus", &about, "operation")]);
+    assert_eq!(ranked(&world), "uelzen/b");
+    world.publish(LUECHOW, vec![adoption("bus", &about, "operation")]);
+    assert_eq!(ranked(&world), "coesfeld/a");
 }
 
 #[test]
@@ -240,7 +283,7 @@ fn ended_use_of_an_erased_entry_ranks_last() {
 }
 
 #[test]
-fn word_in_a_document_beats_mirrors_and_the_guessed_task() {
+fn title_and_task_beat_a_word_in_a_document() {
     let mut world = world();
     let files = tree(&json!([{ "path": "rufbus.csv", "role": "main" }]));
     world.publish(
@@ -263,10 +306,10 @@ fn word_in_a_document_beats_mirrors_and_the_guessed_task() {
     assert_eq!(
         references(&found.items),
         [
-            "coesfeld/titel",
-            "uelzen/datei",
             "uelzen/verzeichnis-rufbus",
-            "uelzen/aufgabe"
+            "uelzen/aufgabe",
+            "coesfeld/titel",
+            "uelzen/datei"
         ]
     );
 }
@@ -284,7 +327,7 @@ fn flood_of_own_work_leaves_a_mirror_on_the_first_page() {
         .items
         .iter()
         .position(|hit| hit.entry.mirror.is_some());
-    assert_eq!(position, Some(9));
+    assert_eq!(position, Some(3));
 }
 
 #[test]
@@ -358,12 +401,12 @@ fn example_words_lead_to_something_reusable() {
 }
 
 #[test]
-fn tile_above_the_cards_leads_to_the_platform() {
+fn tile_below_the_cards_leads_to_the_platform() {
     let world = demo::world();
     let address = "/entries?q=gemeinsame+Plattform";
     let page = page_in("de", &world, demo::DAYS, "/");
-    let (above, _) = page.split_once(r#"class="cards""#).unwrap();
-    assert!(above.contains(address), "{above}");
+    let (_, below) = page.split_once(r#"class="cards""#).unwrap();
+    assert!(below.contains(address), "{below}");
 
     let found = find(&world.view(demo::DAYS), "gemeinsame Plattform", |_| {});
     assert_eq!(references(&found.items)[0], "coesfeld/dienstedeck");

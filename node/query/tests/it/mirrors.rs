@@ -111,7 +111,7 @@ fn tied_mirrors_name_their_publishers() {
     ] {
         let page = page_in("de", &world, 9, address);
         assert!(
-            page.contains("Fassung von Celle") && page.contains("Fassung von Uelzen"),
+            page.contains("Beschreibung von Celle") && page.contains("Beschreibung von Uelzen"),
             "{page}"
         );
     }
@@ -207,7 +207,7 @@ fn all_outputs_count_the_uses_of_a_county_alike() {
     );
     let page = page_in("de", &world, 9, "/publishers/coesfeld");
     assert!(
-        page.contains("4 Lösungen</b> im Einsatz") && page.contains("1 Lösung</b> geplant"),
+        page.contains("4 Einträge</b> im Einsatz") && page.contains("1 Eintrag</b> geplant"),
         "{page}"
     );
 }

@@ -399,13 +399,13 @@ fn unlisting_warns_once_and_again_after_new_keys() {
 
     resolve(&world);
     receive(&mut world, release("3"));
-    assert_eq!(inbox(&world), []);
+    assert_eq!(events(&world, InboxKind::Unlisted), []);
 
     for day in [10, 11] {
         world.recover(UELZEN, day);
         assert_unlisted(&world, true);
         resolve(&world);
-        assert_eq!(inbox(&world), []);
+        assert_eq!(events(&world, InboxKind::Unlisted), []);
     }
 }
 

@@ -136,6 +136,20 @@ impl LocalRelease {
         self.manifest() != offer.manifest() || self.version != offer.version
     }
 
+    /// Whether both are known releases, and this one [precedes](Release::precedes) `other`.
+    pub fn precedes(&self, other: &Self) -> bool {
+        match (&self.release, &other.release) {
+            (Some(own), Some(other)) => own.precedes(other),
+            _ => false,
+        }
+    }
+
+    /// Returns the last of `all` whose files were saved, in the order of releases.
+    pub fn newest_saved<'a>(all: impl Iterator<Item = &'a Self>) -> Option<&'a Self> {
+        all.filter(|local| local.has_files)
+            .reduce(|newest, next| if next.precedes(newest) { newest } else { next })
+    }
+
     pub fn is_aside(&self) -> bool {
         self.release
             .as_ref()

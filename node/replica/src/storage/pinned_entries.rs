@@ -12,27 +12,39 @@ use kreisnetz_identity::PublisherId;
 use kreisnetz_store::PinnedVersion;
 
 use super::Storage;
-use crate::derived::{Adoption, Derived};
+use crate::derived::{Adoption, Derived, LocalRelease};
 
 pub fn pinned_versions(derived: &Derived, own: PublisherId) -> BTreeSet<PinnedVersion> {
-    derived
-        .adoptions_by(own)
+    let adoptions = derived.adoptions_by(own);
+    let mut pinned: BTreeSet<_> = adoptions
         .flat_map(|(_, adoption)| adopted_version(derived, adoption))
-        .collect()
+        .collect();
+    // `show --diff` also compares with what was only downloaded.
+    for (entry_key, held) in derived.local_releases.iter() {
+        if held.has_files {
+            pinned.extend(revisions(entry_key, held));
+        }
+    }
+    pinned
 }
 
-/// Returns the adopted revisions of the entry and of its release.
 fn adopted_version(derived: &Derived, adoption: &Adoption) -> Vec<PinnedVersion> {
-    let EntryKey { publisher, slug } = &adoption.target;
+    match derived.local_releases.adopted(adoption) {
+        Some(held) => revisions(&adoption.target, held),
+        None => Vec::new(),
+    }
+}
+
+/// Returns the recorded revisions of the entry and of its release.
+fn revisions(entry_key: &EntryKey, held: &LocalRelease) -> Vec<PinnedVersion> {
+    let EntryKey { publisher, slug } = entry_key;
     let mut versions = Vec::new();
-    if let Some(held) = derived.local_releases.adopted(adoption) {
-        versions.extend(
-            held.revision
-                .map(|digest| (*publisher, slug.clone(), digest)),
-        );
-        if let Some((release, digest)) = held.release.as_ref().zip(held.release_revision) {
-            versions.push((*publisher, slug.of_release(release.id()), digest));
-        }
+    versions.extend(
+        held.revision
+            .map(|digest| (*publisher, slug.clone(), digest)),
+    );
+    if let Some((release, digest)) = held.release.as_ref().zip(held.release_revision) {
+        versions.push((*publisher, slug.of_release(release.id()), digest));
     }
     versions
 }

@@ -157,7 +157,7 @@ fn print(
 ) -> Result<u8, Failure> {
     let screen = session.screen;
     let total = response.data.items.len() as u64;
-    let window = session.window(query.offset, query.limit);
+    let window = session.list_window(query.offset, query.limit);
     response.data.items = window.select(response.data.items);
 
     let members = &response.data.items;

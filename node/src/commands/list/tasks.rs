@@ -81,8 +81,8 @@ pub(super) async fn all(session: &mut Session<'_>, query: Query) -> Result<u8, F
     let mut response = open(session).await?.call(&TasksRequest::default()).await?;
 
     let items = &mut response.data.items;
-    if !query.all && items.iter().any(|item| item.counties > 0) {
-        items.retain(|item| item.counties > 0);
+    if !query.all && items.iter().any(TaskCount::is_in_use) {
+        items.retain(TaskCount::is_in_use);
         items.sort_by_key(|item| {
             let is_general = by_id(&item.id).is_some_and(|task| task.is_general());
             (is_general, std::cmp::Reverse(item.counties))
@@ -147,7 +147,7 @@ fn print(
     let screen = session.screen;
     let language = screen.language;
     let total = response.data.items.len() as u64;
-    let window = session.window(query.offset, query.limit);
+    let window = session.list_window(query.offset, query.limit);
     response.data.items = window.select(response.data.items);
 
     let mut rows = Vec::new();
@@ -157,7 +157,10 @@ fn print(
             let names = format_list(language, item.peers.iter().map(line), NAMES_MAX);
             (names.clone(), names)
         } else {
-            let counties = screen.say(msg!("cost-figure-counties", count = item.counties));
+            let mut counties = String::new();
+            if item.counties > 0 {
+                counties = screen.say(msg!("cost-figure-counties", count = item.counties));
+            }
             (counties, item.counties.to_string())
         };
         rows.push(row(language, item, who));

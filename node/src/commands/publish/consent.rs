@@ -91,7 +91,9 @@ pub(super) fn ask_latest(
         let set_aside = problems.find(|problem| {
             problem.kind == Some(ProblemKind::SetAside) && problem.file == draft.path
         });
-        if let Some(set_aside) = set_aside {
+        if let Some(set_aside) = set_aside
+            && draft.latest.is_none()
+        {
             session.show(&problem::line(set_aside, session.screen));
             draft.latest = Some(session.ask(Some(false), msg!("publish-latest-instead"))?);
         }

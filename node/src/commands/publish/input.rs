@@ -17,6 +17,7 @@ use kreisnetz_home::entropy::token;
 use kreisnetz_home::proposals::{FOLDER, INCOMING_FOLDER};
 use kreisnetz_home::{Home, SECRET_MODE, Scratch, io_failure, read_file, read_prefix, replace};
 
+use super::questions::Description;
 use crate::client::Client;
 use crate::session::Session;
 
@@ -144,22 +145,48 @@ impl Input {
         Ok(true)
     }
 
-    /// Adds the draft for `share`, with a copy of its files.
-    pub(crate) fn add_share(&mut self, share: &Share, draft: DraftText) -> Result<(), Failure> {
-        self.add_staged(draft, |draft, target| share.stage(draft, target))
+    /// Adds the draft for `share`, with a copy of its files. Returns its place in the request.
+    ///
+    /// What is noticed in the files is also added to the problems of `description`.
+    pub(super) fn add_share(
+        &mut self,
+        share: &Share,
+        description: &mut Description,
+    ) -> Result<usize, Failure> {
+        let mut draft = description.draft.clone();
+        let noticed = self.stage(&mut draft, |draft, target| share.stage(draft, target))?;
+        description.problems.extend(noticed);
+        self.problems.extend_from_slice(&description.problems);
+        self.request.drafts.push(draft);
+        Ok(self.request.drafts.len() - 1)
     }
 
-    fn add_staged(
+    /// Like [`Self::add_share`], in place of the draft at `index`. What the author has allowed for the
+    /// same files still holds.
+    pub(super) fn replace_share(
         &mut self,
-        mut draft: DraftText,
-        stage: impl FnOnce(&mut DraftText, &Path) -> Result<Vec<Problem>, Failure>,
+        index: usize,
+        share: &Share,
+        description: &mut Description,
     ) -> Result<(), Failure> {
-        let name = self.request.drafts.len().to_string();
-        let problems = stage(&mut draft, &self.staged(&name))?;
-        self.problems.extend(problems);
-        draft.files = Some(format!("{}/{name}", self.staging));
-        self.request.drafts.push(draft);
+        self.add_share(share, description)?;
+        let drafts = &mut self.request.drafts;
+        let replaced = drafts.swap_remove(index);
+        drafts[index].allow_secrets = replaced.allow_secrets;
+        drafts[index].allow_repeat = replaced.allow_repeat;
         Ok(())
+    }
+
+    /// Lets `copy` put the files of `draft` into a folder of their own. Returns what it has noticed.
+    fn stage(
+        &self,
+        draft: &mut DraftText,
+        copy: impl FnOnce(&mut DraftText, &Path) -> Result<Vec<Problem>, Failure>,
+    ) -> Result<Vec<Problem>, Failure> {
+        let name = token();
+        let problems = copy(draft, &self.staged(&name))?;
+        draft.files = Some(format!("{}/{name}", self.staging));
+        Ok(problems)
     }
 
     fn add_toml(
@@ -179,11 +206,13 @@ impl Input {
     }
 
     /// Adds a draft, with copies of the files that it lists in `folder`.
-    pub(crate) fn add_draft(&mut self, draft: DraftText, folder: &Path) -> Result<(), Failure> {
-        let home = self.home.clone();
-        self.add_staged(draft, |draft, target| {
-            files::stage(&home, draft, folder, target)
-        })
+    pub(crate) fn add_draft(&mut self, mut draft: DraftText, folder: &Path) -> Result<(), Failure> {
+        let noticed = self.stage(&mut draft, |draft, target| {
+            files::stage(&self.home, draft, folder, target)
+        })?;
+        self.problems.extend(noticed);
+        self.request.drafts.push(draft);
+        Ok(())
     }
 
     /// Sends `request`, and adds the problems that the node cannot know to its answer.

@@ -1,22 +1,26 @@
 //! The questions that `publish` asks about a file or a folder.
 
+use std::collections::BTreeMap;
+use std::time::Duration;
+
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{
-    AssetDraftsRequest, Day, DraftRequest, DraftText, FetchProgress, FetchRequest, File, Problem,
-    ProblemLevel, choice, terminal,
+    AssetDraftsRequest, Day, DraftRequest, DraftText, FetchData, FetchProgress, FetchRequest,
+    FileRequest, Problem, ProblemLevel, choice, terminal,
 };
 use kreisnetz_authoring::share::document::{TYPES, type_named_in};
 use kreisnetz_authoring::share::fields::{
     apply_stated, english_summary, fields_of, is_software, objections, set_main_task, set_text,
     text_of,
 };
-use kreisnetz_authoring::share::{Evidence, Share};
+use kreisnetz_authoring::share::{Evidence, Published, Share};
 use kreisnetz_entries::lenient;
 use kreisnetz_entries::schema::{Level, licence};
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::text::{normalise, slugify};
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, AssetType};
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_query::suggest_task;
 use tokio::sync::watch;
 use toml::Table;
@@ -37,8 +41,6 @@ const SOFTWARE_LICENCES: [&str; 5] = [EUPL, "MIT", "Apache-2.0", "AGPL-3.0-or-la
 const EUPL: &str = "EUPL-1.2";
 /// Stands for a new entry among the slugs of those that could be replaced.
 const NEW_ENTRY: &str = "";
-/// Maximum number of entries that are offered for replacing. Others can be typed.
-const REPLACEABLE_MAX: usize = 8;
 /// The answer that removes a text.
 const NO_TEXT: &str = "-";
 const NO_LICENCE: &str = "none";
@@ -88,64 +90,83 @@ impl Answers {
     }
 }
 
-/// Asks for what neither `answers`, a `publiccode.yml` nor the last release says, and returns the
-/// draft for `share`.
+/// What an author has said about a file or a folder.
+pub(super) struct Description {
+    pub(super) draft: DraftText,
+    pub(super) problems: Vec<Problem>,
+    fields: Table,
+    /// The entry that the files seemed to be a new version of, or that `--replace` has named.
+    candidate: Option<DraftText>,
+    /// The entry that is replaced.
+    earlier: Option<DraftText>,
+}
+
+impl Description {
+    pub(super) fn title(&self) -> &str {
+        text_of(&self.fields, "title").unwrap_or_default()
+    }
+
+    /// Whether this becomes a new entry, without the author having been asked about that.
+    pub(super) const fn is_new_unasked(&self) -> bool {
+        self.candidate.is_none()
+    }
+}
+
+/// Asks for what neither `answers`, a `publiccode.yml` nor the last release says about `share`.
 pub(super) async fn describe(
     session: &mut Session<'_>,
     client: &Client,
     share: &Share,
     answers: &Answers,
-    problems: &mut Vec<Problem>,
-) -> Result<DraftText, Failure> {
-    let mut found = share.evidence(problems);
-    let given_type = match &answers.asset_type {
-        Some(name) => Some(choice::term("--type", name, &ASSET_TYPE)?),
-        None => {
-            confirm_spreadsheets(session, share)?;
-            None
-        }
-    };
-    if let Some(asset_type) = given_type {
-        found.guessed.insert("type".into(), asset_type.into());
+) -> Result<Description, Failure> {
+    let mut interview = Interview::new(share, answers)?;
+    if interview.given_type.is_none() {
+        confirm_spreadsheets(session, share)?;
     }
-
     if session.is_interactive() {
         session.explain(msg!("document-new", name = terminal::line(share.name())));
     }
-    let assets = client.call(&AssetDraftsRequest {}).await?.data.items;
-    let earlier = match &answers.replace {
-        Some(name) => {
-            let slug = session.reference(name)?;
-            let named = client.call(&DraftRequest { slug }).await?.data;
-            Some(by_slug(&assets, named.slug.as_deref().unwrap_or(name))?)
-        }
-        None => {
-            let likely = share.predecessor(&assets, &found, answers.title.as_deref());
-            ask_replaced(session, &assets, likely, is_software(&found.guessed))?
-        }
-    };
 
-    let mut interview = Interview {
-        share,
-        answers,
-        earlier,
-        found,
-        fields: earlier.map(fields_of).unwrap_or_default(),
-        missing: Vec::new(),
-    };
-    interview.take_statements(given_type)?;
-    if earlier.is_none() {
-        interview.ask_title(session)?;
-        interview.ask_summary(session)?;
-        interview.ask_description(session)?;
-        interview.ask_type_and_task(session)?;
-        interview.ask_requirements(session)?;
-        interview.ask_repository(session)?;
+    let assets = client.call(&AssetDraftsRequest {}).await?.data.items;
+    if let Some(name) = &answers.replace {
+        let slug = session.reference(name)?;
+        let named = client.call(&DraftRequest { slug }).await?.data;
+        let earlier = by_slug(&assets, named.slug.as_deref().unwrap_or(name))?;
+        interview.candidate = Some(earlier);
+        interview.earlier = Some(earlier);
+    } else if let Some(likely) =
+        share.predecessor(&assets, &interview.found, answers.title.as_deref())
+    {
+        interview.candidate = Some(likely);
+        interview.earlier = ask_replaced(session, &assets, likely, Some(likely))?;
     }
-    interview.settle_licence(session, client, problems).await?;
-    interview.settle_version(session, problems)?;
-    interview.settle_date(session, client).await?;
-    interview.finish(problems)
+    interview.run(session, client).await
+}
+
+/// Asks all questions again, with the answers in `before` as the defaults.
+pub(super) async fn correct(
+    session: &mut Session<'_>,
+    client: &Client,
+    share: &Share,
+    answers: &Answers,
+    before: &Description,
+) -> Result<Description, Failure> {
+    session.explain(msg!("document-again", name = terminal::line(share.name())));
+    let assets = client.call(&AssetDraftsRequest {}).await?.data.items;
+    let mut interview = Interview::new(share, answers)?;
+    interview.candidate = before.candidate.as_ref();
+    if let Some(candidate) = &before.candidate {
+        interview.earlier = ask_replaced(session, &assets, candidate, before.earlier.as_ref())?;
+    }
+
+    // The answers about one entry are no defaults for another.
+    let slug = |entry: Option<&DraftText>| entry.and_then(|entry| entry.slug.clone());
+    if slug(interview.earlier) != slug(before.earlier.as_ref()) {
+        return interview.run(session, client).await;
+    }
+    interview.fields.clone_from(&before.fields);
+    interview.ask_again(session)?;
+    interview.finish()
 }
 
 /// Asks before a spreadsheet is shared. A script consents by naming the type.
@@ -168,16 +189,150 @@ fn confirm_spreadsheets(session: &mut Session<'_>, share: &Share) -> Result<(), 
 struct Interview<'a> {
     share: &'a Share,
     answers: &'a Answers,
+    given_type: Option<&'static str>,
+    /// See [`Description`].
+    candidate: Option<&'a DraftText>,
     earlier: Option<&'a DraftText>,
     found: Evidence,
     fields: Table,
+    problems: Vec<Problem>,
     /// The questions that a script has left open.
     missing: Vec<Problem>,
 }
 
-impl Interview<'_> {
+impl<'a> Interview<'a> {
+    fn new(share: &'a Share, answers: &'a Answers) -> Result<Self, Failure> {
+        let mut problems = Vec::new();
+        let mut found = share.evidence(&mut problems);
+        let mut given_type = None;
+        if let Some(name) = &answers.asset_type {
+            let asset_type = choice::term("--type", name, &ASSET_TYPE)?;
+            found.guessed.insert("type".into(), asset_type.into());
+            given_type = Some(asset_type);
+        }
+        Ok(Self {
+            share,
+            answers,
+            given_type,
+            candidate: None,
+            earlier: None,
+            found,
+            fields: Table::new(),
+            problems,
+            missing: Vec::new(),
+        })
+    }
+
+    async fn run(
+        mut self,
+        session: &mut Session<'_>,
+        client: &Client,
+    ) -> Result<Description, Failure> {
+        self.fields = self.earlier.map(fields_of).unwrap_or_default();
+        self.take_statements()?;
+        if self.earlier.is_none() {
+            self.ask_title(session)?;
+            self.ask_summary(session)?;
+            self.ask_description(session)?;
+            self.ask_type_and_task(session)?;
+            if self.answers.requirements.is_none() {
+                self.ask_requirements(session)?;
+            }
+            self.ask_repository(session)?;
+        }
+        self.settle_licence(session, client).await?;
+        self.settle_version(session)?;
+        self.settle_date(session, client).await?;
+        self.finish()
+    }
+
+    /// Asks for each field again. Enter keeps its value.
+    fn ask_again(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
+        self.amend(session, "title", |default| msg!("document-title", default))?;
+        self.amend(session, "summary", |default| {
+            msg!("document-summary", default)
+        })?;
+        let description = text_of(&self.fields, "description");
+        if let Some(description) = description {
+            session.show(&format!("{}\n", terminal::block(description)));
+            self.amend(session, "description", |_| msg!("document-description"))?;
+        }
+
+        let value = |key| text_of(&self.fields, key).map(str::to_owned);
+        let title = value("title").unwrap_or_default();
+        let summary = value("summary").unwrap_or_default();
+        let task = value("tasks");
+        let asset_type = ask_type(session, self.share, &title, value("type").as_deref())?;
+        self.fields.insert("type".into(), asset_type.into());
+        let new_task = ask_task(session, &title, &summary, task.as_deref())?;
+        if task.as_ref() != Some(&new_task) {
+            set_main_task(&mut self.fields, &new_task);
+        }
+        self.ask_requirements(session)?;
+        if is_software(&self.fields) {
+            self.amend(session, "repository", |default| {
+                msg!("document-repository", default)
+            })?;
+        }
+
+        let mut offered = vec![text_of(&self.fields, "licence").unwrap_or(NO_LICENCE)];
+        offered.extend(self.usual_licences());
+        let licence = choose_licence(session, &offered, true)?;
+        let published = self.earlier.map(fields_of).unwrap_or_default();
+        self.set_licence(licence, text_of(&published, "licence"));
+
+        if let Some(default) = text_of(&self.fields, "version") {
+            let version = ask_line(
+                session,
+                msg!("document-version", default),
+                "version",
+                default,
+            )?;
+            self.share
+                .set_release(&mut self.fields, &version, &mut self.problems);
+        }
+        if self.is_document() {
+            self.ask_date_again(session)?;
+        }
+        Ok(())
+    }
+
+    /// Asks for the text `key`, with its present value as the default.
+    fn amend(
+        &mut self,
+        session: &mut Session<'_>,
+        key: &str,
+        question: impl Fn(&str) -> Message,
+    ) -> Result<(), Failure> {
+        let before = text_of(&self.fields, key).unwrap_or(NO_TEXT);
+        let answer = ask_line(session, question(before), key, before)?;
+        if answer == NO_TEXT && key != "title" {
+            self.fields.remove(key);
+        } else if answer != before && answer != NO_TEXT {
+            // This also drops a translation, which would be outdated.
+            self.fields.insert(key.into(), answer.into());
+        }
+        Ok(())
+    }
+
+    fn ask_date_again(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
+        let today = session.output.now.day();
+        let before = self.fields.get("released").map(|date| match date.as_str() {
+            Some(text) => text.to_owned(),
+            None => date.to_string(),
+        });
+        let default = before.as_deref().unwrap_or(NO_TEXT);
+        let question = msg!("document-date-again", default);
+        let answer =
+            session.prompt_checked(question, |answer| parse_date(answer, today).map(drop))?;
+        if !answer.is_empty() {
+            self.set_date(parse_date(&answer, today)?);
+        }
+        Ok(())
+    }
+
     /// Takes what the author has said in advance. A flag overrules `publiccode.yml`.
-    fn take_statements(&mut self, given_type: Option<&str>) -> Result<(), Failure> {
+    fn take_statements(&mut self) -> Result<(), Failure> {
         let answers = self.answers;
         let fields = &mut self.fields;
         // The translation of an earlier text would be outdated.
@@ -205,7 +360,7 @@ impl Interview<'_> {
             }
             _ => {}
         }
-        if let Some(asset_type) = given_type {
+        if let Some(asset_type) = self.given_type {
             fields.insert("type".into(), asset_type.into());
         }
         if let Some(name) = &answers.task {
@@ -247,8 +402,9 @@ impl Interview<'_> {
 
         let name = self.guess("title").unwrap_or_default();
         let title = match self.found.heading.as_deref() {
-            Some(heading) if heading != name => {
-                choose_text(session, msg!("document-titles"), "title", &[name, heading])?
+            // Nobody would check the title inside a file for a script, and it may be that of a template.
+            Some(heading) if heading != name && session.is_interactive() => {
+                choose_text(session, msg!("document-titles"), "title", &[heading, name])?
             }
             _ => ask_line(
                 session,
@@ -330,7 +486,7 @@ impl Interview<'_> {
             follow_title(&mut self.found.guessed, &title);
         }
         if !self.has("type") {
-            let asset_type = ask_type(session, &title, self.guess("type"))?;
+            let asset_type = ask_type(session, self.share, &title, self.guess("type"))?;
             self.fields.insert("type".into(), asset_type.into());
         }
         if !self.has("tasks") {
@@ -343,8 +499,7 @@ impl Interview<'_> {
 
     /// Asks what a county needs to run the software. `dependsOn` in a `publiccode.yml` prefills it.
     fn ask_requirements(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
-        let is_open = is_software(&self.fields) && self.answers.requirements.is_none();
-        if !is_open || !session.is_interactive() {
+        if !is_software(&self.fields) || !session.is_interactive() {
             return Ok(());
         }
 
@@ -363,7 +518,7 @@ impl Interview<'_> {
         };
         if text == NO_TEXT {
             self.fields.remove("requirements");
-        } else {
+        } else if text_of(&self.fields, "requirements") != Some(&text) {
             self.fields.insert("requirements".into(), text.into());
         }
         Ok(())
@@ -407,7 +562,6 @@ impl Interview<'_> {
         &mut self,
         session: &mut Session<'_>,
         client: &Client,
-        problems: &mut Vec<Problem>,
     ) -> Result<(), Failure> {
         let licence = if let Some(name) = &self.answers.licence {
             parse_licence(name)?
@@ -419,12 +573,18 @@ impl Interview<'_> {
             self.missing.push(self.open_licence());
             return Ok(());
         };
+        let published = self.earlier.map(fields_of).unwrap_or_default();
+        self.set_licence(licence, text_of(&published, "licence"));
+        Ok(())
+    }
 
+    /// Sets the licence, and warns if the files name another. The last release had `published`.
+    fn set_licence(&mut self, licence: String, published: Option<&str>) {
         if let Some(stated) = text_of(&self.found.stated, "licence")
             && stated != licence
         {
             let message = msg!("problem-licence_overruled", actual = stated);
-            problems.push(Problem::new(
+            self.problems.push(Problem::new(
                 ProblemLevel::Warning,
                 self.share.name(),
                 message,
@@ -432,12 +592,13 @@ impl Interview<'_> {
         }
         // Once it is published, the author has had this warning.
         if let Some(found) = self.guess("licence")
-            && text_of(&self.fields, "licence") != Some(&licence)
+            && published != Some(&licence)
+            && text_of(&self.found.stated, "licence") != Some(&licence)
             && licence != NO_LICENCE
             && !licence::overlaps(found, &licence)
         {
             let message = msg!("problem-licence_differs", actual = found, licence);
-            problems.push(Problem::new(
+            self.problems.push(Problem::new(
                 ProblemLevel::Warning,
                 self.share.name(),
                 message,
@@ -449,7 +610,6 @@ impl Interview<'_> {
         } else {
             self.fields.insert("licence".into(), licence.into());
         }
-        Ok(())
     }
 
     /// Returns the licence if the author has named it, and nothing casts doubt on it.
@@ -460,15 +620,11 @@ impl Interview<'_> {
         };
         let before = text_of(&self.fields, "licence");
         if is_software(&self.fields) {
-            let published = waiting(
-                &mut session.output,
-                msg!("progress-check"),
-                published_files(client, earlier),
-            )
-            .await;
+            let loading = published_release(client, earlier);
+            let published = waiting(&mut session.output, msg!("progress-check"), loading).await;
             if !self
                 .share
-                .settles_licence(stated, before, published.as_deref())
+                .settles_licence(stated, before, published.as_ref())
             {
                 return None;
             }
@@ -490,6 +646,11 @@ impl Interview<'_> {
     fn ask_licence(&self, session: &mut Session<'_>) -> Result<String, Failure> {
         let before = text_of(&self.fields, "licence");
         let mut offered: Vec<&str> = self.guess("licence").into_iter().collect();
+        // The text of a GNU licence does not say whether its later versions are allowed.
+        let or_later = self
+            .guess("licence")
+            .map(|found| found.replace("-only", "-or-later"));
+        offered.extend(or_later.as_deref());
         // Enter grants only what the files or the author have said. A licence text that is not
         // recognised may forbid everything.
         let keeps_earlier = self.earlier.is_some() && !self.share.has_licence_text();
@@ -501,19 +662,23 @@ impl Interview<'_> {
             ));
             offered.push(before.unwrap_or(NO_LICENCE));
         }
-        if is_software(&self.fields) {
-            offered.extend(SOFTWARE_LICENCES);
-        } else {
-            offered.extend(LICENCES);
-        }
+        offered.extend(self.usual_licences());
         choose_licence(session, &offered, has_default)
     }
 
-    fn settle_version(
-        &mut self,
-        session: &mut Session<'_>,
-        problems: &mut Vec<Problem>,
-    ) -> Result<(), Failure> {
+    fn usual_licences(&self) -> Vec<&'static str> {
+        if is_software(&self.fields) {
+            return SOFTWARE_LICENCES.to_vec();
+        }
+        let mut usual = LICENCES.to_vec();
+        usual.push(licence::OFFICIAL_WORK);
+        if text_of(&self.fields, "type") == Some(AssetType::Statute.value()) {
+            usual.rotate_right(1);
+        }
+        usual
+    }
+
+    fn settle_version(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
         let candidates = match &self.answers.version {
             Some(version) => vec![version.clone()],
             None => self.share.versions(self.earlier, session.is_interactive()),
@@ -538,7 +703,8 @@ impl Interview<'_> {
                 return Ok(());
             }
         };
-        self.share.set_release(&mut self.fields, &version, problems);
+        self.share
+            .set_release(&mut self.fields, &version, &mut self.problems);
         Ok(())
     }
 
@@ -548,11 +714,10 @@ impl Interview<'_> {
         session: &mut Session<'_>,
         client: &Client,
     ) -> Result<(), Failure> {
-        let is_document = !is_software(&self.fields) && !self.share.is_checkout();
         let today = session.output.now.day();
         let answer = match &self.answers.date {
             Some(date) => date.clone(),
-            None if !is_document || self.is_published(client).await => return Ok(()),
+            None if !self.is_document() || self.is_published(client).await => return Ok(()),
             None if session.is_interactive() => session
                 .prompt_checked(msg!("document-date"), |answer| {
                     parse_date(answer, today).map(drop)
@@ -561,11 +726,19 @@ impl Interview<'_> {
         };
 
         // The date of the earlier text is not that of this one.
-        self.fields.remove("released");
-        if let Some(date) = parse_date(&answer, today)? {
-            self.fields.insert("released".into(), date.into());
-        }
+        self.set_date(parse_date(&answer, today)?);
         Ok(())
+    }
+
+    fn set_date(&mut self, date: Option<String>) {
+        match date {
+            Some(date) => self.fields.insert("released".into(), date.into()),
+            None => self.fields.remove("released"),
+        };
+    }
+
+    fn is_document(&self) -> bool {
+        !is_software(&self.fields) && !self.share.is_checkout()
     }
 
     /// Whether the files are those of the last release.
@@ -574,25 +747,32 @@ impl Interview<'_> {
             return false;
         };
         let published = published_files(client, earlier).await;
-        published.is_some_and(|files| self.share.is_among(&files))
+        published.is_some_and(|release| self.share.is_among(&release.files))
     }
 
-    fn finish(mut self, problems: &mut Vec<Problem>) -> Result<DraftText, Failure> {
+    fn finish(mut self) -> Result<Description, Failure> {
         if !self.missing.is_empty() {
             // A value that was skipped in a `publiccode.yml` may be why an answer is missing.
-            self.missing.extend_from_slice(problems);
+            self.missing.append(&mut self.problems);
             return Err(
                 Failure::new(ErrorCode::MissingInput, msg!("error-missing_input-answers"))
                     .hint(msg!("hint-missing_input-answers"))
                     .with_problems(self.missing),
             );
         }
-        self.share.draft(self.fields, self.earlier, problems)
+        let fields = self.fields.clone();
+        Ok(Description {
+            draft: self.share.draft(fields, self.earlier, &mut self.problems)?,
+            problems: self.problems,
+            fields: self.fields,
+            candidate: self.candidate.cloned(),
+            earlier: self.earlier.cloned(),
+        })
     }
 }
 
 /// Returns the files of our entry `earlier`. After a recovery, their list comes from another node.
-async fn published_files(client: &Client, earlier: &DraftText) -> Option<Vec<File>> {
+async fn published_files(client: &Client, earlier: &DraftText) -> Option<FetchData> {
     let request = FetchRequest {
         reference: format!("self/{}", earlier.slug.as_ref()?),
         // The next release is often the fix for a recalled one.
@@ -601,13 +781,33 @@ async fn published_files(client: &Client, earlier: &DraftText) -> Option<Vec<Fil
         ..FetchRequest::default()
     };
     let progress = watch::Sender::new(FetchProgress::default());
-    Some(
-        client
-            .fetch(&request, std::time::Duration::ZERO, &progress)
-            .await
-            .ok()?
-            .files,
-    )
+    client.fetch(&request, Duration::ZERO, &progress).await.ok()
+}
+
+/// Like [`published_files`], with the texts of the licence files that this node has.
+async fn published_release(client: &Client, earlier: &DraftText) -> Option<Published> {
+    let listed = published_files(client, earlier).await?;
+    let mut licences = BTreeMap::new();
+    for file in Published::licence_files(&listed.files) {
+        let path = file.path.as_untrusted().to_owned();
+        let request = FileRequest {
+            manifest: listed.manifest.clone(),
+            reference: listed.reference.to_string(),
+            path: path.clone(),
+            despite_recall: true,
+        };
+        // Without a text, the author is asked.
+        if file.held_bytes == file.size_bytes
+            && let Ok(reader) = client.as_owner().download(&request, Duration::ZERO).await
+            && let Ok(Ok(text)) = spawn_blocking(|| std::io::read_to_string(reader)).await
+        {
+            licences.insert(path, text);
+        }
+    }
+    Some(Published {
+        files: listed.files,
+        licences,
+    })
 }
 
 /// A title that the author has typed says more than the name of the file.
@@ -615,7 +815,7 @@ fn follow_title(guessed: &mut Table, title: &str) {
     if type_named_in(title).is_some() {
         guessed.remove("type");
     }
-    if !tasks_for(title).is_empty() {
+    if task_named_in(title).is_some() {
         guessed.remove("tasks");
     }
 }
@@ -633,12 +833,12 @@ fn by_slug<'a>(assets: &'a [DraftText], slug: &str) -> Result<&'a DraftText, Fai
     })
 }
 
-/// Asks which entry is replaced, if any could be. The `likely` one is the default.
+/// Asks whether the `likely` entry is replaced, or another one. Enter chooses `default`.
 fn ask_replaced<'a>(
     session: &mut Session<'_>,
     assets: &'a [DraftText],
-    likely: Option<&DraftText>,
-    wants_software: bool,
+    likely: &DraftText,
+    default: Option<&DraftText>,
 ) -> Result<Option<&'a DraftText>, Failure> {
     let language = session.screen.language;
     let choice = |asset: &DraftText| {
@@ -650,19 +850,12 @@ fn ask_replaced<'a>(
         );
         Choice::new(slug, &language.say(names))
     };
-    let similar = assets
-        .iter()
-        .filter(|asset| is_software(&fields_of(asset)) == wants_software);
-
-    let mut choices: Vec<Choice> = likely.into_iter().map(choice).collect();
-    choices.push(Choice::new(
-        NEW_ENTRY,
-        &language.say(msg!("document-replace-none")),
-    ));
-    choices.extend(similar.take(REPLACEABLE_MAX).map(choice));
-    if choices.len() == 1 {
-        return Ok(None);
-    }
+    let new_entry = || Choice::new(NEW_ENTRY, &language.say(msg!("document-replace-none")));
+    let choices = vec![
+        default.map_or_else(new_entry, choice),
+        choice(likely),
+        new_entry(),
+    ];
     let slug = session.choose(msg!("document-replace"), choices, |slug| {
         Ok(vec![choice(by_slug(assets, slug)?)])
     })?;
@@ -721,6 +914,7 @@ fn check_answer(field: &str, answer: &str) -> Result<(), Failure> {
 
 fn ask_type(
     session: &mut Session<'_>,
+    share: &Share,
     title: &str,
     guess: Option<&str>,
 ) -> Result<String, Failure> {
@@ -732,6 +926,16 @@ fn ask_type(
     }
 
     let language = session.screen.language.tag();
+    if share.is_checkout() && session.is_interactive() {
+        let named = |name: &str| match name {
+            "" => Ok(default.value()),
+            name => choice::term("--type", name, &ASSET_TYPE),
+        };
+        let question = msg!("document-type-line", default = default.label(language));
+        let answer = session.prompt_checked(question, |answer| named(answer).map(drop))?;
+        return named(&answer).map(str::to_owned);
+    }
+
     let offered = TYPES.iter().map(|(asset_type, _)| *asset_type);
     let choices = std::iter::once(default)
         .chain(offered)
@@ -759,9 +963,11 @@ fn ask_task(
     let choice = |id: &str| Choice::new(id, task::label(id, language));
 
     let mut choices: Vec<Choice> = guess.into_iter().map(choice).collect();
-    choices.extend(tasks_for(title).iter().map(|task| choice(task.id())));
-    choices.extend(suggest_task(summary).map(|task| choice(task.id())));
+    let named = [title, summary].into_iter().filter_map(task_named_in);
+    choices.extend(named.map(|task| choice(task.id())));
+    // What only begins like a word of the title is offered, but is never the default.
     choices.push(choice(task::OTHER));
+    choices.extend(tasks_for(title).iter().map(|task| choice(task.id())));
 
     session.choose(msg!("document-task"), choices, |words| {
         // Even a single match is shown in a list, so that the user sees what was understood.
@@ -781,6 +987,10 @@ fn ask_task(
     })
 }
 
+fn task_named_in(text: &str) -> Option<&'static Task> {
+    task::by_label(text).or_else(|| suggest_task(text))
+}
+
 /// Returns the tasks that `text` may be about, the most likely first.
 fn tasks_for(text: &str) -> Vec<&'static Task> {
     let slug = slugify(text);
@@ -793,8 +1003,7 @@ fn tasks_for(text: &str) -> Vec<&'static Task> {
         words.iter().any(|word| name.starts_with(word))
     };
 
-    let best = task::by_label(text).or_else(|| suggest_task(text));
-    let mut tasks: Vec<_> = best.into_iter().collect();
+    let mut tasks: Vec<_> = task_named_in(text).into_iter().collect();
     for task in task::all() {
         let mut names = task.words().chain(task.term.words());
         if !tasks.contains(&task) && names.any(starts_with_a_word) {
@@ -817,6 +1026,7 @@ fn choose_licence(
             SHARE_ALIKE => msg!("edit-licence-share-alike", value),
             PUBLIC_DOMAIN => msg!("edit-licence-free", value),
             NO_LICENCE => msg!("edit-licence-none"),
+            licence::OFFICIAL_WORK => msg!("edit-licence-official"),
             EUPL => msg!("edit-licence-software", value),
             _ if SOFTWARE_LICENCES.contains(&value) => msg!("edit-licence-other-software", value),
             _ => return Choice::new(value, value),

@@ -43,7 +43,11 @@ pub(super) fn excerpt(data: &ShowData, screen: &Screen) -> String {
 /// marked as a quotation, so that they cannot pass for the facts above them.
 fn quote(readme: &Readme, columns: usize) -> (String, bool) {
     let width = columns.min(EXCERPT_COLUMNS_MAX).saturating_sub(QUOTE.len());
-    let all = lines(readme, width);
+    // The width of a tab is unknown.
+    let all: Vec<String> = lines(readme, width)
+        .iter()
+        .map(|line| line.replace('\t', "    "))
+        .collect();
     // The terminal would continue a longer line without the mark.
     let fitting = all.iter().take_while(|line| line.width() <= width);
 

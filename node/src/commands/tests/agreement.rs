@@ -304,6 +304,7 @@ fn screen(width: usize) -> Screen {
         is_terminal: true,
         color: false,
         accessible: false,
+        is_utf8: true,
         installation: Installation::default(),
         now: at(9),
     }

@@ -24,13 +24,16 @@ fn render_comparison(count: usize, width: usize) -> String {
     let offers = OFFERS.iter().take(count);
     let items: Vec<_> = offers
         .map(|(slug, name, ags, own)| {
-            entry(
+            let mut item = entry(
                 county(slug, name, ags),
                 own,
                 "asset",
                 4,
                 "2026-11-11T09:00:00Z",
-            )
+            );
+            // With equal titles, the references head the columns.
+            item.title = "Portal".into();
+            item
         })
         .collect();
 

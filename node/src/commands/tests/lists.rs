@@ -51,6 +51,7 @@ fn search_response() -> ApiResponse<SearchData> {
         usage: Default::default(),
     };
     wrap_response(SearchData {
+        with_files: 0,
         task: None,
         related: Vec::new(),
         query: "ehrenamtlich".into(),
@@ -389,7 +390,7 @@ fn comparison_table_matches_the_snapshot() {
     ];
     let rows = vec![
         compare_row(
-            "kind",
+            "type",
             ["asset", "service"].map(|kind| Some(FactValue::Kind(kind.to_owned()))),
         ),
         compare_row("year", [Some(FactValue::Price(super::price())), None]),

@@ -29,6 +29,7 @@ fn plan() -> ApiResponse<PublishData> {
         licence: Some("EUPL-1.2".into()),
         version: Some(after.into()),
         files_held_by: None,
+        subtype: None,
     };
 
     let message = msg!(

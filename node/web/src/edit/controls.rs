@@ -9,9 +9,10 @@ use kreisnetz_api::i18n::{Message, msg, size};
 use kreisnetz_api::{ReleaseInfo, ReleaseState, terminal};
 use kreisnetz_authoring::editing::Proposal;
 use kreisnetz_authoring::form_values::{is_multiline, is_within, next_row, parts, rows};
+use kreisnetz_authoring::share::document::title_of_file;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::scalar;
-use kreisnetz_entries::schema::licence::PROPRIETARY;
+use kreisnetz_entries::schema::licence::{OFFICIAL_WORK, PROPRIETARY};
 use kreisnetz_entries::schema::{Field, Presence, Shape, Targets};
 use kreisnetz_entries::vocabulary::AssetType;
 use kreisnetz_wording::labels;
@@ -285,9 +286,14 @@ impl<'a> Builder<'a> {
     }
 
     /// Adds one text control per language.
-    fn languages(&mut self, control: Control, widget: Widget) {
+    fn languages(&mut self, mut control: Control, widget: Widget) {
         let name = control.name.clone();
         let label = control.label.clone();
+        if name == "title"
+            && let Some(value) = self.title_of_upload()
+        {
+            control.hint = self.wording.ui.say(msg!("edit-title-of-file", value));
+        }
         let german = Control {
             name: format!("{name}.de"),
             ..control
@@ -298,6 +304,15 @@ impl<'a> Builder<'a> {
             let label = format!("{label} ({})", self.wording.language_name(tag));
             self.input(part(format!("{name}.{tag}"), label), widget);
         }
+    }
+
+    /// Returns the title that the name of a new entry's only file suggests, unless the form has it.
+    fn title_of_upload(&self) -> Option<String> {
+        let ([file], None) = (&self.proposal.files[..], &self.proposal.slug) else {
+            return None;
+        };
+        let title = terminal::line(&title_of_file(&file.path));
+        (!title.is_empty() && title != self.value("title.de")).then_some(title)
     }
 
     /// Returns the choices for a field as `(value, label)` pairs.
@@ -612,7 +627,7 @@ impl<'a> Builder<'a> {
 }
 
 /// Returns the common licences, each with its text in the menu.
-fn licences() -> [(&'static str, Message); 11] {
+fn licences() -> [(&'static str, Message); 12] {
     let documents = |value: &'static str| (value, msg!("edit-licence-documents", value));
     let share_alike = |value: &'static str| (value, msg!("edit-licence-share-alike", value));
     let free = |value: &'static str| (value, msg!("edit-licence-free", value));
@@ -623,6 +638,7 @@ fn licences() -> [(&'static str, Message); 11] {
         documents("CC-BY-4.0"),
         share_alike("CC-BY-SA-4.0"),
         free("CC0-1.0"),
+        (OFFICIAL_WORK, msg!("edit-licence-official")),
         software("EUPL-1.2"),
         other_software("AGPL-3.0-or-later"),
         other_software("Apache-2.0"),

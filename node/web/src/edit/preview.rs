@@ -416,7 +416,7 @@ fn describe_change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Ch
         Operation::Add | Operation::Change => after.values,
         Operation::Withdraw => before.values,
     };
-    let kind = capitalize(&labels::kind(ui.language, &change.planned.kind));
+    let kind = capitalize(&kreisnetz_wording::plan::sort(ui.language, &change.planned));
     let title = entry_title(ui, titled_values)
         .unwrap_or_else(|| wording::proposal_title(ui, &proposal.summary));
 

@@ -48,7 +48,7 @@ pub(super) fn search(ui: &Ui<'_>, targets: Targets, words: &str) -> Vec<(String,
 
     let entries = response.data.items.into_iter().map(|hit| hit.entry);
     let choices = entries.map(|entry| {
-        let kind = labels::kind(ui.language, &entry.kind);
+        let kind = labels::sort(ui.language, &entry);
         let note = join_nonempty(
             [
                 Some(kind),

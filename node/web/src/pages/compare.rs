@@ -20,6 +20,7 @@ const COLUMNS_MAX: usize = 6;
 #[derive(Clone, Copy, Label)]
 #[label(heading = "web-compare-group-{}")]
 enum Group {
+    Purpose,
     Proof,
     Costs,
     Operation,
@@ -27,12 +28,24 @@ enum Group {
 
 /// The groups of rows in a comparison, each with the keys of its rows. Unlisted rows go into the
 /// last group.
-const GROUPS: [(Group, &[CompareKey]); 3] = [
+const GROUPS: [(Group, &[CompareKey]); 4] = [
+    (
+        Group::Purpose,
+        &[
+            CompareKey::Summary,
+            CompareKey::Requirements,
+            CompareKey::Available,
+            CompareKey::Changed,
+            CompareKey::Type,
+            CompareKey::Tasks,
+        ],
+    ),
     (
         Group::Proof,
         &[
             CompareKey::InUse,
             CompareKey::UsedBy,
+            CompareKey::NamedUsers,
             CompareKey::LikeMine,
             CompareKey::State,
             CompareKey::Evaluations,
@@ -41,12 +54,7 @@ const GROUPS: [(Group, &[CompareKey]); 3] = [
     ),
     (
         Group::Costs,
-        &[
-            CompareKey::Free,
-            CompareKey::Year,
-            CompareKey::Once,
-            CompareKey::PublisherCosts,
-        ],
+        &[CompareKey::Free, CompareKey::Year, CompareKey::Once],
     ),
     (Group::Operation, &[]),
 ];
@@ -56,7 +64,7 @@ const GROUPS: [(Group, &[CompareKey]); 3] = [
 struct Page<'a> {
     ui: &'a Ui<'a>,
     names: String,
-    /// Assumptions used to calculate the costs. `None` unless the page compares solutions.
+    /// Assumptions used to calculate the costs. `None` without prices.
     basis: Option<String>,
     recalled: Vec<String>,
     age_notes: Vec<String>,
@@ -76,7 +84,6 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let mut rows = comparison::rows(ui.language, data);
     rows.retain(|row| ![CompareKey::Title, CompareKey::Publisher].contains(row.key));
     if are_solutions {
-        rows.retain(|row| *row.key != CompareKey::Updated);
         rows.sort_by_key(|row| position(row.key));
     }
     // What all entries have in common is stated once, outside the table.
@@ -88,7 +95,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     Response::html(&Page {
         ui,
         names: join_nonempty(items.iter().map(|item| line(&item.title)), ", "),
-        basis: are_solutions.then(|| ui.say(msg!("cost-compared"))),
+        basis: comparison::price_note(ui.language, data),
         age_notes: age_notes(ui.language, items),
         recalled: recalled.map(|item| line(&item.title)).collect(),
         table: table(ui, data, &rows, are_solutions),

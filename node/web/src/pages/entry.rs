@@ -13,6 +13,7 @@ use kreisnetz_api::{
     ApiResponse, Entry, InboxEvent, ReportInfo, ShowData, Warning, WarningKind, terminal,
 };
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::task::{self, TASKS_MAX};
 use kreisnetz_entries::text::shorten;
 use kreisnetz_entries::vocabulary::AssetType;
@@ -206,7 +207,8 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
     let files = super::files::FileList::of_entry(ui, data, LISTED_MAX);
     let download = files_summary.as_ref().and(files.download());
     let links = links(ui, data);
-    let steps = steps(ui, data, download, links.first());
+    let repository = repository(ui, data);
+    let steps = steps(ui, data, download, links.first().or(repository.as_ref()));
     let actions::OwnActions {
         editing: writing_actions,
         destructive: destructive_actions,
@@ -573,6 +575,11 @@ fn contact_step(ui: &Ui<'_>, data: &ShowData) -> Option<Step> {
         ),
         command: None,
     })
+}
+
+fn repository(ui: &Ui<'_>, data: &ShowData) -> Option<Link> {
+    let url = data.field(FieldName::Repository)?.as_str()?;
+    Some(Link::new(ui.say(msg!("web-links")), url.to_owned()).note(external_host(url)?))
 }
 
 fn links(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {

@@ -204,6 +204,10 @@ fn details(ui: &Ui<'_>, item: &InboxItem) -> Option<Vec<Detail>> {
             let contact = item.contact.as_ref()?;
             Some(vec![Detail::contact(ui.say(msg!("web-ask")), contact)])
         }
+        // Without an adoption there is nothing to update. The entry's page has the download.
+        InboxKind::NewVersion if item.about.is_none() => {
+            Some(vec![version_changes(ui, &item.reference)?])
+        }
         InboxKind::EarlierVersion | InboxKind::NewVersion => Some(vec![
             version_changes(ui, &item.reference)?,
             command(msg!("web-command-update", value = item.reference)),

@@ -132,7 +132,7 @@ fn index_letter(title: &str) -> char {
 }
 
 fn index_link(ui: &Ui<'_>, entry: &Entry) -> Link {
-    let kind = labels::kind(ui.language, &entry.kind);
+    let kind = labels::sort(ui.language, entry);
     let origin = solution::origin(ui.language, entry);
     let summary = entry
         .summary

@@ -162,7 +162,7 @@ fn form_links<'a>(ui: &Ui<'_>, entries: impl Iterator<Item = &'a Entry>) -> Vec<
     let link = |entry: &Entry| {
         let slug = entry.reference.slug().as_str();
         let path = format!("/edit/entries/{}", encode_segments(slug));
-        Link::new(line(&entry.title), ui.to(&path)).note(labels::kind(ui.language, &entry.kind))
+        Link::new(line(&entry.title), ui.to(&path)).note(labels::sort(ui.language, entry))
     };
     entries.filter(|entry| entry.is_own()).map(link).collect()
 }
@@ -182,7 +182,7 @@ fn figures(ui: &Ui<'_>, county: &CountyData) -> Vec<Figure> {
         .filter(|(count, _, _)| *count > 0)
         .map(|(count, label, href)| {
             Figure::new(
-                ui.say(msg!("web-figure-solutions", value = count)),
+                ui.say(msg!("web-figure-entries", value = count)),
                 ui.say(label),
                 href,
             )

@@ -263,14 +263,63 @@ fn heading_is_offered_but_selects_no_entry() {
     let town = Town::started(1);
     let node = &town.nodes[0];
     let first = write(&town, "anlage.md", "# Hundesteuer\n\nText");
-    node.converse(&["publish", &first], &format!("2{ACCEPT}"))
-        .ok();
+    node.converse(&["publish", &first], ACCEPT).ok();
     assert_eq!(show(node, "uelzen/hundesteuer")["summary"], Value::Null);
 
     let second = write(&town, "entwurf.md", "# Hundesteuer\n\nNeu");
     node.run(&["publish", &second, "--licence=none", "-y"]).ok();
     assert_eq!(node.title("uelzen/entwurf").unwrap(), "Entwurf");
     assert_eq!(own_assets(node), 2);
+}
+
+#[test]
+fn correction_asks_again_about_one_file() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    let first = write(&town, "rufbus.md", "Erster Text");
+    let second = write(&town, "lotse.md", "Zweiter Text");
+
+    let answers = [
+        "\n\n\n\n1\n\n",
+        "Ltose\nHilft.\n\n\n2\n31.01.2020\n",
+        "c\n2\nLotse\n\n\n\n\n\n",
+        "y\n",
+    ];
+    let talk = node.converse(&["publish", &first, &second], &answers.concat());
+    assert_says(&talk.ok(), &["2 new entries", "--replace"]);
+
+    let corrected = show(node, "uelzen/lotse");
+    assert_eq!(corrected["summary"], "Hilft.");
+    assert_eq!(corrected["licence"], "CC-BY-SA-4.0");
+    assert_eq!(corrected["body"]["released"], "2020-01-31");
+    assert_eq!(content(node, "uelzen/lotse", "lotse.md"), "Zweiter Text");
+    assert_eq!(content(node, "uelzen/rufbus", "rufbus.md"), "Erster Text");
+    assert_eq!(own_assets(node), 2);
+}
+
+#[test]
+fn statute_is_an_official_work_and_free() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    let path = write(&town, "Hundesteuersatzung.md", "Text");
+    node.converse(&["publish", &path], ACCEPT).ok();
+
+    let reference = "uelzen/hundesteuersatzung";
+    let stored = show(node, reference)["licence"].take();
+    assert_eq!(stored, "LicenseRef-amtliches-Werk");
+    let shown = node.converse(&["show", reference], "").ok();
+    assert_says(&shown, &["official work (§ 5 UrhG)"]);
+    let open = node.run(&["list", "--licence", "public-domain"]).ok();
+    assert!(open.stdout.starts_with(reference), "{open:?}");
+}
+
+#[test]
+fn text_suggests_no_task() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    let path = write(&town, "folien.txt", "Auch der Klimaschutz kommt vor.");
+    node.converse(&["publish", &path], ACCEPT).ok();
+    assert_eq!(show(node, "uelzen/folien")["tasks"], json!(["sonstiges"]));
 }
 
 fn publish_all(town: &Town, names: &[String]) -> String {

@@ -333,6 +333,47 @@ fn adopter_of_a_mistyped_version_hears_of_later_releases() {
 }
 
 #[test]
+fn download_is_told_of_the_next_release_once() {
+    let town = Town::started(2);
+    let [maker, user] = &town.nodes[..] else {
+        unreachable!()
+    };
+    release(maker, "1.0").ok();
+    settle(&town);
+    saved_text(user, GUIDE);
+    for aside in ["2.0-rc1", "0.9.1"] {
+        release(maker, aside).ok();
+    }
+    settle(&town);
+    assert!(announced(user).is_empty());
+
+    release(maker, "1.1").ok();
+    settle(&town);
+    assert_eq!(announced(user), ["1.1"]);
+    let changes = user.run(&["show", GUIDE, "--diff"]).ok();
+    assert_says(&changes, &["1.0", "1.1"]);
+    let inbox = user.converse(&["inbox"], "").ok();
+    assert_says(&inbox, &["download uelzen/leitfaden"]);
+
+    data(user, "adopt uelzen/leitfaden@1.0 --to alt");
+    assert_eq!(announced(user), ["1.1"]);
+}
+
+#[test]
+fn download_of_the_offer_ends_its_announcement() {
+    let town = Town::started(2);
+    let [maker, user] = &town.nodes[..] else {
+        unreachable!()
+    };
+    for version in ["1.0", "1.1"] {
+        release(maker, version).ok();
+        settle(&town);
+        saved_text(user, GUIDE);
+    }
+    assert!(announced(user).is_empty());
+}
+
+#[test]
 fn candidate_follows_a_beta() {
     let town = adopted(&["2.0.0-beta.4"]);
     for version in ["2.0.0-rc.1", "2.0.0", "2.4.0"] {

@@ -476,7 +476,7 @@ fn arrow_keys_edit_an_answer() {
     let (mut terminal, mut child) = Terminal::spawn(&publish, Stdio::null(), Stdio::null());
     terminal.read_until("[Scan]");
     terminal.send_line("Konzpt\x1b[D\x1b[De");
-    terminal.read_until("[y/n]");
+    terminal.read_until("to correct]");
     terminal.send_line("y");
     assert!(child.wait().unwrap().success());
     assert_eq!(town.nodes[0].title("uelzen/konzept").unwrap(), "Konzept");

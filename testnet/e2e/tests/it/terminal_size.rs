@@ -41,7 +41,7 @@ fn all_flag_disables_output_truncation() {
         let (mut terminal, mut child) = Terminal::spawn(&command, Stdio::null(), Stdio::null());
         let shown = terminal.read_until("END");
         child.wait().unwrap();
-        assert!(shown.contains("uelzen/lotse"), "{shown}");
+        assert!(shown.contains("Lotse"), "{shown}");
         shown.contains("Shortened")
     };
     assert_eq!((is_shortened(&[]), is_shortened(&["--all"])), (true, false));

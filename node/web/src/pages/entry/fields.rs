@@ -13,7 +13,7 @@ use crate::table::Detail;
 use crate::ui::Ui;
 
 /// Limits the users that are quoted from the source of a mirror.
-const QUOTED_MAX: usize = 5;
+const QUOTED_MAX: usize = 15;
 /// Maximum number of references resolved per page.
 const LOOKUPS_MAX: usize = 64;
 
@@ -52,6 +52,10 @@ impl Fields {
         ] {
             body.remove(name.as_str());
         }
+        // The list of releases shows them with their headings and lists.
+        if !data.releases.is_empty() {
+            body.remove(FieldName::ReleaseNotes.as_str());
+        }
         if !entry.is_outside() {
             body.remove(FieldName::Released.as_str());
         }
@@ -67,7 +71,8 @@ impl Fields {
         } else {
             (Vec::new(), body_facts)
         };
-        main_facts.extend(solution::product_facts(language, data, QUOTED_MAX));
+        main_facts.extend(solution::product_facts(language, data));
+        main_facts.extend(solution::mirror_facts(language, entry, QUOTED_MAX));
 
         let mut linker = Linker {
             ui,

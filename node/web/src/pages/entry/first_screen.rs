@@ -3,7 +3,7 @@
 use kreisnetz_api::ShowData;
 use kreisnetz_api::i18n::{day, msg};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::vocabulary::{AssetType, Stage, State};
+use kreisnetz_entries::vocabulary::{Stage, State};
 use kreisnetz_wording::text::{capitalize, join_nonempty, line};
 use kreisnetz_wording::{adopters, costs, labels};
 
@@ -37,7 +37,6 @@ impl FirstScreen {
             _ => None,
         };
         let steps = has_steps.then(|| Link::new(steps_title(ui, data), "#next".to_owned()));
-        let is_software = entry.asset_type() == Some(AssetType::Software);
 
         let (figures, button) = match entry.kind.known() {
             Some(Kind::Request) => (question_figures(ui, data), question_button(ui, data)),
@@ -45,7 +44,7 @@ impl FirstScreen {
             Some(Kind::Report) => (Vec::new(), download),
             Some(Kind::Offer) => (Vec::new(), download.or_else(|| write_button(ui, data))),
             Some(Kind::Adoption) => (Vec::new(), row_button(ui, data)),
-            Some(Kind::Asset) if !is_software => (solution_figures(ui, data), download.or(steps)),
+            Some(Kind::Asset) => (solution_figures(ui, data), download.or(steps)),
             _ => (solution_figures(ui, data), steps),
         };
         Self {

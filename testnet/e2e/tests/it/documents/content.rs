@@ -57,7 +57,7 @@ fn another_county_finds_a_word_of_the_current_edition() {
 }
 
 #[test]
-fn mentions_come_after_all_entries_on_the_subject() {
+fn mention_comes_after_the_entries_on_the_subject() {
     let town = Town::started(2);
     let [publisher, reader] = &town.nodes[..] else {
         unreachable!()
@@ -68,14 +68,15 @@ fn mentions_come_after_all_entries_on_the_subject() {
         &[],
     );
     reader.wait_hits("Zwergotter", &["uelzen/regeln"]);
-    for slug in ["eins", "zwei", "drei", "vier"] {
+    // One county gets only three places in a row.
+    for slug in ["eins", "zwei", "drei"] {
         reader.write_draft(
             slug,
             "kind = 'service'\ntitle = 'Dienst'\ndescription = 'Zählt Zwergotter.'",
         );
     }
     reader.publish();
-    assert_eq!(reader.search("Zwergotter")[4], "uelzen/regeln");
+    assert_eq!(reader.search("Zwergotter")[3], "uelzen/regeln");
 }
 
 #[test]
@@ -94,7 +95,7 @@ fn text_suggests_type_and_description_but_no_summary() {
         "\n\n\n\n\n\n1\n\ny\n",
     )
     .ok();
-    let shown = show(node, "anlage");
+    let shown = show(node, "satzung");
     assert_eq!(shown["type"], "statute");
     assert!(shown["summary"].is_null());
     assert_eq!(

@@ -120,7 +120,7 @@ fn document_has_its_own_date_and_no_licence_by_default() {
     std::fs::write(&file, "Gebühren für die Straßenreinigung").unwrap();
 
     // The fifth and sixth Enter choose no licence.
-    node.converse(&["publish", path], "\n\n\n\n\n\n3\n1.3.2012\ny\n")
+    node.converse(&["publish", path], "\n\n\n\n\n\nCC0-1.0\n1.3.2012\ny\n")
         .ok();
     node.run(&["publish", path, "--yes"]).ok();
     let shown = show(node, "satzung");

@@ -110,6 +110,27 @@ fn licence_carries_over_only_with_its_files() {
 }
 
 #[test]
+fn new_year_keeps_the_licence() {
+    let notice =
+        |years| format!("echo 'Copyright {years} Uelzen\nApache License, Version 2.0' >LICENSE");
+    let project = Project::new(&notice("2025"));
+    project.run(FIRST).ok();
+    project.commit(&notice("2025-2027"));
+    assert_says(&project.run(NEXT).ok(), &["Licence: Apache-2.0"]);
+
+    project.commit("sed -i s/2.0/1.1/ LICENSE");
+    assert_refused(&project.run(NEXT), &["--licence"]);
+}
+
+#[test]
+fn gnu_licence_is_offered_with_and_without_later_versions() {
+    let project = Project::new("echo GNU General Public License, Version 2 >LICENSE");
+    let asked = project.converse("", "\nDeichschau\n\n\n\n\n2\ny\n").ok();
+    assert_says(&asked, &["GPL-2.0-only"]);
+    assert_eq!(project.field("licence"), "GPL-2.0-or-later");
+}
+
+#[test]
 fn outdated_publiccode_confirms_no_licence() {
     let project = Project::new(&publiccode("Apache-2.0", "de"));
     project.run(NEXT).ok();
