@@ -213,7 +213,9 @@ fn position(key: &CompareKey) -> (usize, usize) {
 fn cells(ui: &Ui<'_>, data: &CompareData, row: &comparison::Row<'_>) -> Vec<Cell> {
     let mut cells = vec![Cell::new(&row.label)];
     for ((text, value), item) in row.texts.iter().zip(row.values).zip(&data.items) {
-        if let Some(FactValue::Price(price)) = value {
+        if let Some(FactValue::List(prices)) = value
+            && let [FactValue::Price(price)] = &prices[..]
+        {
             let (amount, source) = costs::figure(ui.language, price);
             cells.push(Cell::new(amount).note(source));
             continue;
