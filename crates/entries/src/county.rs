@@ -196,7 +196,9 @@ impl County {
         // A degree of longitude gets shorter with the cosine of the latitude.
         let east =
             (longitude - other_longitude) * latitude.midpoint(other_latitude).to_radians().cos();
-        Some((north.hypot(east) * KILOMETRES_PER_DEGREE) as u64)
+        // `hypot` would need glibc 2.35.
+        let degrees = (north * north + east * east).sqrt();
+        Some((degrees * KILOMETRES_PER_DEGREE) as u64)
     }
 
     /// Returns the county's role in the Smarte.Land.Regionen programme, or an empty string.

@@ -142,7 +142,7 @@ impl State {
         if slope > SLOPE_MAX {
             return 0.0;
         }
-        self.size.abs() * c.hypot(d)
+        self.size.abs() * (c * c + d * d).sqrt()
     }
 
     fn advance(&mut self, distance: f32) {
