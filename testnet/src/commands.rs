@@ -7,8 +7,8 @@ use std::{io, thread};
 use rustix::process::Signal;
 
 use crate::failure::Failure;
-use crate::network::Network;
-use crate::state::Folder;
+use crate::network::{Network, stop_orphans};
+use crate::state::{Folder, StateError};
 use crate::terminal::Terminal;
 use crate::wait::retry;
 use crate::{cli, counties, interrupt, join, logs, status, up};
@@ -70,8 +70,9 @@ pub(crate) fn exec(exec: &cli::Exec) -> Result<(), Failure> {
 pub(crate) fn kill(terminal: Terminal, node: &str, signal: i32) -> Result<(), Failure> {
     let number = signal;
     let signal = Signal::from_named_raw(number).ok_or(Failure::UnknownSignal(number))?;
-    let network = Network::load()?;
-    let member = &network.testnet.nodes[network.find(node)?];
+    let mut network = Network::load()?;
+    let index = network.find(node)?;
+    let member = &network.testnet.nodes[index];
     let not_running = || Failure::NotRunning(member.slug.clone());
     let process = member.running().ok_or_else(not_running)?;
     if !process.signal(signal)? {
@@ -86,7 +87,8 @@ pub(crate) fn kill(terminal: Terminal, node: &str, signal: i32) -> Result<(), Fa
         member.slug,
         process.pid()
     ));
-    Ok(())
+    network.testnet.nodes[index].is_killed = true;
+    Ok(network.folder.save(&network.testnet)?)
 }
 
 /// Rebuilds the program and restarts one node, or all nodes if `node` is `None`.
@@ -100,7 +102,7 @@ pub(crate) fn restart(terminal: Terminal, node: Option<&str>) -> Result<(), Fail
     status::print_table(terminal, &network)
 }
 
-/// Prints the status of each node.
+/// Prints the status of each node. Fails afterwards if one has died.
 pub(crate) fn status(terminal: Terminal, options: &cli::Status) -> Result<(), Failure> {
     if options.watch {
         return watch(terminal);
@@ -108,9 +110,10 @@ pub(crate) fn status(terminal: Terminal, options: &cli::Status) -> Result<(), Fa
     let network = Network::load()?;
     if options.json {
         terminal.line(&format!("{:#}", status::document(&network)?));
-        return Ok(());
+    } else {
+        status::print_table(terminal, &network)?;
     }
-    status::print_table(terminal, &network)
+    network.require_none_died()
 }
 
 fn watch(terminal: Terminal) -> Result<(), Failure> {
@@ -154,6 +157,7 @@ pub(crate) fn wait(terminal: Terminal, options: &cli::Wait) -> Result<(), Failur
     }
 
     let compare = || {
+        network.require_none_died()?;
         let nodes = status::query(&network, &indices)?;
         let catalogs = status::Catalogs::of(&nodes);
         if catalogs.agree() {
@@ -238,13 +242,28 @@ pub(crate) fn time(terminal: Terminal, days: u16) -> Result<(), Failure> {
 
 /// Stops all nodes and removes their homes.
 pub(crate) fn down(terminal: Terminal) -> Result<(), Failure> {
-    let network = Network::load()?;
+    let network = match Network::load() {
+        Err(Failure::State(StateError::NotUp)) => return down_orphans(terminal),
+        loaded => loaded?,
+    };
     let stopped = network.down()?;
     terminal.line(&format!(
         "{stopped} nodes stopped, {} homes removed",
         network.testnet.nodes.len()
     ));
     Ok(())
+}
+
+fn down_orphans(terminal: Terminal) -> Result<(), Failure> {
+    match stop_orphans(&Folder::locate())? {
+        0 => Err(StateError::NotUp.into()),
+        stopped => {
+            terminal.line(&format!(
+                "{stopped} nodes stopped, whose folder had been deleted"
+            ));
+            Ok(())
+        }
+    }
 }
 
 #[cfg(test)]

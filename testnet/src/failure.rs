@@ -32,6 +32,8 @@ pub enum Failure {
     FixedClock,
     #[error("node {0} is not running")]
     NotRunning(String),
+    #[error("node {node} has died; last log lines:\n  {log}")]
+    Died { node: String, log: String },
     #[error("{node}: {failure}")]
     AtNode { node: String, failure: Box<Failure> },
     #[error("no free port on loopback: {0}")]
@@ -164,7 +166,9 @@ impl Failure {
             Self::NoInviter => "cargo testnet heal; cargo testnet restart --all".to_owned(),
             Self::FixedClock => format!("start the testnet without {BINARY_VARIABLE}"),
             Self::UnknownAttack(_) => "cargo testnet attack --list".to_owned(),
-            Self::NotRunning(node) => format!("cargo testnet restart {node}"),
+            Self::NotRunning(node) | Self::Died { node, .. } => {
+                format!("cargo testnet restart {node}")
+            }
             Self::NotRoot => "sudo -E cargo testnet firewalls".to_owned(),
             Self::MissingPrograms { packages, .. } => {
                 let packages = packages.join(" ");

@@ -30,6 +30,9 @@ const STOP_TIMEOUT: Duration = Duration::from_secs(40);
 /// The only setting that nodes inherit from the launcher's environment.
 const LOG_LEVEL: &str = "KREISNETZ_LOG__LEVEL";
 
+/// The environment variable that tells to which testnet a node belongs, should its folder be deleted.
+const NODE_OF: &str = "TESTNET_NODE_OF";
+
 /// Text that marks each start in a node's log.
 const START_MARKER: &str = "testnet: start";
 
@@ -110,10 +113,12 @@ impl Network {
         wait_for_port(member)?;
         let mut command = self.node(member).command(["run"]);
         command.envs(variables.iter().copied());
+        command.env(NODE_OF, self.folder.path());
 
         log_start(&member.log(), &variables).map_err(Failure::at_file(member.log()))?;
         let process = ProcessId::spawn(command, &member.log())?;
         self.testnet.nodes[index].process = Some(process);
+        self.testnet.nodes[index].is_killed = false;
         Ok(())
     }
 
@@ -170,6 +175,18 @@ impl Network {
         let mut indices = self.all();
         indices.retain(|index| self.testnet.nodes[*index].running().is_some());
         indices
+    }
+
+    /// Fails if a node has ended that `kill` has not stopped.
+    pub(crate) fn require_none_died(&self) -> Result<(), Failure> {
+        let mut nodes = self.testnet.nodes.iter();
+        match nodes.find(|member| member.running().is_none() && !member.is_killed) {
+            Some(member) => Err(Failure::Died {
+                node: member.slug.clone(),
+                log: log_tail(&member.log()),
+            }),
+            None => Ok(()),
+        }
     }
 
     /// Publishes the example content, except for the entries that `skipped` names as `county/slug`.
@@ -329,6 +346,22 @@ impl Network {
             result.map_err(|failure| failure.at_node(&member.slug))
         })
     }
+}
+
+/// Stops the nodes of a testnet whose state has been deleted, and removes what they have written since.
+/// Returns their number.
+pub(crate) fn stop_orphans(folder: &Folder) -> Result<usize, Failure> {
+    let orphans = ProcessId::with_variable(NODE_OF, folder.path());
+    let homes: Vec<_> = orphans
+        .iter()
+        .filter_map(|orphan| orphan.variable("KREISNETZ_HOME"))
+        .collect();
+    ProcessId::stop_all(&orphans, STOP_TIMEOUT)?;
+
+    for slug in homes.iter().filter_map(|home| home.file_name()?.to_str()) {
+        folder.remove_home(slug)?;
+    }
+    Ok(orphans.len())
 }
 
 fn log_start(log: &Path, variables: &[(&str, &str)]) -> io::Result<()> {

@@ -3,7 +3,9 @@
 //! Pids are reused, so a process is identified by both its pid and its start time. This avoids
 //! signalling an unrelated process.
 
+use std::ffi::OsStr;
 use std::fs::{self};
+use std::os::unix::ffi::OsStrExt;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -75,6 +77,24 @@ impl ProcessId {
             pid,
             start_time: stat.start_time,
         })
+    }
+
+    /// Returns this user's processes that were started with `name` set to `value`.
+    pub(crate) fn with_variable(name: &str, value: &Path) -> Vec<Self> {
+        let processes = fs::read_dir("/proc").into_iter().flatten().flatten();
+        processes
+            .filter_map(|folder| Self::from_pid(folder.file_name().to_str()?.parse().ok()?))
+            .filter(|process| process.variable(name).as_deref() == Some(value))
+            .collect()
+    }
+
+    /// Returns the path that the environment variable `name` had when the process started.
+    pub(crate) fn variable(self, name: &str) -> Option<PathBuf> {
+        let environment = fs::read(format!("/proc/{}/environ", self.pid)).ok()?;
+        let mut variables = environment.split(|byte| *byte == 0);
+        let prefix = format!("{name}=");
+        let value = variables.find_map(|variable| variable.strip_prefix(prefix.as_bytes()))?;
+        Some(OsStr::from_bytes(value).into())
     }
 
     pub fn pid(self) -> i32 {

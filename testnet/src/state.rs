@@ -68,6 +68,9 @@ pub struct Member {
     pub peer_id: String,
     /// The most recently started process, which may have exited.
     pub(crate) process: Option<ProcessId>,
+    /// Whether `kill` has signalled that process, so that its end is no surprise.
+    #[serde(default)]
+    pub(crate) is_killed: bool,
 }
 
 #[derive(Clone, Debug)]

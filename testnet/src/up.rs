@@ -54,7 +54,7 @@ pub(crate) fn start(
 fn ensure_not_running(folder: &Folder) -> Result<(), Failure> {
     match folder.load() {
         Ok(_) => Err(StateError::AlreadyUp(folder.path().to_owned()).into()),
-        Err(StateError::NotUp) => Ok(()),
+        Err(StateError::NotUp) => crate::network::stop_orphans(folder).map(drop),
         Err(error) => Err(error.into()),
     }
 }

@@ -126,3 +126,33 @@ fn restart_keeps_the_chosen_log_level() {
     assert!(log.contains(&format!("LOG__LEVEL={level}\n")), "{log}");
     assert_eq!(saved.nodes[0].log_level, Some(level));
 }
+
+#[test]
+fn only_a_killed_node_may_be_gone() {
+    let temporary = tempfile::tempdir().unwrap();
+    let folder = Folder::at(temporary.path());
+    let (network, _) = up::start(Terminal::detect(), folder, &counties::first(1), 10).unwrap();
+    let network = &mut Running(network).0;
+    network.require_none_died().unwrap();
+
+    network.testnet.running()[0].kill().unwrap();
+    assert!(matches!(
+        network.require_none_died(),
+        Err(Failure::Died { .. })
+    ));
+    network.testnet.nodes[0].is_killed = true;
+    network.require_none_died().unwrap();
+}
+
+#[test]
+fn deleted_folder_leaves_no_node_behind() {
+    let temporary = tempfile::tempdir().unwrap();
+    let folder = Folder::at(temporary.path());
+    let start = || up::start(Terminal::detect(), folder.clone(), &counties::first(1), 11);
+    let first = Running(start().unwrap().0);
+
+    std::fs::remove_file(temporary.path().join("state.json")).unwrap();
+    std::fs::remove_file(folder.charter()).ok();
+    let _second = Running(start().unwrap().0);
+    assert!(first.0.testnet.running().is_empty());
+}
