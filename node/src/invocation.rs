@@ -12,7 +12,7 @@ use kreisnetz_home::{Home, io_failure, is_absent, read_text};
 use tokio::runtime::Builder;
 
 use crate::args::Global;
-use crate::output::{Output, is_broken_pipe};
+use crate::output::Output;
 use crate::process::Process;
 use crate::render::screen::Screen;
 use crate::session::Session;
@@ -117,15 +117,12 @@ impl Invocation<'_, '_> {
         let result = command(&mut session);
         interrupt::yield_to_handler();
 
-        match result {
-            Err(failure) if !is_broken_pipe(&failure) => {
-                let failure = Home::new(loaded.home()).explain(failure);
-                let failure = corrections::add(failure, &words);
-                session.output.failure(&failure);
-                Ok(failure.exit_code())
-            }
-            result => result,
-        }
+        result.or_else(|failure| {
+            let failure = Home::new(loaded.home()).explain(failure);
+            let failure = corrections::add(failure, &words);
+            session.output.failure(&failure);
+            Ok(failure.exit_code())
+        })
     }
 
     pub(crate) fn session<'s>(

@@ -95,7 +95,6 @@ pub fn main() -> ExitCode {
 pub fn run_process(process: &mut Process<'_>) -> u8 {
     match run(process) {
         Ok(exit) => exit,
-        Err(failure) if output::is_broken_pipe(&failure) => 0,
         Err(failure) => {
             Output::fallback(process).failure(&failure);
             failure.exit_code()

@@ -4,7 +4,7 @@ use std::borrow::Borrow;
 use std::io::{self, ErrorKind, Write};
 use std::path::Path;
 
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Installation, Language, Message, instant, msg};
 use kreisnetz_api::{
     AnswerSource, ApiResponse, Document, Moment, Problem, ProblemLevel, Warning, WarningKind,
@@ -122,7 +122,7 @@ impl<'a> Output<'a> {
         }
         io::copy(&mut content, self.stdout)
             .and_then(|_| self.stdout.flush())
-            .map_err(|error| write_failure(&error))
+            .or_else(handle_write_error)
     }
 
     /// Writes text wrapped to the terminal width, ensuring a trailing newline.
@@ -252,18 +252,14 @@ impl<'a> Output<'a> {
     }
 }
 
-/// Result of writing output. If the error is a broken pipe, the program exits silently.
 pub(super) type WriteResult = Result<(), Failure>;
 
-pub(super) fn is_broken_pipe(failure: &Failure) -> bool {
-    failure.cause() == Some(&Cause::BrokenPipe)
-}
-
-fn write_failure(error: &io::Error) -> Failure {
+/// A reader that has gone is no failure. The command finishes its work, and keeps its exit code.
+fn handle_write_error(error: io::Error) -> WriteResult {
     match error.kind() {
-        ErrorKind::BrokenPipe => Failure::from(ErrorCode::Internal).with_cause(Cause::BrokenPipe),
-        ErrorKind::StorageFull => Failure::from(ErrorCode::DiskFull),
-        _ => Failure::internal(format!("writing to stdout: {error}")),
+        ErrorKind::BrokenPipe => Ok(()),
+        ErrorKind::StorageFull => Err(Failure::from(ErrorCode::DiskFull)),
+        _ => Err(Failure::internal(format!("writing to stdout: {error}"))),
     }
 }
 
@@ -271,7 +267,7 @@ pub(super) fn write_out(stdout: &mut dyn Write, text: &str) -> WriteResult {
     stdout
         .write_all(text.as_bytes())
         .and_then(|()| stdout.flush())
-        .map_err(|error| write_failure(&error))
+        .or_else(handle_write_error)
 }
 
 /// Formats the last line of an error that ends the command: its help topic, code and exit code.

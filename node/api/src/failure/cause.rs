@@ -7,8 +7,6 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 pub enum Cause {
-    /// The program that reads the output has ended.
-    BrokenPipe,
     /// A reference does not name exactly one entry.
     UnknownEntry {
         /// References that the user may have meant, most likely first.

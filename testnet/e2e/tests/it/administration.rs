@@ -311,3 +311,17 @@ fn proposal_takes_the_addresses_that_a_trustee_has_published() {
         "{proposed:?}"
     );
 }
+
+#[test]
+fn exit_code_outlives_the_reader_of_the_output() {
+    let town = Town::founded(1);
+    let node = &town.nodes[0];
+    std::fs::remove_file(node.home.join("keys/signing.key")).unwrap();
+    let (reader, writer) = std::io::pipe().unwrap();
+    drop(reader);
+
+    let unread = node.command(&["status"]).stdout(writer).output().unwrap();
+    let usual = node.run(&["status"]).code;
+    assert_ne!(usual, 0);
+    assert_eq!(unread.status.code(), Some(usual));
+}
