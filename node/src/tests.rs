@@ -416,7 +416,7 @@ fn init_command_prompts_for_missing_input() {
     let done = invoke(&["init", "--found", "--sheet", &sheet], &[], answers, true);
     // A user who declines the profile still needs the result, and a way to go on.
     assert!(done.exit == 0 && done.out.contains(&sheet), "{done:?}");
-    assert!(done.out.trim_end().ends_with(" init --found"), "{done:?}");
+    assert!(done.out.contains(" init --found\n"), "{done:?}");
 }
 
 #[test]

@@ -22,6 +22,8 @@ pub enum DialFailure {
     Ourselves,
     /// Proxy credentials are missing or wrong.
     ProxyPassword,
+    /// The proxy demands a login other than Basic, such as NTLM.
+    ProxyScheme,
     /// The certificate of a web address is not trusted.
     Certificate,
     /// The certificate has expired or is not valid yet.
@@ -56,10 +58,11 @@ pub enum DialFailure {
 
 impl DialFailure {
     /// One failure of each kind.
-    pub const ALL: [Self; 19] = [
+    pub const ALL: [Self; 20] = [
         Self::OtherPeer,
         Self::Ourselves,
         Self::ProxyPassword,
+        Self::ProxyScheme,
         Self::Certificate,
         Self::CertificateDate,
         Self::CertificateName,
@@ -95,7 +98,7 @@ impl DialFailure {
     pub const fn is_at_proxy(self) -> bool {
         matches!(
             self,
-            Self::ProxyPassword | Self::ProxyRefused | Self::ProxyUnreachable
+            Self::ProxyPassword | Self::ProxyScheme | Self::ProxyRefused | Self::ProxyUnreachable
         )
     }
 
@@ -123,6 +126,7 @@ impl DialFailure {
             Self::OtherPeer => "other_peer",
             Self::Ourselves => "ourselves",
             Self::ProxyPassword => "proxy_password",
+            Self::ProxyScheme => "proxy_scheme",
             Self::Certificate => "certificate",
             Self::CertificateDate => "certificate_date",
             Self::CertificateName => "certificate_name",
@@ -268,7 +272,8 @@ impl From<&io::Error> for DialFailure {
 fn proxy_failure(error: &ProxyError) -> DialFailure {
     match error {
         ProxyError::Unreachable(_) | ProxyError::Broken(_) => DialFailure::ProxyUnreachable,
-        ProxyError::Password { .. } => DialFailure::ProxyPassword,
+        ProxyError::Password { .. } if error.accepts_basic() => DialFailure::ProxyPassword,
+        ProxyError::Password { .. } => DialFailure::ProxyScheme,
         ProxyError::Refused(_) => DialFailure::ProxyRefused,
         ProxyError::NotReached(_) => DialFailure::Unreachable,
     }

@@ -52,6 +52,13 @@ pub enum ProxyError {
     Broken(hyper::Error),
 }
 
+impl ProxyError {
+    /// Whether the proxy asks for the only login that we support (RFC 7617).
+    pub fn accepts_basic(&self) -> bool {
+        matches!(self, Self::Password { schemes } if schemes.to_ascii_lowercase().contains("basic"))
+    }
+}
+
 impl Default for Proxy {
     fn default() -> Self {
         Self::none()

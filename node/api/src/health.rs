@@ -42,7 +42,7 @@ macro_rules! checks {
 // Use `Error` if the node cannot work until an operator intervenes: the node is not ready,
 // `/health/ready` returns 503 and `status` exits with 1. With a `Warning` the node is degraded:
 // `/health/ready` returns 200 and `status` exits with 3. Use `Notice` for what another county can cause
-// and only it can fix.
+// and only it can fix, and for what is not known yet.
 checks! {
     /// The node is not running.
     Stopped "stopped" Error;
@@ -66,6 +66,8 @@ checks! {
     NoPeers "no_peers" Warning;
     /// Members reach no address in `network.external`, one cannot be published, or a web address fails.
     AddressStale "address_stale" Warning;
+    /// The node's web address has not been tested since the node started.
+    AddressUntested "address_untested" Notice;
     /// The node has not compared its catalogs with a peer for too long.
     Lag "lag" Warning;
     /// Blocked or erased entries could not be removed from the disk.
@@ -318,10 +320,12 @@ pub fn no_peers_remedy(failed_dials: &[UnreachablePeer]) -> Option<Message> {
         Some(msg!("check-no_peers-proxy_unreachable-hint"))
     } else if has(UnreachedReason::ProxyPassword) {
         Some(msg!("check-no_peers-proxy_password-hint"))
+    } else if has(UnreachedReason::ProxyScheme) {
+        Some(msg!("doctor-proxy-password-hint-scheme"))
     } else if has(UnreachedReason::ProxyRefused) {
         Some(msg!("check-no_peers-proxy_refused-hint"))
     } else if has(UnreachedReason::Certificate) {
-        Some(msg!("check-no_peers-certificate-hint"))
+        Some(msg!("doctor-certificate-issuer-hint"))
     } else {
         None
     }

@@ -122,7 +122,8 @@ pub(crate) struct NodeState {
     this_node: Option<watch::Receiver<LocalNode>>,
     /// The configured addresses, if members have failed to reach all of them.
     pub(crate) stale_addresses: watch::Sender<Vec<String>>,
-    pub(crate) failing_web_addresses: watch::Sender<Vec<kreisnetz_api::UnreachablePeer>>,
+    /// `None` until the first test has ended.
+    pub(crate) failing_web_addresses: watch::Sender<Option<Vec<kreisnetz_api::UnreachablePeer>>>,
     /// Asks the watchdog to check the node's parts now.
     pub(crate) check_requested: tokio::sync::Notify,
     /// Changes each time the watchdog has seen every part make progress.

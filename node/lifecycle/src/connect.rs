@@ -298,9 +298,8 @@ fn fetch_failure(invitation: &Invitation, error: FetchError) -> Failure {
     let failures = || attempts.iter().map(|(_, reason)| *reason);
     let hint = match outbound::web_server_hint(failures()) {
         Some(hint) => hint,
-        None if failures().any(DialFailure::is_at_proxy) => {
-            msg!("hint-timeout-invitation_proxy", %invitation)
-        }
+        None if failures().any(DialFailure::is_at_proxy) => outbound::proxy_scheme_hint(failures())
+            .unwrap_or_else(|| msg!("hint-timeout-invitation_proxy", %invitation)),
         None => msg!("hint-timeout-invitation"),
     };
     let message = outbound::list_unreached(msg!("error-timeout-invitation"), attempts);

@@ -46,6 +46,7 @@ impl Founder {
         let mut founder = Self::default();
         let mut to_bind = BTreeSet::new();
         for host in hosts {
+            let host = &plain_host(host)?;
             let mut found = lookup(host, default_port)?;
             // Some counties can connect only over HTTPS, so a name without a port stands for both.
             if !host.contains([':', '/']) && named_address(host, HTTPS_PORT).is_some() {
@@ -80,6 +81,15 @@ impl Founder {
                 .strip_prefix("/dns/")?
                 .strip_suffix("/tcp/443/https")
         })
+    }
+
+    /// Returns the TCP ports at which others will connect.
+    pub fn ports(&self) -> BTreeSet<u16> {
+        let port = |address: &String| {
+            let (_, rest) = address.split_once("/tcp/")?;
+            rest.split('/').next()?.parse().ok()
+        };
+        self.addresses.iter().filter_map(port).collect()
     }
 
     /// Records the addresses and the private IPs of `host`.
@@ -127,7 +137,24 @@ impl Founder {
 ///
 /// `usage` if the address is unusable, `not_found` if the name does not resolve.
 pub fn resolve(host: &str, default_port: u16) -> Result<Vec<String>, Failure> {
-    Ok(lookup(host, default_port)?.addresses)
+    Ok(lookup(&plain_host(host)?, default_port)?.addresses)
+}
+
+/// Removes the final dot that a name has in a DNS zone. Fails for a name that is not in ASCII.
+fn plain_host(host: &str) -> Result<String, Failure> {
+    let rest = host.strip_prefix("https://").unwrap_or(host);
+    let name = rest.split([':', '/']).next().unwrap_or(rest);
+    if name.is_ascii() {
+        return Ok(host.replacen(name, name.strip_suffix('.').unwrap_or(name), 1));
+    }
+
+    // The user has to know that form anyway, for the certificate and the web server.
+    let ascii = url::Host::parse(name).map_err(|_| unusable(host))?;
+    let value = host.replacen(name, &ascii.to_string(), 1);
+    Err(
+        Failure::new(ErrorCode::Usage, msg!("error-usage-host", value = host))
+            .hint(msg!("hint-usage-host_ascii", value)),
+    )
 }
 
 /// The ways to reach a host.
@@ -284,6 +311,7 @@ mod tests {
             ("84.200.69.80:443", "/ip4/84.200.69.80/tcp/443"),
             ("[2a00::1]:443", "/ip6/2a00::1/tcp/443"),
             ("2a00::1", "/ip6/2a00::1/tcp/4490"),
+            ("https://uelzen.de./", "/dns/uelzen.de/tcp/443/https"),
             ("https://Uelzen.de", "/dns/uelzen.de/tcp/443/https"),
             (
                 "https://uelzen.de/kreisnetz/",
@@ -292,6 +320,16 @@ mod tests {
         ] {
             assert_eq!(resolve(host, 4490).unwrap().join(" "), expected);
         }
+    }
+
+    #[test]
+    fn final_dot_is_dropped_and_an_umlaut_explained() {
+        assert_eq!(plain_host("uelzen.de.").unwrap(), "uelzen.de");
+        assert_eq!(plain_host("uelzen.de.:4490").unwrap(), "uelzen.de:4490");
+
+        let refused = resolve("lüchow.de:4490", 4480).unwrap_err();
+        let hint = msg!("hint-usage-host_ascii", value = "xn--lchow-kva.de:4490");
+        assert_eq!(refused.hints(), [hint]);
     }
 
     #[test]

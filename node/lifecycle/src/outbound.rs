@@ -52,6 +52,13 @@ pub fn web_server_hint(failures: impl IntoIterator<Item = DialFailure>) -> Optio
     }
 }
 
+/// Returns the advice for `failures` if the proxy demands a login that we do not support.
+pub fn proxy_scheme_hint(mut failures: impl Iterator<Item = DialFailure>) -> Option<Message> {
+    failures
+        .any(|failure| failure == DialFailure::ProxyScheme)
+        .then(|| msg!("doctor-proxy-password-hint-scheme"))
+}
+
 /// Adds a line to `summary` for each address, which says why it was not reached.
 pub fn list_unreached(
     summary: Message,

@@ -17,6 +17,7 @@ const fn reason(failure: DialFailure) -> UnreachedReason {
         DialFailure::OtherPeer => UnreachedReason::OtherPeer,
         DialFailure::Ourselves => UnreachedReason::Ourselves,
         DialFailure::ProxyPassword => UnreachedReason::ProxyPassword,
+        DialFailure::ProxyScheme => UnreachedReason::ProxyScheme,
         DialFailure::Certificate => UnreachedReason::Certificate,
         DialFailure::CertificateDate => UnreachedReason::CertificateDate,
         DialFailure::CertificateName => UnreachedReason::CertificateName,

@@ -1,6 +1,7 @@
 //! `config`: shows, validates, changes and removes settings.
 
 use std::io::ErrorKind;
+use std::path::PathBuf;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{msg, shell_quote};
@@ -52,16 +53,19 @@ enum ConfigAction {
         system: bool,
     },
     #[command(alias = "pruefen")]
-    Check,
+    Check {
+        #[arg(value_name = "FILE")]
+        file: Option<PathBuf>,
+    },
 }
 
 pub(super) fn main(mut invocation: Invocation<'_, '_>, args: ConfigArgs) -> Result<u8, Failure> {
-    // The system-wide settings are owned by root.
-    if !matches!(
-        args.action,
-        Some(ConfigAction::Set { system: true, .. } | ConfigAction::Unset { system: true, .. })
-    ) {
-        invocation.drop_root()?;
+    match args.action {
+        // The system-wide settings are owned by root.
+        Some(ConfigAction::Set { system: true, .. } | ConfigAction::Unset { system: true, .. }) => {
+        }
+        Some(ConfigAction::Check { file: Some(_) }) => invocation.drop_root_for_user()?,
+        _ => invocation.drop_root()?,
     }
     let loaded = invocation.load_with(load_lenient)?;
     invocation.with_settings(&loaded, |session| run(session, args))
@@ -86,16 +90,21 @@ fn run(session: &mut Session<'_>, args: ConfigArgs) -> Result<u8, Failure> {
         }
         Some(ConfigAction::Set { key, value, system }) => set(session, &key, &value, system)?,
         Some(ConfigAction::Unset { key, system }) => unset(session, &key, system)?,
-        Some(ConfigAction::Check) => {
-            check_settings(loaded)?;
-            note_unpublishable(session, loaded);
-            note_missing_backup_folder(session, loaded);
-            session.note_ignored_settings();
-            let text = session.say(msg!("config-ok"));
-            print_data(session, loaded.describe(None), text)?;
+        Some(ConfigAction::Check { file: None }) => check(session, loaded)?,
+        Some(ConfigAction::Check { file: Some(file) }) => {
+            let tried = home.as_user(&file, || loaded.with_file(&file))?;
+            check(session, &tried)?;
         }
     }
     Ok(0)
+}
+
+fn check(session: &mut Session<'_>, loaded: &LoadedConfig) -> Result<(), Failure> {
+    check_settings(loaded)?;
+    note_unpublishable(session, loaded);
+    note_missing_backup_folder(session, loaded);
+    let text = session.say(msg!("config-ok"));
+    print_data(session, loaded.describe(None), text)
 }
 
 /// Changes a setting and prints the change.

@@ -289,6 +289,9 @@ fn finish(session: &mut Session<'_>, created: Created) -> Result<u8, Failure> {
         }
         // The e-mail would scroll the next command away.
         end += &command(session.screen, msg!("init-next", command = next));
+        if !outcome.unchanged {
+            end += &sheet_advice(&response.data, session.screen);
+        }
         session.output.text(&end)?;
     }
     Ok(if starts_service {
@@ -296,6 +299,18 @@ fn finish(session: &mut Session<'_>, created: Created) -> Result<u8, Failure> {
     } else {
         exit_code
     })
+}
+
+fn sheet_advice(data: &InitData, screen: &Screen) -> String {
+    let advice = if data.sheets.is_empty() {
+        msg!("init-safe")
+    } else {
+        msg!(
+            "init-print",
+            files = terminal::line(&data.sheets.join(", "))
+        )
+    };
+    marked_line(screen, Mark::Warning, advice)
 }
 
 /// Returns the command that resumes an `init` whose profile was not signed.
@@ -362,6 +377,12 @@ fn print_for_others(
     if let Some(invitation) = &data.invitation {
         let heading = message_line(screen, msg!("init-invitation"));
         session.print_for_others(&format!("\n{heading}{invitation}"))?;
+    }
+    let ports = founder.map(Founder::ports).unwrap_or_default();
+    if !ports.is_empty() {
+        let names: Vec<_> = ports.iter().map(|port| format!("tcp/{port}")).collect();
+        let line = message_line(screen, msg!("init-ports", ports = names.join(", ")));
+        session.print_for_others(&format!("\n{line}"))?;
     }
     if let Some(host) = founder.and_then(Founder::web_host) {
         let listen = &session.config().network.https_listen;
@@ -583,9 +604,6 @@ fn render(data: &InitData, is_unchanged: bool, profile: Profile, screen: &Screen
     }
 
     out.push_str(&facts(screen, &path_facts(data, screen)));
-    if !data.sheets.is_empty() {
-        out.push_str(&marked_line(screen, Mark::Warning, msg!("init-print")));
-    }
 
     out.push_str(&hanging(
         screen,

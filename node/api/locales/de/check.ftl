@@ -3,6 +3,8 @@
 check-address_stale = andere Mitglieder erreichen diesen Knoten nicht unter { $addresses }
 check-address_stale-hint = nach einem Umzug den DNS-Eintrag oder network.external berichtigen; sonst: { $kreisnetz } config check, dann { $kreisnetz } doctor
 check-address_stale-web = dieser Knoten kann seine eigene Webadresse nicht abrufen, und kein Mitglied hat ihn dort erreicht: { $tries }
+check-address_untested = { $addresses } ist noch nicht geprüft; ob andere Kreise durchkommen, ist offen
+check-address_untested-hint = der Knoten prüft die Adresse innerhalb von zwei Minuten; sofort prüfen: { $kreisnetz } doctor
 check-backup_old = die neueste Sicherung in { $folder } ist vom { $day }
 check-backup_old-hint = jetzt sichern: { $kreisnetz } backup create; den Timer prüfen: systemctl status { $backup_unit }.timer { $backup_unit }.service
 check-backup_old-never = in { $folder } liegt keine Sicherung, oder der Knoten kann den Ordner nicht lesen
@@ -111,7 +113,6 @@ check-no_peers =
         [0] {""}
        *[other] ; letzte Versuche: { $tries }
     }
-check-no_peers-certificate-hint = das Zertifikat des Proxys vom Rechenzentrum holen, nach /usr/local/share/ca-certificates legen, sudo update-ca-certificates aufrufen und den Knoten neu starten
 check-no_peers-hint = die Verbindungswege prüfen: { $kreisnetz } doctor
 check-no_peers-inbound-hint = dieser Knoten kennt keine Adresse eines anderen Mitglieds, die anderen müssen also ihn erreichen; network.external prüfen und seinen Port von außen öffnen lassen: kreisnetz hilfe reachability
 check-no_peers-proxied = { check-no_peers }; die Verbindung läuft über den Proxy { $proxy }

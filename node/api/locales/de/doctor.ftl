@@ -3,7 +3,7 @@
 doctor-address_stale-hint = nach einem Umzug den DNS-Eintrag oder network.external berichtigen; sonst prüfen, ob der Port von außen offen ist, dann: { $kreisnetz } config check
 doctor-begins = Die Wege aus Ihrem Netz werden geprüft. Das dauert etwa eine halbe Minute.
 doctor-certificate-issuer = das Zertifikat für { $address } wurde ausgestellt von { $issuer }; diesem Aussteller vertraut dieser Rechner nicht
-doctor-certificate-issuer-hint = falls Ihr Proxy TLS-Verbindungen aufbricht: sein Zertifikat vom Rechenzentrum holen, nach /usr/local/share/ca-certificates legen, sudo update-ca-certificates aufrufen und den Knoten neu starten
+doctor-certificate-issuer-hint = falls Ihr Proxy TLS-Verbindungen aufbricht: sein Zertifikat vom Rechenzentrum holen, nach /usr/local/share/ca-certificates legen, sudo update-ca-certificates aufrufen und den Knoten neu starten; andernfalls dem anderen Kreis mitteilen, dass sein Webserver ein öffentlich anerkanntes Zertifikat mit vollständiger Kette benötigt
 doctor-certificate-name = das Zertifikat für { $address } wurde ausgestellt von { $issuer }; es gilt für einen anderen Namen
 doctor-certificate-name-hint = den anderen Kreis fragen, ob sich seine Webadresse geändert hat; wenn nicht, ihn auf sein Zertifikat hinweisen
 doctor-certificate-other = das Zertifikat für { $address } wurde ausgestellt von { $issuer }; es ist fehlerhaft

@@ -2,6 +2,7 @@
 
 help-check = { $check }: eine Prüfung von `{ $kreisnetz } status`
 help-check-address_stale = Der Knoten veröffentlicht die Adressen aus network.external, doch Mitglieder haben dort nichts oder einen anderen Knoten erreicht. Die Einstellung kann aus einer Sicherung oder vom bisherigen Rechner stammen. Der Knoten fragt alle zwei Minuten erneut. Mit einem Hostnamen statt einer IP-Adresse genügt bei einem Umzug eine Änderung im DNS. Außerdem ruft der Knoten stündlich seine eigene HTTPS-Adresse ab. Ist das aus Ihrem Netz heraus nicht möglich, endet die Warnung, sobald ein Mitglied die Adresse erreicht.
+help-check-address_untested = Die HTTPS-Adresse aus network.external hat seit dem Start des Knotens noch nicht geantwortet. Zwei Minuten nach dem Start ruft der Knoten sie ab. Schlägt das fehl und kommt auch kein Mitglied durch, warnt er mit address_stale.
 help-check-backup_old = Im Ordner backup.dir soll eine Sicherung liegen, die nicht älter als eine Woche ist. Vorschläge und Einstellungen lassen sich nicht aus dem Netz wiederherstellen.
 help-check-behind = Diese Herausgeber haben nachweislich einen neueren Katalog signiert, der hier noch nicht gespeichert ist. Der bisherige Stand bleibt in Gebrauch. Nach vielen Änderungen in kurzer Folge kann das bis zu einer Minute dauern. Meldet `status` zugleich, dass Datenträger oder Bestand voll sind, liegt es daran. Von Änderungen, die ihn nie erreicht haben, weiß der Knoten nichts; ob er verbunden ist, zeigt `{ $kreisnetz } peers`.
 help-check-charter_rival = Zwei Fassungen der Satzung folgen auf dieselbe, und beide haben eine Mehrheit. Jeder Knoten behält die, die er zuerst erhalten hat, und übernimmt nichts aus der anderen. Klären Sie mit den Treuhändern anhand der Prüfziffern, welche gilt. Wer der anderen folgt, führt { $kreisnetz } verbinden mit der Einladung eines Kreises aus, der der richtigen folgt. Die Warnung endet, sobald kein verbundenes Mitglied mehr einer anderen Satzung folgt.
@@ -682,9 +683,10 @@ help-subcommand-charter-take =
 
       --without-majority   auf diesem Knoten übernehmen, obwohl Unterschriften fehlen
 help-subcommand-config-check =
-    kreisnetz config check: prüft alle Einstellungen
+    kreisnetz config check [DATEI]: prüft alle Einstellungen
 
     Unbekannte und ungültige Einstellungen werden mit Datei und Zeile genannt.
+    Mit DATEI prüfen Sie neue Einstellungen, bevor Sie sie installieren.
 help-subcommand-config-get =
     kreisnetz config get NAME: gibt den Wert einer Einstellung aus
 

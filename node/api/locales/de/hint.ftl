@@ -345,7 +345,7 @@ hint-timeout-unreachable =
     den Katalog aus einer Sicherung oder einem Bündel nehmen: --from DATEI
 
 hint-timeout-web_certificate =
-    diese Meldung an den Kreis mit dieser Adresse senden; sein Webserver muss ein gültiges Zertifikat mit vollständiger Kette senden
+    diese Meldung an den Kreis mit dieser Adresse senden; sein Webserver muss ein gültiges, öffentlich anerkanntes Zertifikat mit vollständiger Kette senden
     falls Ihr Proxy TLS aufbricht, sein Zertifikat nach /usr/local/share/ca-certificates legen, dann: sudo update-ca-certificates
 hint-timeout-web_server = diese Meldung an den Kreis mit dieser Adresse senden: Sein Knoten ist angehalten, oder sein Webserver gibt /kreisnetz/ nicht an ihn weiter
 hint-too_large = kürzen; große Texte gehören in eine angehängte Datei
@@ -395,6 +395,7 @@ hint-usage-estimate = geben Sie --cost-once und --cost-year an, bei geschätzten
 hint-usage-found_connected = für den Beitritt --found weglassen; für eine Gründung einen neuen Datenordner angeben: --home ORDNER
 hint-usage-hide_own = { $kreisnetz } zurückziehen { QUOTE($slug) } --reason legal
 hint-usage-host = HOST, HOST:PORT (443 oder ab 1024) oder https://HOST/kreisnetz mit einem öffentlichen Namen angeben; andere Pfade verwenden Knoten nicht
+hint-usage-host_ascii = den Namen in der Schreibweise des DNS angeben: { $value }
 hint-usage-invalid_answer = geben Sie eine andere ein
 hint-usage-invitation = kopieren Sie alles von „kreisnetz:“ bis zu den 64 Zeichen nach dem letzten Komma; setzen Sie mehrere Zeilen in Anführungszeichen
 hint-usage-leave_trustee = Geben Sie das Amt zuerst durch eine Änderung der Satzung ab: kreisnetz help charter

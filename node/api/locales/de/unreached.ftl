@@ -12,6 +12,7 @@ unreached-ourselves = die Adresse führt hierher zurück
 unreached-own_limit = Höchstzahl an Verbindungen erreicht
 unreached-proxy_password = die Zugangsdaten für den Proxy fehlen oder sind falsch
 unreached-proxy_refused = der Proxy lässt diesen Weg nicht zu
+unreached-proxy_scheme = der Proxy verlangt ein nicht unterstütztes Anmeldeverfahren, etwa NTLM oder Negotiate
 unreached-proxy_unreachable = der Proxy ist nicht zu erreichen
 unreached-refused = abgewiesen
 unreached-timed_out = keine Antwort

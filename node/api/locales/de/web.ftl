@@ -195,6 +195,7 @@ web-foot =
     }, gespeichert im eigenen Haus. Lesen ohne Konto und ohne Cookies.
 
 web-health-address_stale = Andere Kreise erreichen uns unter unserer Adresse nicht.
+web-health-address_untested = Unsere Adresse ist noch nicht geprüft.
 web-health-backup_old = Eine aktuelle Sicherung fehlt.
 web-health-behind = Einzelne Kataloge sind nicht auf dem neuesten Stand.
 web-health-charter_rival = Es gibt zwei konkurrierende Fassungen der Satzung.

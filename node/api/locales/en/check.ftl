@@ -3,6 +3,8 @@
 check-address_stale = other members cannot reach this node at { $addresses }
 check-address_stale-hint = after a move, correct the DNS record or network.external; otherwise: { $kreisnetz } config check, then { $kreisnetz } doctor
 check-address_stale-web = this node cannot fetch its own web address, and no member has reached it there: { $tries }
+check-address_untested = { $addresses } is untested, so other counties may not get through
+check-address_untested-hint = the node tests it within two minutes; to test it now: { $kreisnetz } doctor
 check-backup_old = the newest backup in { $folder } is from { $day }
 check-backup_old-hint = make one: { $kreisnetz } backup create; see why the timer did not: systemctl status { $backup_unit }.timer { $backup_unit }.service
 check-backup_old-never = there is no backup in { $folder }, or the node cannot read the folder
@@ -111,7 +113,6 @@ check-no_peers =
         [0] {""}
        *[other] ; last tries: { $tries }
     }
-check-no_peers-certificate-hint = get the proxy's certificate from the data centre, put it into /usr/local/share/ca-certificates, call sudo update-ca-certificates and restart the node
 check-no_peers-hint = { $kreisnetz } doctor shows which outbound routes are open
 check-no_peers-inbound-hint = this node has no address of another member to dial, so they have to reach it; check network.external, and have its port opened from outside: kreisnetz help reachability
 check-no_peers-proxied = { check-no_peers }; outbound connections use the proxy { $proxy }

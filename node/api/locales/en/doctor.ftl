@@ -3,7 +3,7 @@
 doctor-address_stale-hint = after a move, correct the DNS record or network.external; otherwise check that the port is open from outside, and run: { $kreisnetz } config check
 doctor-begins = Testing outbound connectivity. This takes about half a minute.
 doctor-certificate-issuer = the certificate for { $address } was issued by { $issuer }; this machine does not trust that issuer
-doctor-certificate-issuer-hint = if your proxy intercepts TLS, get its certificate from the data centre, put it into /usr/local/share/ca-certificates, call sudo update-ca-certificates and restart the node
+doctor-certificate-issuer-hint = if your proxy intercepts TLS, get its certificate from the data centre, put it into /usr/local/share/ca-certificates, call sudo update-ca-certificates and restart the node; otherwise tell the other county that its web server needs a publicly trusted certificate with the whole chain
 doctor-certificate-name = the certificate for { $address } was issued by { $issuer }; it is for another name
 doctor-certificate-name-hint = ask the other county whether its web address has changed; if not, tell it about its certificate
 doctor-certificate-other = the certificate for { $address } was issued by { $issuer }; it is invalid

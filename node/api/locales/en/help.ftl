@@ -2,6 +2,7 @@
 
 help-check = { $check }: a check of `{ $kreisnetz } status`
 help-check-address_stale = The node publishes the addresses in network.external, but members that tried them reached nothing there, or another node. The setting may come from a backup or from the previous machine. The node asks again every two minutes. With a host name instead of an IP address, a move needs only a change in the DNS. The node also fetches its own HTTPS address every hour. If your network does not allow that from inside, the warning ends as soon as a member gets through.
+help-check-address_untested = The HTTPS address in network.external has not answered since the node started. Two minutes after the start, the node fetches it. If that fails and no member gets through, it warns with address_stale.
 help-check-backup_old = The folder backup.dir should hold a backup that is no older than a week. Proposals and settings do not come back from the network.
 help-check-behind = These publishers have provably signed a newer catalog, which is not stored here yet. The catalog that this node already has stays in use. After many changes in a row, this can take up to a minute. If `status` also reports a full disk or store, that is the cause. The node cannot know of changes that have never reached it; `{ $kreisnetz } peers` shows whether it is connected.
 help-check-charter_rival = Two versions of the charter succeed the same one, and each has a majority. Every node keeps the one that it got first, and takes nothing from the other. Agree with the trustees on the right one, by its check digits. Each county that follows the other runs { $kreisnetz } connect with an invitation from a county that follows the right one. The warning ends when no connected member follows another charter.
@@ -667,9 +668,10 @@ help-subcommand-charter-take =
 
       --without-majority   take it on this node although signatures are missing
 help-subcommand-config-check =
-    kreisnetz config check: validate all settings
+    kreisnetz config check [FILE]: validate all settings
 
-    It names each unknown or invalid setting with its file and line.
+    It names each unknown or invalid setting with its file and line. With FILE, it
+    validates that file on top of the present settings, before you install it.
 help-subcommand-config-get =
     kreisnetz config get KEY: print the value of one setting
 

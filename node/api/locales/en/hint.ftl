@@ -345,7 +345,7 @@ hint-timeout-unreachable =
     take the catalog from a backup or bundle: --from FILE
 
 hint-timeout-web_certificate =
-    send this message to the county with that address; its web server must send a valid certificate with the whole chain
+    send this message to the county with that address; its web server must send a valid, publicly trusted certificate with the whole chain
     if your proxy intercepts TLS, put its certificate into /usr/local/share/ca-certificates, then: sudo update-ca-certificates
 hint-timeout-web_server = send this message to the county with that address: its node is stopped, or its web server does not pass /kreisnetz/ on to it
 hint-too_large = make it smaller; large texts belong in a file of an asset
@@ -395,6 +395,7 @@ hint-usage-estimate = give both --cost-once and --cost-year, with --estimate if 
 hint-usage-found_connected = to join it, leave out --found; to found another one, use a new home: --home DIR
 hint-usage-hide_own = { $kreisnetz } withdraw { QUOTE($slug) } --reason legal
 hint-usage-host = give HOST, HOST:PORT (443, or 1024 and above), or https://HOST/kreisnetz with a public name; nodes use no other path
+hint-usage-host_ascii = write the name as the DNS has it: { $value }
 hint-usage-invalid_answer = type another one
 hint-usage-invitation = copy all of it, from "kreisnetz:" to the 64 characters after the last comma; put it in quotes if it spans several lines
 hint-usage-leave_trustee = hand over first, by a change of the charter: kreisnetz help charter

@@ -12,6 +12,7 @@ unreached-ourselves = the address leads back here
 unreached-own_limit = own limits
 unreached-proxy_password = the name and password for the proxy are missing or wrong
 unreached-proxy_refused = the proxy does not allow this connection
+unreached-proxy_scheme = the proxy demands a kind of login that is not supported, such as NTLM or Negotiate
 unreached-proxy_unreachable = the proxy is unreachable
 unreached-refused = refused
 unreached-timed_out = no answer

@@ -195,6 +195,7 @@ web-foot =
     }, stored on our own premises. No account, no cookies.
 
 web-health-address_stale = Other counties cannot reach us at our address.
+web-health-address_untested = Our address has not been tested yet.
 web-health-backup_old = There is no recent backup.
 web-health-behind = Some catalogs are out of date.
 web-health-charter_rival = There are two rival versions of the charter.

@@ -117,6 +117,8 @@ pub enum UnreachedReason {
     Ourselves,
     /// Proxy credentials are missing or wrong.
     ProxyPassword,
+    /// The proxy demands a login other than Basic, such as NTLM.
+    ProxyScheme,
     /// The certificate of a web address is not trusted.
     Certificate,
     /// The certificate has expired or is not valid yet.

@@ -291,7 +291,7 @@ async fn watch_web_addresses(node: &Node) -> Result<(), NetworkStopped> {
         };
         // After a failure the test is repeated soon, so that the warning ends with the repair.
         last_success = failing.is_empty().then(Instant::now);
-        node.failing_web_addresses.send_replace(failing);
+        node.failing_web_addresses.send_replace(Some(failing));
     }
 }
 

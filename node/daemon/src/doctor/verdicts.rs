@@ -225,10 +225,8 @@ fn proxy_check(results: &ProbeResults, is_cut_off: bool) -> Check {
 
 fn proxy_hint(error: &ProxyError, address: &str) -> Message {
     match error {
-        ProxyError::Password { schemes } if !schemes.to_ascii_lowercase().contains("basic") => {
-            msg!("doctor-proxy-password-hint-scheme")
-        }
-        ProxyError::Password { .. } => msg!("doctor-proxy-password-hint"),
+        ProxyError::Password { .. } if error.accepts_basic() => msg!("doctor-proxy-password-hint"),
+        ProxyError::Password { .. } => msg!("doctor-proxy-password-hint-scheme"),
         ProxyError::Refused(_) => msg!("doctor-proxy-refused-hint", address),
         ProxyError::NotReached(_) => msg!("doctor-proxy-not_reached-hint", address),
         ProxyError::Unreachable(_) | ProxyError::Broken(_) => msg!("doctor-proxy-unreachable-hint"),
@@ -313,7 +311,10 @@ fn outbound_hint(route: Route, dial: &UnreachablePeer, results: &ProbeResults) -
         _ => msg!("doctor-other-side", address),
     };
     match (route, dial.reason) {
-        (Route::Tunnel | Route::Https, Reason::ProxyPassword | Reason::ProxyUnreachable)
+        (
+            Route::Tunnel | Route::Https,
+            Reason::ProxyPassword | Reason::ProxyScheme | Reason::ProxyUnreachable,
+        )
         | (Route::Https, Reason::ProxyRefused) => msg!("doctor-see-proxy"),
         (Route::Tunnel, _) => msg!("doctor-tunnel-closed-hint"),
         (_, Reason::NoIpv6) => msg!("doctor-no-ipv6", address),

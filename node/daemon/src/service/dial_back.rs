@@ -15,8 +15,9 @@ use libp2p::Multiaddr;
 /// Maximum number of peers asked to dial back.
 const PEERS_MAX: usize = 4;
 /// Dial failures that indicate a problem at the peer that dials us, rather than at this node.
-const PEER_SIDE_FAILURES: [DialFailure; 8] = [
+const PEER_SIDE_FAILURES: [DialFailure; 9] = [
     DialFailure::ProxyPassword,
+    DialFailure::ProxyScheme,
     DialFailure::ProxyRefused,
     DialFailure::ProxyUnreachable,
     DialFailure::OwnLimit,

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use kreisnetz_address::Contact;
+use kreisnetz_address::display_address;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::Component;
 use kreisnetz_api::{PeerItem, Publisher, TrafficStatus};
@@ -11,6 +12,7 @@ use kreisnetz_catalog::Position;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_lifecycle::outbound::unpublishable_addresses;
 use kreisnetz_net::handle::{Link, NetworkStatus, PeerReport};
+use kreisnetz_net::translate::{Carrier, carrier};
 use kreisnetz_protocol::NodeOwners;
 use kreisnetz_query::{Connectivity, RunningNode, RuntimeStatus};
 use kreisnetz_replica::address_book::AddressBook;
@@ -37,6 +39,12 @@ impl RunningNode for NodeState {
         let mut stale_addresses = unpublishable_addresses(&self.settings);
         stale_addresses.extend_from_slice(&self.stale_addresses.borrow());
 
+        let failing_web_addresses = self.failing_web_addresses.borrow().clone();
+        let mut untested = self.settings.config.network.external_addresses();
+        untested.retain(|address| {
+            failing_web_addresses.is_none() && carrier(address) == Carrier::Https
+        });
+
         Ok(RuntimeStatus {
             uptime_seconds: self.started.elapsed().as_secs(),
             network: connectivity(network.map_err(stopping)?, &peers, &owners),
@@ -49,7 +57,8 @@ impl RunningNode for NodeState {
             picture_error: self.assets.picture_error.borrow().clone(),
             files: self.assets.status(),
             stale_addresses,
-            failing_web_addresses: self.failing_web_addresses.borrow().clone(),
+            failing_web_addresses: failing_web_addresses.unwrap_or_default(),
+            untested_web_addresses: untested.iter().map(display_address).collect(),
             space: self.disk_space.level(),
             changed_settings: self.settings.changed_keys().ok(),
         })

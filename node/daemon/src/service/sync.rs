@@ -17,7 +17,7 @@ use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::clock::day_of;
 use kreisnetz_home::{SpaceLevel, reader};
 use kreisnetz_identity::PublisherId;
-use kreisnetz_lifecycle::outbound::{list_unreached, web_server_hint};
+use kreisnetz_lifecycle::outbound::{list_unreached, proxy_scheme_hint, web_server_hint};
 use kreisnetz_net::dial_failure::DialFailure;
 use kreisnetz_net::handle::{NetworkHandle, NetworkStatus, NetworkStopped, SyncReport};
 use kreisnetz_net::limits::BUSY_RETRY_WITHIN;
@@ -437,7 +437,7 @@ fn timeout_failure(progress: &Progress, network: &NetworkStatus) -> Failure {
         failure.hint(hint)
     } else if failures().any(DialFailure::is_at_proxy) {
         failure
-            .hint(msg!("hint-timeout-sync_proxy"))
+            .hint(proxy_scheme_hint(failures()).unwrap_or_else(|| msg!("hint-timeout-sync_proxy")))
             .with_cause(Cause::DialForbidden)
     } else if failures().any(|failure| failure == DialFailure::NotAllowed) {
         failure

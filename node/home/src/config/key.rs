@@ -194,6 +194,8 @@ pub(super) fn parse_address(text: &str) -> Option<Multiaddr> {
         return None;
     }
 
+    // A DNS zone writes a name with a final dot.
+    let host = host.strip_suffix('.').unwrap_or(host);
     let address = match (uri.scheme_str(), uri.port_u16(), uri.path()) {
         (None, Some(port), _) => format!("/dns/{host}/tcp/{port}"),
         (Some("https"), None | Some(443), "/" | "/kreisnetz" | "/kreisnetz/") => {

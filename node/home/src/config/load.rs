@@ -13,7 +13,7 @@ use super::layer::{Entry, Layers, unreadable};
 use super::location::{HomeLocation, SYSTEM_RUNTIME_DIR, find_home, first_folder};
 use super::settings::Config;
 use crate::clock::{Clock, InvalidClock, NOW_VARIABLE};
-use crate::{Home, Instance, SOCKET_PATH_BYTES_MAX, SYSTEM_HOME, is_absent};
+use crate::{Home, Instance, SOCKET_PATH_BYTES_MAX, SYSTEM_HOME, io_failure, is_absent};
 
 /// File name of the read-only socket for the node's Unix group.
 const GROUP_SOCKET: &str = "read.sock";
@@ -156,6 +156,23 @@ impl LoadedConfig {
     /// Fails like [`load`] if a setting is unknown or invalid.
     pub fn require_valid(&self) -> Result<(), Failure> {
         failure(self.ignored.clone()).map_or(Ok(()), Err)
+    }
+
+    /// Returns these settings with those in the file at `path` on top. [`Self::ignored`] then lists only
+    /// the faults of that file, because it may be meant to replace a faulty one.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the file is missing or unreadable, or makes the path of a socket too long.
+    pub fn with_file(&self, path: &Path) -> Result<Self, Failure> {
+        fs::metadata(path).map_err(|error| io_failure(path, &error))?;
+        let mut layers = Layers {
+            entries: self.entries.clone(),
+            files: self.files.clone(),
+            problems: Vec::new(),
+        };
+        layers.read(path, ConfigLayer::System)?;
+        finish(layers, self.sources.clone())
     }
 
     /// Returns the system-wide settings that the home's file overrides with a different value.

@@ -154,7 +154,7 @@ settings! {
         digest: String = "daily", Choice(&["daily", "weekly"]);
         /// Language of the messages.
         lang: String = "de", Choice(&["de", "en"]);
-        /// URL of the staff pages, such as `https://intranet.kreis.example/katalog/`. Messages link
+        /// URL of the staff pages, such as `https://kreisnetz.intern.example:8443/`. Messages link
         /// to it.
         page: String = "", Text(SITE);
     }

@@ -170,6 +170,15 @@ impl QueryView {
             );
         }
 
+        if !node.untested_web_addresses.is_empty() {
+            let addresses = Value::list(&node.untested_web_addresses);
+            checks.report(
+                CheckId::AddressUntested,
+                msg!("check-address_untested", addresses),
+                msg!("check-address_untested-hint"),
+            );
+        }
+
         let lag = network
             .reconciled_at
             .map_or(node.uptime_seconds, |at| self.now.since(at));

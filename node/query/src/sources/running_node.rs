@@ -72,6 +72,8 @@ pub struct RuntimeStatus {
     pub stale_addresses: Vec<String>,
     /// The web addresses of this node that it cannot fetch, and that no member has reached.
     pub failing_web_addresses: Vec<kreisnetz_api::UnreachablePeer>,
+    /// The web addresses of this node that have not been tested since it started.
+    pub untested_web_addresses: Vec<String>,
     /// Free disk space level.
     pub space: SpaceLevel,
     /// Changed settings that are not yet in effect. `None` if the configuration files are invalid.

@@ -29,6 +29,7 @@ pub(super) fn running() -> RuntimeStatus {
     RuntimeStatus {
         stale_addresses: Vec::new(),
         failing_web_addresses: Vec::new(),
+        untested_web_addresses: Vec::new(),
         uptime_seconds: 3600,
         network: Connectivity {
             connected: 2,
@@ -123,6 +124,8 @@ fn warning_about_missing_peers_gives_cause_and_remedy() {
     let web = Some("https://kreisnetz.landkreis-uelzen.de");
     for (cause, remedy) in [
         (UnreachedReason::ProxyPassword, "proxy.password_file"),
+        (UnreachedReason::ProxyScheme, "(Basic)"),
+        (UnreachedReason::Certificate, "other county"),
         (UnreachedReason::ProxyRefused, "ask the data centre"),
         (UnreachedReason::ProxyUnreachable, "proxy.url"),
         (UnreachedReason::Certificate, "ca-certificates"),

@@ -455,6 +455,62 @@ fn status_names_a_failing_web_address_while_peers_are_connected() {
 }
 
 #[test]
+fn untested_web_address_is_a_notice() {
+    let mut town = Town::founded(1);
+    let node = &mut town.nodes[0];
+    node.run(&[
+        "config",
+        "set",
+        "network.external",
+        &format!("https://{NAME}"),
+    ])
+    .ok();
+    node.timing.reach_interval = Duration::from_hours(1);
+    node.start();
+    node.wait_ready();
+
+    let status = node.run(&["status"]).ok();
+    assert!(status.stdout.contains("is untested"), "{status:?}");
+}
+
+#[test]
+fn connect_blames_no_password_for_an_unsupported_login() {
+    let town = Town::unfounded(1);
+    let runtime = runtime();
+    let nowhere = SocketAddr::from(([127, 0, 0, 1], free_port()));
+    let acceptor = tls_acceptor(&town.folder().join("authority.pem"));
+    let ntlm = ProxyBehaviour::RejectConnect("407 No\r\nProxy-Authenticate: NTLM");
+    let proxy = proxy(&runtime, ntlm, nowhere, acceptor);
+
+    let founder = town.visitor("founder");
+    let sheet = town.folder().join("sheet.txt").display().to_string();
+    let address = format!("https://{NAME}");
+    let mut found = vec![
+        "init",
+        "--found",
+        "--county",
+        "Celle",
+        "--address",
+        &address,
+    ];
+    found.extend(["--contact", "it@celle.example", "--sheet", &sheet, "--yes"]);
+    let founded = founder.run(&found).ok().stdout;
+    assert!(
+        founded.contains("publicly trusted") && founded.contains("tcp/443"),
+        "{founded}"
+    );
+    assert!(founded.trim_end().ends_with("regenerated"), "{founded}");
+
+    let invitation = founded.lines().find(|line| line.starts_with("kreisnetz:"));
+    let connect = ["connect", invitation.unwrap(), "--yes"];
+    let refused = town
+        .visitor("reader")
+        .run_with(&connect, &[("KREISNETZ_PROXY__URL", &proxy)]);
+    assert!(refused.stderr.contains("(Basic)"), "{refused:?}");
+    assert!(!refused.stderr.contains("missing or wrong"), "{refused:?}");
+}
+
+#[test]
 fn doctor_uses_the_new_address_of_a_moved_peer() {
     let mut town = Town::founded(2);
     let [uelzen, luechow] = &mut town.nodes[..] else {

@@ -145,8 +145,9 @@ fn newcomer_and_voucher_see_the_same_rows() {
 fn assert_next(output: CommandOutput, command: &str) {
     let text = output.ok().stdout;
     let (_, next) = text.split_once("Next: kreisnetz ").unwrap();
-    assert!(next.trim_end().ends_with(command), "{text}");
-    assert!(next.lines().count() == 1 && !next.contains('·'), "{text}");
+    let (next, rest) = next.split_once('\n').unwrap();
+    assert!(next.ends_with(command) && !next.contains('·'), "{text}");
+    assert!(rest.is_empty() || rest.contains("recovery sheet"), "{text}");
 }
 
 #[test]
@@ -189,7 +190,7 @@ fn founder_who_declined_resumes_with_the_starter_content() {
     let stade = town.visitor("stade");
     let init = ["init", "--found", "--sheet", &stade.sheet()];
     let declined = stade.converse(&init, "Stade\nit@stade.example\n\n\n\nn\n");
-    assert!(declined.stdout.ends_with(" init --found\n"), "{declined:?}");
+    assert!(declined.stdout.contains(" init --found\n"), "{declined:?}");
 
     let resumed = stade.converse(&init[..2], "\ny\n").ok();
     assert!(resumed.stderr.contains("from public lists"), "{resumed:?}");

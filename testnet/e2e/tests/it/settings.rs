@@ -135,6 +135,32 @@ fn unknown_setting_stops_the_node_but_no_backup() {
 }
 
 #[test]
+fn file_is_checked_before_it_is_installed() {
+    let town = Town::founded(1);
+    let node = &town.nodes[0];
+    let file = town.folder().join("new.toml");
+    let check = || node.run(&["config", "check", file.to_str().unwrap()]);
+    assert_ne!(check().code, 0, "the file is missing");
+
+    for (text, fault) in [
+        ("\nbackup.kep = 3", "new.toml:2"),
+        ("web.public = 'https://kreis.example/'", "web.legal_notice"),
+    ] {
+        fs::write(&file, text).unwrap();
+        let refused = check();
+        assert!(
+            refused.code == 13 && refused.stderr.contains(fault),
+            "{refused:?}"
+        );
+    }
+
+    // A fault in the installed settings must not keep its correction out.
+    fs::write(node.home.join("config.toml"), "backup.kep = 3").unwrap();
+    fs::write(&file, "backup.keep = 3").unwrap();
+    check().ok();
+}
+
+#[test]
 fn status_names_a_hidden_setting_until_it_is_unset() {
     let town = Town::founded(1);
     let node = &town.nodes[0];
