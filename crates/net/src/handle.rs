@@ -143,6 +143,8 @@ pub struct NetworkStatus {
     pub left_out: usize,
     /// The catalogs of which a newer head is verified, and has not been stored for a while.
     pub behind: Behind,
+    /// The same without that delay.
+    pub awaited: BTreeSet<PublisherId>,
     /// The members whose connected nodes follow another charter.
     pub on_other_charter: BTreeSet<PublisherId>,
     /// Whether guests are refused for lack of memory.

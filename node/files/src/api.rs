@@ -91,7 +91,7 @@ impl Assets {
 
     async fn is_behind(&self, asset: &NamedAsset) -> bool {
         let status = self.net.status().await;
-        status.is_ok_and(|status| status.behind.contains_key(&asset.entry_key.publisher))
+        status.is_ok_and(|status| status.awaited.contains(&asset.entry_key.publisher))
     }
 
     /// Returns the outcome for files that are no longer on offer. No peer is asked for them.

@@ -1,6 +1,6 @@
 //! Handles gossiped heads and announces this node's heads.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_catalog::{Head, Ranked};
 use kreisnetz_identity::{Digest, PublisherId, Timestamp, Verified};
@@ -36,6 +36,12 @@ impl<P: Clone + Ord> Engine<P> {
             .filter(|awaited| awaited.since.millis + BEHIND_AFTER_MS <= self.now.millis)
             .map(|awaited| (awaited.head.publisher, awaited.since.wall))
             .collect()
+    }
+
+    /// Like [`Self::behind`], including the catalogs that may be about to arrive.
+    pub fn awaited(&self) -> BTreeSet<PublisherId> {
+        let heads = self.awaited.values();
+        heads.map(|awaited| awaited.head.publisher).collect()
     }
 
     /// Validates a gossip message and fetches the catalog that it announces.

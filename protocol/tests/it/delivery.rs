@@ -331,6 +331,7 @@ fn node_is_behind_only_on_verified_heads() {
     list(&mut engine, COESFELD, &[item(1)]);
     gossip(&mut engine, LOERRACH, head.bytes());
     assert_eq!(engine.behind(), [].into(), "a pull takes a moment");
+    assert_eq!(engine.awaited(), [head.publisher].into());
 
     outputs_at(
         &mut engine,

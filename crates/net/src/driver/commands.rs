@@ -166,6 +166,7 @@ impl Driver {
             lag: self.engine.lag(),
             left_out: self.engine.left_out(),
             behind: self.engine.behind(),
+            awaited: self.engine.awaited(),
             on_other_charter: self.engine.on_other_charter(),
             is_short_of_memory: self.swarm.behaviour().limits.is_short_of_memory(),
             is_short_of_slots: self.swarm.behaviour().limits.is_short_of_slots(),
