@@ -12,6 +12,7 @@ use rustyline::error::ReadlineError;
 
 use crate::fit;
 use crate::output::OutputFormat;
+use crate::render::layout::hanging;
 use crate::session::Session;
 
 /// One answer in the list of [`Session::choose`].
@@ -184,7 +185,14 @@ impl Session<'_> {
             choices.retain(|choice| seen.insert(choice.value.clone()));
             self.explain(question.borrow());
             for (number, choice) in (1..).zip(&choices) {
-                self.show(&format!("  {number}  {}\n", choice.label));
+                let number = format!("  {number}  ");
+                self.show(&hanging(
+                    self.screen,
+                    &number,
+                    number.len(),
+                    &choice.label,
+                    None,
+                ));
             }
 
             let answer = if has_default {

@@ -69,14 +69,14 @@ pub fn read(source: &str) -> Document<'_> {
 /// What looks like HTML stays as it is, because notes mention names such as `<table>`.
 pub fn as_one_line(notes: &str) -> String {
     let mut line = String::new();
-    for event in Parser::new(notes) {
+    for event in Parser::new_ext(notes, table_options(notes)) {
         match event {
             Event::Text(text) | Event::Code(text) | Event::Html(text) | Event::InlineHtml(text) => {
                 line += &text;
             }
             Event::End(TagEnd::Heading(_)) if !line.ends_with(':') => line += ": ",
-            Event::Start(Tag::Item) => line += " – ",
-            Event::SoftBreak | Event::HardBreak => line.push(' '),
+            Event::Start(Tag::Item | Tag::TableRow) => line += " – ",
+            Event::SoftBreak | Event::HardBreak | Event::End(TagEnd::TableCell) => line.push(' '),
             Event::End(
                 TagEnd::Heading(_) | TagEnd::Paragraph | TagEnd::CodeBlock | TagEnd::List(_),
             ) => {

@@ -180,12 +180,10 @@ impl<'a> Publication<'a> {
         Ok((request, publication))
     }
 
-    /// Says that nothing is replaced, if the author was not asked about that.
+    /// Says how many of the files replace no entry.
     fn new_entry_note(&self, screen: &Screen) -> String {
         let shares = self.shares.iter();
-        let count = shares
-            .filter(|one| one.description.is_new_unasked())
-            .count();
+        let count = shares.filter(|one| one.description.is_new()).count();
         if count == 0 {
             return String::new();
         }

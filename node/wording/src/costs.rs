@@ -172,8 +172,8 @@ pub fn expected(
         return Some(language.say(msg!("cost-free")));
     }
     Some(language.say(msg!(
-        "cost-by-publisher",
-        costs = stated(language, costs.publisher.as_ref()?),
+        "cost-says",
+        text = stated(language, costs.publisher.as_ref()?),
         name = publisher
     )))
 }

@@ -28,7 +28,7 @@ check-copies_full =
     }
 check-copies_full-hint = um mehr aufzubewahren, erhöhen Sie assets.total oder schaffen Sie Platz auf der Platte; ein Herausgeber erhält ein Viertel des Platzes ({ $quota }), und an einem Tag wird für ihn höchstens doppelt so viel geholt
 check-copies_refused = kein Platz für Dateien, für die dieser Knoten an erster Stelle zuständig ist: { $names }
-check-copies_refused-hint = erhöhen Sie assets.total mindestens auf das Vierfache dessen, was die Dateien dieses Herausgebers belegen; so viel Platz muss auch die Platte bieten
+check-copies_refused-hint = der Knoten braucht das Vierfache dessen, was die Dateien dieses Herausgebers belegen: zuerst so viel Platz auf der Platte schaffen, dann bei Bedarf assets.total erhöhen
 check-disk_full = der Datenträger ist voll; Sie können weder veröffentlichen noch zurückziehen
 check-disk_full-hint = Platz auf dem Datenträger schaffen; der Knoten arbeitet dann von selbst weiter
 check-disk_low = auf dem Datenträger sind nur noch { $free } frei, { $wanted } sind vorgesehen

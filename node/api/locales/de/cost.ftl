@@ -1,5 +1,4 @@
 cost-basis = brutto, ohne eigenes Personal
-cost-by-publisher = { $name } rechnet mit { $costs }
 cost-column-once = Einmalig
 cost-column-per-inhabitant = Je Einwohner
 cost-column-year = Im Jahr

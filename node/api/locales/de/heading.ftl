@@ -12,5 +12,5 @@ heading-similar = Ähnliche Kreise
 heading-size = Im Vergleich
 heading-task = Aufgabe
 heading-task-planned = Auch geplant von
-heading-task-solutions = Dafür gibt es
+heading-task-solutions = Weitere Einträge zur Aufgabe
 heading-variants = Baut darauf auf

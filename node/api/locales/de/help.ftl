@@ -879,7 +879,7 @@ help-topic-glossary =
       Knoten        das Programm auf dem Server eines Kreises
       Katalog       alles, was ein Kreis veröffentlicht und signiert hat
       Eintrag       ein Teil davon, bezeichnet mit KREIS/KURZNAME
-      Lösung        Software oder Unterlage, die andere nachnutzen können
+      Lösung        Software oder Dienst; Dokumente heißen Unterlagen
       Dienst        was ein Kreis betreibt, teils auch für andere
       Produkt       Software eines Anbieters, die Kreise nutzen
       Verzeichnis   fremde Sammlung, aus der Einträge ungeprüft stammen

@@ -163,6 +163,8 @@ document-description = Beschreibung, oder - für keine [wie oben]:
 document-description-suggested = Vorschlag für die Beschreibung, aus den Überschriften der Unterlage:
 document-licence = Was dürfen andere damit tun? Wählen Sie, oder nennen Sie das SPDX-Kürzel einer Lizenz.
 document-licence-again = Die Lizenzangaben in den Dateien wurden geändert, fehlen oder ließen sich nicht vergleichen. Bisherige Lizenz: { $before }
+document-licence-only = { $value } (nur diese Version der Lizenz)
+document-licence-or-later = { $value } (auch spätere Versionen der Lizenz)
 document-new = Einige Fragen zu { $name }. Die Eingabetaste übernimmt den Vorschlag.
 document-pages =
     { $count ->
@@ -197,7 +199,7 @@ download-done = { $title } in { $to } gespeichert: { $count ->
        *[other] { $count } Dateien
     }, { $size }, signiert von { $name }
 download-install = Bitte spielen Sie diese Version ein und entfernen Sie die betroffene.
-download-next = Bitte melden Sie eine Nutzung: { $kreisnetz } nachnutzen { QUOTE($ref) }
+download-next = Falls Sie es nutzen, melden Sie das: { $kreisnetz } nachnutzen { QUOTE($ref) }
 download-next-update = Nach der Umstellung: { $kreisnetz } nachnutzen { QUOTE($ref) } --update
 download-package = Fertiges Paket: { $path }
 download-resolve = Danach die Warnung beenden: { $kreisnetz } erledigen { QUOTE($ref) } --gone

@@ -166,10 +166,6 @@ web-figure-reuse =
        *[other] nutzen das Dokument nach
     }
 web-figure-so-far = bisher eingegangen
-web-figure-solutions = { $value ->
-        [one] 1 Lösung
-       *[other] { $value } Lösungen
-    }
 web-figure-take-part =
     { $value ->
         [one] nutzt den Dienst mit
@@ -185,7 +181,7 @@ web-figure-use =
 web-figure-used = im Einsatz
 web-figure-yearly = im Jahr · { $value }
 web-figure-yearly-product = je Produkt im Jahr · { $value }
-web-findings = Was die Kreise herausgefunden haben
+web-findings = Erfahrungen der Kreise
 web-first-step = Bisher ist nichts veröffentlicht. Für den Anfang genügt ein Konzept, ein Leitfaden oder eine Vorlage, die anderen Kreisen Arbeit spart.
 web-first-step-link = Eine Unterlage bereitstellen
 web-foot =
@@ -573,7 +569,7 @@ web-shelf-training_material = Kurse und Lernmaterial
 web-shelf-trial = Erprobungen
 web-signature = { $name } hat diesen Eintrag elektronisch signiert. Die Signatur wurde geprüft. Sie belegt die Herkunft, nicht die Richtigkeit der Angaben.
 web-skip = Zum Inhalt
-web-solutions = Lösungen
+web-solutions = Lösungen und Unterlagen
 web-sorted = Sortieren nach:
 web-stage = Status
 
@@ -644,7 +640,7 @@ web-step-read-text = Prüfen Sie mit der Fachabteilung, ob die Unterlage aktuell
 web-step-read-title = Lesen und anpassen
 web-step-report-text = Dann erfahren Sie von Neuigkeiten dazu, und andere Kreise finden Sie.
 web-step-report-title = Nutzung melden
-web-step-report_reuse-text = Dann erfahren Sie von einer überarbeiteten Version, und der Herausgeber weiß, dass sie geholfen hat.
+web-step-report_reuse-text = Dann erfahren Sie von neuen Versionen, und der Herausgeber erfährt von der Nachnutzung.
 web-step-report_reuse-title = Nachnutzung melden
 web-step-take_part-text = Der betreibende Kreis wird benachrichtigt. Die Meldung ist öffentlich und verpflichtet Sie zu nichts.
 web-step-take_part-title = Interesse melden
@@ -662,7 +658,7 @@ web-steps = So übernehmen Sie es
 web-steps-take-part = So nutzen Sie den Dienst mit
 web-task-all = Alles zur Aufgabe „{ $value }“
 web-task-named = Aufgabe: { $value }
-web-tasks = Aufgaben und weitere Lösungen
+web-tasks = Aufgaben und verwandte Einträge
 web-use-source = Zur Meldung
 web-users-all = Alle { $value } Verwaltungen anzeigen
 web-verdict-adapt = Mit Anpassung

@@ -28,7 +28,7 @@ check-copies_full =
     }
 check-copies_full-hint = to keep more, raise assets.total or free space on the disk; one publisher gets a quarter of the room ({ $quota }), and twice that much is fetched for it in a day
 check-copies_refused = no room for files that this node is the first to keep: { $names }
-check-copies_refused-hint = raise assets.total to at least four times the size of that publisher's files, and make sure that the disk has that much space
+check-copies_refused-hint = the node needs room for four times the size of that publisher's files: first free that much disk space, then raise assets.total if it is lower
 check-disk_full = the disk is full; nothing can be published or withdrawn
 check-disk_full-hint = free some disk space; the node resumes automatically
 check-disk_low = only { $free } are free on the disk, { $wanted } are wanted

@@ -1,9 +1,8 @@
 cost-basis = gross, without own staff
-cost-by-publisher = { $name } expects { $costs }
 cost-column-once = One-off
 cost-column-per-inhabitant = Per inhabitant
 cost-column-year = A year
-cost-compared = Amounts are gross and exclude own staff. Estimates and amounts of €0 are no part of a range.
+cost-compared = Amounts are gross and exclude own staff. Estimates and amounts of €0 are left out of a range.
 cost-counties =
     according to { $count ->
         [one] one county

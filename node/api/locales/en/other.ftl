@@ -141,6 +141,8 @@ document-description = Description, or - for none [as above]:
 document-description-suggested = This description is made from the document's headings:
 document-licence = What may others do with it? Choose, or type the SPDX name of a licence.
 document-licence-again = The files that name the licence have changed, are missing, or could not be compared. The licence so far: { $before }
+document-licence-only = { $value } (only this version of the licence)
+document-licence-or-later = { $value } (also later versions of the licence)
 document-new = A few questions about { $name }. Enter accepts each suggestion.
 document-pages =
     { $count ->

@@ -26,7 +26,7 @@ web-ask = Whom to ask
 web-by = Published by
 web-by-topic = By field of work
 web-card-from = From { $value }
-web-card-mirror = From a public list, unchecked
+web-card-mirror = From a public list, unverified
 web-card-released = Released
 web-card-use = In use
 web-changes = What has changed
@@ -166,10 +166,6 @@ web-figure-reuse =
        *[other] reuse it
     }
 web-figure-so-far = so far
-web-figure-solutions = { $value ->
-        [one] 1 solution
-       *[other] { $value } solutions
-    }
 web-figure-take-part =
     { $value ->
         [one] takes part
@@ -355,7 +351,7 @@ web-map-other-topic = Choose another field of work
 web-map-own = Our county
 web-map-preparing = In preparation
 web-map-provider = Publisher
-web-map-reusable = Solutions to reuse
+web-map-reusable = Solutions and documents to reuse
 web-map-running = In operation
 web-map-same = The table has the same data.
 web-map-shows = What the map shows
@@ -577,8 +573,8 @@ web-shelf-training_material = Courses and training material
 web-shelf-trial = Trials
 web-signature = { $name } signed this entry electronically. The signature has been verified. It proves the origin, not that the statements are right.
 web-skip = Skip to content
-web-solutions = Solutions
-web-sorted = First:
+web-solutions = Solutions and documents
+web-sorted = Sort by:
 web-stage = Stage
 
 web-start = What one county has built, others can use
@@ -666,7 +662,7 @@ web-steps = How to adopt it
 web-steps-take-part = How to join this service
 web-task-all = Everything for the task “{ $value }”
 web-task-named = Task: { $value }
-web-tasks = Tasks and other solutions
+web-tasks = Tasks and related entries
 web-use-source = The signed entry
 web-users-all = Show all { $value } administrations
 web-verdict-adapt = With changes
@@ -678,7 +674,7 @@ web-verdicts-adapt = { $value } { $value ->
     } it with changes
 web-verdicts-rollout = { $value } in favour
 web-verdicts-stop = { $value } against
-web-verify = How to check that this is true
+web-verify = Check the origin
 web-version = Version { $value }
 web-what = Description
 web-what-programme = The programme

@@ -79,7 +79,13 @@ impl QueryView {
             let all = records.iter();
             all.filter(|(signed_as, _)| self.derived.current_key(signed_as) == found.key())
         };
-        let saved = LocalRelease::newest_saved(of_entry().map(|(_, local)| local));
+        // Like the inbox, prefer a release that the shown one follows.
+        let shown = found.to_local();
+        let all = || of_entry().map(|(_, local)| local);
+        let is_shown_saved = all().any(|local| !local.differs_from(&shown));
+        let earlier = all().filter(|local| !is_shown_saved && local.precedes(&shown));
+        let saved =
+            LocalRelease::newest_saved(earlier).or_else(|| LocalRelease::newest_saved(all()));
         of_entry()
             .find(|(_, local)| Some(*local) == saved)
             .ok_or_else(|| {

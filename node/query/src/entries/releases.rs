@@ -49,17 +49,18 @@ impl Change {
     /// Announces the release that `live` offers to a county that has `held`.
     fn new_version(live: &LiveEntry<'_>, held: Option<&LocalRelease>, lang: &str) -> Self {
         let offer = live.to_local();
+        // An offer is announced once, unless the county has moved past it and has to go back.
+        let later = held.filter(|held| !held.precedes(&offer));
         let notes = live.entry.asset().and_then(|asset| asset.release_notes());
         Self {
             event: InboxEvent::NewVersion {
                 version_after: offer.version().map(Into::into),
                 release_notes: best_notes(notes, lang),
             },
-            // An offer is news again to a county that has moved past it, and has to go back.
             key: format!(
                 "{:?}",
                 (
-                    held.and_then(LocalRelease::manifest),
+                    later.and_then(LocalRelease::manifest),
                     offer.manifest(),
                     offer.version()
                 )

@@ -67,7 +67,7 @@ impl QueryView {
             let mut cells = self.cells(one, &item)?;
             if has_mirror {
                 let source = item.mirror.as_ref().map(|mirror| mirror.source.clone());
-                cells.insert(0, (CompareKey::MirroredFrom, source.map(FactValue::text)));
+                cells.push((CompareKey::MirroredFrom, source.map(FactValue::text)));
             }
             columns.push(cells);
             items.push(item);

@@ -87,7 +87,7 @@ fn similar_counties_come_first() {
 fn page_gives_each_user_with_size_and_price() {
     let page = page_in("de", &world(), 9, "/tasks/terminvergabe").replace('\u{a0}', " ");
     for expected in [
-        "Dafür setzen Kreise ein",
+        "In den Kreisen im Einsatz",
         "92.572",
         "3.900 €",
         "Zum Nachnutzen",

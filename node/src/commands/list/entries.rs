@@ -153,7 +153,13 @@ fn type_of(entry: &Entry, screen: &Screen) -> String {
     } else {
         labels::sort(screen.language, entry)
     };
-    truncate(&terminal::line(&name), TYPE_WIDTH_MAX)
+    let first_of_several = [" or ", " oder "]
+        .iter()
+        .find_map(|or| Some(name.split_once(or)?.0));
+    truncate(
+        &terminal::line(first_of_several.unwrap_or(&name)),
+        TYPE_WIDTH_MAX,
+    )
 }
 
 const fn files_mark(screen: &Screen) -> &'static str {

@@ -32,7 +32,13 @@ use crate::prompts::Choice;
 use crate::session::Session;
 
 /// The licences that are offered for documents.
-const LICENCES: [&str; 4] = [ATTRIBUTION, SHARE_ALIKE, PUBLIC_DOMAIN, NO_LICENCE];
+const LICENCES: [&str; 5] = [
+    ATTRIBUTION,
+    SHARE_ALIKE,
+    PUBLIC_DOMAIN,
+    NO_LICENCE,
+    licence::OFFICIAL_WORK,
+];
 const ATTRIBUTION: &str = "CC-BY-4.0";
 const SHARE_ALIKE: &str = "CC-BY-SA-4.0";
 const PUBLIC_DOMAIN: &str = "CC0-1.0";
@@ -106,9 +112,8 @@ impl Description {
         text_of(&self.fields, "title").unwrap_or_default()
     }
 
-    /// Whether this becomes a new entry, without the author having been asked about that.
-    pub(super) const fn is_new_unasked(&self) -> bool {
-        self.candidate.is_none()
+    pub(super) const fn is_new(&self) -> bool {
+        self.earlier.is_none()
     }
 }
 
@@ -276,6 +281,8 @@ impl<'a> Interview<'a> {
         }
 
         let mut offered = vec![text_of(&self.fields, "licence").unwrap_or(NO_LICENCE)];
+        let found = self.found_licences();
+        offered.extend(found.iter().map(String::as_str));
         offered.extend(self.usual_licences());
         let licence = choose_licence(session, &offered, true)?;
         let published = self.earlier.map(fields_of).unwrap_or_default();
@@ -645,12 +652,8 @@ impl<'a> Interview<'a> {
 
     fn ask_licence(&self, session: &mut Session<'_>) -> Result<String, Failure> {
         let before = text_of(&self.fields, "licence");
-        let mut offered: Vec<&str> = self.guess("licence").into_iter().collect();
-        // The text of a GNU licence does not say whether its later versions are allowed.
-        let or_later = self
-            .guess("licence")
-            .map(|found| found.replace("-only", "-or-later"));
-        offered.extend(or_later.as_deref());
+        let found = self.found_licences();
+        let mut offered: Vec<&str> = found.iter().map(String::as_str).collect();
         // Enter grants only what the files or the author have said. A licence text that is not
         // recognised may forbid everything.
         let keeps_earlier = self.earlier.is_some() && !self.share.has_licence_text();
@@ -666,16 +669,20 @@ impl<'a> Interview<'a> {
         choose_licence(session, &offered, has_default)
     }
 
+    /// Returns the licences that the files suggest. The text of a GNU licence does not say whether its
+    /// later versions are allowed.
+    fn found_licences(&self) -> Vec<String> {
+        let found = self.guess("licence").into_iter();
+        found
+            .flat_map(|name| [name.to_owned(), name.replace("-only", "-or-later")])
+            .collect()
+    }
+
     fn usual_licences(&self) -> Vec<&'static str> {
         if is_software(&self.fields) {
             return SOFTWARE_LICENCES.to_vec();
         }
-        let mut usual = LICENCES.to_vec();
-        usual.push(licence::OFFICIAL_WORK);
-        if text_of(&self.fields, "type") == Some(AssetType::Statute.value()) {
-            usual.rotate_right(1);
-        }
-        usual
+        LICENCES.to_vec()
     }
 
     fn settle_version(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
@@ -1029,6 +1036,9 @@ fn choose_licence(
             licence::OFFICIAL_WORK => msg!("edit-licence-official"),
             EUPL => msg!("edit-licence-software", value),
             _ if SOFTWARE_LICENCES.contains(&value) => msg!("edit-licence-other-software", value),
+            _ if value.contains(' ') => return Choice::new(value, value),
+            _ if value.ends_with("-only") => msg!("document-licence-only", value),
+            _ if value.ends_with("-or-later") => msg!("document-licence-or-later", value),
             _ => return Choice::new(value, value),
         };
         Choice::new(value, &language.say(label))

@@ -85,5 +85,5 @@ fn long_headings_are_wrapped_after_the_slash() {
 
 #[test]
 fn compared_entries_are_stacked_on_a_narrow_terminal() {
-    assert_snapshot!(render_comparison(3, 70));
+    assert_snapshot!(render_comparison(3, 60));
 }

@@ -3,7 +3,8 @@
 use unicode_width::UnicodeWidthStr;
 
 use super::{GAP, Table};
-use crate::render::layout::{Fact, facts, padded, wrapped};
+use crate::fit;
+use crate::render::layout::{Fact, facts, padded};
 use crate::render::screen::Layout;
 
 /// Minimum width at which wrapped text is still readable.
@@ -18,23 +19,27 @@ impl Table<'_> {
         if self.screen.layout() != Layout::Terminal || self.rows.is_empty() {
             return self.render();
         }
-        // Split the references in the headings if that preserves the side-by-side layout.
+        // Split the headings, and then long words, if that preserves the side-by-side layout.
         match self
-            .column_widths(UnicodeWidthStr::width)
-            .or_else(|| self.column_widths(widest_part))
+            .column_widths(widest_word, UnicodeWidthStr::width)
+            .or_else(|| self.column_widths(widest_word, widest_part))
+            .or_else(|| self.column_widths(|_| 0, widest_part))
         {
             Some(widths) => self.render_side_by_side(&widths),
             None => self.render_blocks(),
         }
     }
 
-    /// Returns column widths that fit the terminal without splitting words, or `None` if that is
-    /// impossible.
+    /// Returns column widths that fit the terminal, or `None` if that is impossible.
     ///
-    /// `heading` computes the minimum width of a heading.
-    fn column_widths(&self, heading: impl Fn(&str) -> usize) -> Option<Vec<usize>> {
+    /// `cell` and `heading` compute the minimum width of each.
+    fn column_widths(
+        &self,
+        cell: fn(&str) -> usize,
+        heading: fn(&str) -> usize,
+    ) -> Option<Vec<usize>> {
         let full: Vec<usize> = self.widest(UnicodeWidthStr::width, UnicodeWidthStr::width);
-        let unsplit = self.widest(widest_word, heading);
+        let unsplit = self.widest(cell, heading);
         let mut widths = Vec::new();
         for (unsplit_width, full_width) in unsplit.into_iter().zip(&full) {
             let readable_width = READABLE_WIDTH_MIN.min(*full_width);
@@ -128,22 +133,25 @@ fn widest_word(text: &str) -> usize {
         .unwrap_or_default()
 }
 
-/// Returns the width of the longer part of a `county/slug` heading, split after the slash.
+/// Returns the width of the longest part of a heading that is split after blanks and slashes.
 fn widest_part(heading: &str) -> usize {
-    heading
-        .split_inclusive('/')
-        .map(UnicodeWidthStr::width)
-        .max()
-        .unwrap_or_default()
+    let parts = heading.split_inclusive('/');
+    parts.map(widest_word).max().unwrap_or_default()
 }
 
-/// Splits a heading after its slash if it exceeds `width`.
+/// Splits a heading after its slash, and then between words, if it exceeds `width`.
 fn heading(text: &str, width: usize) -> Vec<String> {
     if text.width() <= width {
-        vec![text.to_owned()]
-    } else {
-        text.split_inclusive('/').map(str::to_owned).collect()
+        return vec![text.to_owned()];
     }
+    let parts = text.split_inclusive('/');
+    parts.flat_map(|part| wrapped(part, width)).collect()
+}
+
+/// Wraps `text`. A word that exceeds `width` is split, because it would shift the columns beside it.
+fn wrapped(text: &str, width: usize) -> Vec<String> {
+    let lines = textwrap::wrap(text, fit::options(width).break_words(true));
+    lines.into_iter().map(String::from).collect()
 }
 
 /// Joins the wrapped cells of one row into output lines.

@@ -281,7 +281,7 @@ fn figures(
     let mut figures = Vec::new();
     if let Some(section) = reusable {
         figures.push(Figure::new(
-            ui.say(msg!("web-figure-solutions", value = section.total)),
+            ui.say(msg!("web-figure-entries", value = section.total)),
             ui.say(msg!("web-figure-reusable")),
             "#reusable",
         ));

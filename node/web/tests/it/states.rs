@@ -203,7 +203,7 @@ fn missing_costs_are_not_shown_as_zero() {
     assert_page_contains(
         &Site::new(&world, 1),
         KUUBU,
-        ["Uelzen rechnet mit 5.100 € im Jahr", "€5,100 a year"],
+        ["5.100 € im Jahr", "€5,100 a year"],
     );
 }
 

@@ -302,7 +302,8 @@ fn statute_is_an_official_work_and_free() {
     let town = Town::started(1);
     let node = &town.nodes[0];
     let path = write(&town, "Hundesteuersatzung.md", "Text");
-    node.converse(&["publish", &path], ACCEPT).ok();
+    node.converse(&["publish", &path], &ACCEPT.replace('1', "5"))
+        .ok();
 
     let reference = "uelzen/hundesteuersatzung";
     let stored = show(node, reference)["licence"].take();

@@ -355,8 +355,12 @@ fn download_is_told_of_the_next_release_once() {
     let inbox = user.converse(&["inbox"], "").ok();
     assert_says(&inbox, &["download uelzen/leitfaden"]);
 
-    data(user, "adopt uelzen/leitfaden@1.0 --to alt");
+    let id = || messages(user, "new_version")[0]["id"].clone();
+    let first = id();
+    saved_text(user, "uelzen/leitfaden@0.9.1");
+    data(user, "adopt uelzen/leitfaden@0.9.1 --to alt");
     assert_eq!(announced(user), ["1.1"]);
+    assert_eq!(id(), first);
 }
 
 #[test]

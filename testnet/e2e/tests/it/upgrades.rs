@@ -17,6 +17,7 @@ use self::fixtures::{
 };
 use crate::charter::data;
 use crate::proposals::{approve_guide, assert_proposals_stay_closed};
+use crate::recall::warnings::messages;
 use crate::releases::{RECALLED_FILES, recall, share, shown};
 use crate::software::{self, assert_refused, assert_says, sh};
 use crate::town::{Node, Town, wait_for};
@@ -77,7 +78,7 @@ fn home_of_each_release_runs_with_its_keys_and_memory() {
         assert_has_entries(&node);
         node.wait_hits("Leitstelle", &["uelzen/rufbus"]);
         assert!(node.failing_checks().contains(&"foreign_head".to_owned()));
-        assert_eq!(node.status()["inbox"]["unread"], 0);
+        assert_eq!(messages(&node, "recall")[0]["read"], true);
         assert_eq!(data(&node, &format!("trust {IGNORED}"))["ignored"], true);
         let undo = node.run(&["undo", "--dry-run", "--json"]).ok();
         assert!(undo.stdout.contains(USE), "{undo:?}");
