@@ -118,7 +118,7 @@ fn mail_survives_an_outage_and_restarts() {
     let _relay = Relay::start(&folder, port, &[]);
     user.spawn_with(&trust);
 
-    let subject = "Uelzen warnt vor einer Lösung, die wir nutzen oder erwägen";
+    let subject = "Uelzen warnt vor etwas, das wir nutzen oder erwägen";
     let recall = wait_mail(&folder, subject);
     assert_eq!(recall["recipients"], json!([STAFF]));
     let headers = "Auto-Submitted Content-Transfer-Encoding Content-Type Date From MIME-Version \
