@@ -11,12 +11,12 @@ COUNTIES = ["stade", "cuxhaven", "verden", "diepholz", "gifhorn", "peine", "helm
 UNITS = [f"kreisnetz@{name}" for name in COUNTIES]
 
 
-def play(package, settings=""):
+def play(package, settings="", flags="", exits=(0,)):
     """Applies the role. `settings` are those of the last county."""
     counties = [*COUNTIES[:-1], {"name": COUNTIES[-1], "port": 4500, "settings": settings}]
     role = {"role": "kreisnetz", "kreisnetz_deb": f"/srv/work/{package}", "kreisnetz_counties": counties}
     Path("centre.yml").write_text(json.dumps([{"hosts": "localhost", "gather_facts": False, "roles": [role]}]))
-    return sh(f"LC_ALL=C.UTF-8 ANSIBLE_PIPELINING=1 ANSIBLE_ROLES_PATH={REPOSITORY}/packaging/ansible ansible-playbook centre.yml </dev/null")
+    return sh(f"LC_ALL=C.UTF-8 ANSIBLE_PIPELINING=1 ANSIBLE_ROLES_PATH={REPOSITORY}/packaging/ansible ansible-playbook {flags} centre.yml </dev/null", exits)
 
 
 def pids():
@@ -30,6 +30,11 @@ def checkmk_states():
 def all_have_the_catalogs():
     for name in COUNTIES:
         expect("celle/heidehelfer", f"kreisnetz --home @{name} search ehrenamt", seconds=120)
+
+
+def dry_run_on_a_fresh_host():
+    play(sh("ls kreisnetz_*.deb"), flags="--check")
+    sh("! test -e /usr/bin/kreisnetz")
 
 
 def start():
@@ -101,11 +106,18 @@ def a_setting_restarts_only_its_county():
     assert sh(f"kreisnetz --home @{COUNTIES[-1]} config get backup.keep") == "3"
 
 
+def a_typing_error_is_never_written():
+    before = pids()
+    assert "backup.kep" in play("centre.deb", "backup.kep = 4", exits=(2,))
+    sh("! grep -r backup.kep /etc/kreisnetz")
+    assert pids() == before
+
+
 def run():
     try:
         for step in (
             start, counties_are_isolated, each_county_has_its_backup, a_hanging_node_hides_no_other,
-            an_upgrade_restarts_the_running_nodes, a_setting_restarts_only_its_county,
+            an_upgrade_restarts_the_running_nodes, a_setting_restarts_only_its_county, a_typing_error_is_never_written,
         ):
             print(" ", step.__name__.replace("_", " "))
             step()

@@ -4,6 +4,7 @@ import sys
 import traceback
 from functools import partial
 
+import centre
 import county
 import first_hour
 import manual
@@ -32,6 +33,7 @@ sections.sort(key=lambda section: section.heading not in INSTALLATION)
 steps = [(section.heading, partial(follow, section)) for section in sections]
 steps[len(INSTALLATION):len(INSTALLATION)] = [(check.__name__.replace("_", " "), check) for check in service.CHECKS]
 steps.insert(0, ("two counties from nothing", first_hour.two_counties_from_nothing))
+steps.insert(0, ("Ansible on a fresh host", centre.dry_run_on_a_fresh_host))
 if unknown := {*BY_HEADING, *sys.argv[1:]} - {name for name, _ in steps}:
     sys.exit(f"No such sections: {unknown}")
 

@@ -3,10 +3,13 @@
     src: "{{ kreisnetz_deb }}"
     dest: /var/cache/apt/kreisnetz.deb
     mode: "0644"
+  register: kreisnetz_copied
 
 - name: Install the package
   ansible.builtin.apt:
     deb: /var/cache/apt/kreisnetz.deb
+  # With --check, a new package has not been copied. Ansible itself skips the commands below then.
+  when: not (ansible_check_mode and kreisnetz_copied.changed)
 
 - name: Create the folder for settings
   ansible.builtin.file:
@@ -19,9 +22,10 @@
     content: "{{ kreisnetz_settings }}\n"
     dest: /etc/kreisnetz/conf.d/ansible.toml
     mode: "0644"
+    validate: kreisnetz config check %s
   notify: Restart kreisnetz
 
-- name: Check the settings before the node loads them
+- name: Check all settings together, before the node loads them
   ansible.builtin.command: kreisnetz config check
   changed_when: false
 
@@ -38,6 +42,7 @@
     content: "{{ item.settings | default('') }}\n"
     dest: /etc/kreisnetz/instances/{{ item.name | default(item) }}/conf.d/ansible.toml
     mode: "0644"
+    validate: kreisnetz --home @{{ item.name | default(item) }} config check %s
   loop: "{{ kreisnetz_counties }}"
   register: kreisnetz_written
   notify: Restart the changed counties
