@@ -16,6 +16,7 @@ from shell import ADMIN, ANSWERS, ASKS_COUNTY, expect, sh, sheet, type_in
 
 HOME = "/var/lib/kreisnetz"
 SITE = "/var/www/kreisnetz-site"
+STAFF = f"https://{INTRANET}:8443"
 CURL = "curl --silent --show-error --include"
 BY_HEADING = {}
 
@@ -73,6 +74,13 @@ def software(text):
     text.commands[:] = [f"cd programm; {command} {answers}" for command in text.commands]
     text.run()
     expect("heidehelfer.jar", f"{founder('celle')} show uelzen/programm")
+
+@section("Choosing the release on offer")
+def choosing(text):
+    for version in "1.9.0", "2.0.0":
+        sh(f"echo {version} >merkzettel.txt; kreisnetz publish merkzettel.txt --version {version} --licence none --yes")
+    text.run(heidehelfer="merkzettel")
+    assert json.loads(sh("kreisnetz show uelzen/merkzettel --json"))["data"]["version"] == "1.9.0"
 
 @section("The first ten minutes")
 def alone(text):
@@ -215,26 +223,52 @@ def questions(text):
     expect("Kalender", f"{founder('celle')} show uelzen/frage-$(date +%F)")
     text.commands.clear()  # An answer would wait in the editor.
 
+@contextmanager
+def forwarder():
+    """Passes TCP on to port 443 from a private address, as a load balancer or source NAT does."""
+    sh(f"systemd-run --unit forwarder systemd-socket-activate --listen {OUTSIDE}:4443 /lib/systemd/systemd-socket-proxyd 127.0.0.1:443")
+    try:
+        yield f"--interface {OUTSIDE} --connect-to :443:{OUTSIDE}:4443"
+    finally:
+        sh("systemctl stop forwarder")
+
 @section("nginx", "Apache")
 def web_server(text):
-    edit = f"https://{INTRANET}/edit/ -H 'Remote-User: landrat'"
     try:
         sh("kreisnetz config set network.https_listen 127.0.0.1:4481; systemctl restart kreisnetz")
         text.run()
         expect("12D3", f"{CURL} --fail --interface {OUTSIDE} https://{HOST}/kreisnetz/1")
-        for url in f"{HOST}/", f"{HOST}/edit/", f"{HOST}/kreisnetz/../entries", f"{INTRANET}/":
+        for url in f"{HOST}/", f"{HOST}/edit/", f"{HOST}/kreisnetz/../entries", f"{INTRANET}:8443/":
             expect("HTTP/1.1 403", f"{CURL} --path-as-is --interface {OUTSIDE} https://{url}", seconds=0)
+        with forwarder() as forwarded:
+            expect("12D3", f"{CURL} --fail {forwarded} https://{HOST}/kreisnetz/1")
+            expect("HTTP/1.1 403", f"{CURL} {forwarded} https://{INTRANET}/", seconds=0)
         expect("HTTP/1.1 403", f"{CURL} https://{HOST}/", seconds=0)
-        expect("heidehelfer", f"{CURL} --fail --location 'https://{INTRANET}/entries?q=ehrenamt'")
-        expect("HTTP/1.1 401", f"{CURL} {edit}")
-        expect("m.muster", f"{CURL} --fail {edit} --user m.muster:geheim", seconds=0)
+        expect("heidehelfer", f"{CURL} --fail --location '{STAFF}/entries?q=ehrenamt'")
         sh("systemctl stop kreisnetz")
-        expect(Path("/usr/share/kreisnetz/stopped.html").read_text().strip(), f"{CURL} https://{INTRANET}/")
+        expect(Path("/usr/share/kreisnetz/stopped.html").read_text().strip(), f"{CURL} {STAFF}/")
     finally:
         sh("systemctl stop nginx apache2; rm -f /etc/nginx/conf.d/kreisnetz.conf; kreisnetz config unset network.https_listen; systemctl restart kreisnetz")
 
 @section("Editing in the browser")
 def editing(text):
+    text.run(until="restart")
+    edit = f"{STAFF}/edit/ -H 'Remote-User: landrat'"
+    sh("cp /usr/share/kreisnetz/nginx.conf /etc/nginx/conf.d/kreisnetz.conf")
+    for server in "nginx", "apache2":
+        try:
+            sh(f"systemctl start {server}")
+            expect("HTTP/1.1 401", f"{CURL} {edit}")
+            expect("m.muster", f"{CURL} --fail {edit} --user m.muster:geheim")
+            # A form is accepted only if its origin has the port, and the redirect keeps that port.
+            proposal = f"{INTRANET}:8443/edit/proposals/0123456789abcdef"
+            form = """--user m.muster:geheim --form-string '_action={"type":"new","kind":"asset"}' --form _kind=asset"""
+            post = f"{CURL} {form} --write-out '%{{http_code}} %{{redirect_url}}' https://{proposal}/form"
+            expect(f"303 https://m.muster:geheim@{proposal}", f"{post} --header 'Origin: {STAFF}'", seconds=0)
+            expect("HTTP/1.1 403", f"{post} --header 'Origin: https://{INTRANET}'", seconds=0)
+        finally:
+            sh(f"systemctl stop {server}; rm -f /etc/nginx/conf.d/kreisnetz.conf")
+
     link = next(word for word in text.run(until="--edit").split() if word.startswith("http://127.0.0.1:"))
     sh(f"curl --silent --fail --location --cookie '' {link} | grep --quiet /edit/new/asset")
     sh(f"! curl --silent --fail {link}")

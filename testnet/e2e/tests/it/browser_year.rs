@@ -61,7 +61,7 @@ fn start_nginx(folder: &Path, nodes: &[Node], ports: [u16; 2]) -> Running {
             .collect();
         lines
             .join("\n")
-            .replace("443 ssl", &format!("127.0.0.1:{port}"))
+            .replace("8443 ssl", &format!("127.0.0.1:{port}"))
             .replace("/run/kreisnetz-web", node.home.to_str().unwrap())
             .replace("/etc/kreisnetz.htpasswd", logins.to_str().unwrap())
     });

@@ -549,7 +549,8 @@ fn web_server_examples_are_restrictive() {
     assert!(nginx.contains("deny all;") && read("config/apache.conf").contains("Require ip"));
     let appended = nginx.matches("X-Forwarded-For $proxy_add_x_forwarded_for;");
     assert_eq!(appended.count(), nginx.matches("    proxy_pass").count());
-    let (public, _) = nginx.split_once("# For the intranet").unwrap();
+    let (public, intranet) = nginx.split_once("# For the intranet").unwrap();
+    assert!(public.contains("listen [::]:443") && !intranet.contains("listen 443"));
     assert!(!public.contains(".sock") && !public.contains("deny"));
     assert!(nginx.contains("proxy_set_header Remote-Groups \"\";"));
 }
