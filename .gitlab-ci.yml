@@ -22,16 +22,17 @@ check:
     - .ci/run $PART
 
 # A system newer than Debian 12 would make the program need a newer C library.
-package:
+candidate:
+  stage: deploy
   image: rust:1.95-bookworm
-  timeout: 1h
+  timeout: 2h
   rules:
-    - if: $CI_COMMIT_TAG || $CI_PIPELINE_SOURCE == "web"
+    - if: $CI_COMMIT_TAG =~ /^v/ && $CI_PIPELINE_SOURCE == "push"
+  needs: [check]
   script:
-    - .ci/prepare
-    - .ci/long artifacts
-  artifacts:
-    paths: [target/debian/*.deb, target/debian/*.tar.gz]
+    - .ci/prepare jq
+    - .ci/candidate build target/candidate "$CI_COMMIT_TAG"
+    - .ci/candidate gitlab target/candidate "$CI_COMMIT_TAG"
 
 # Add a weekly pipeline schedule in the project's settings. The package is built on Debian 12, and its trial needs a privileged runner.
 long:
@@ -46,5 +47,5 @@ long:
     matrix:
       - PART: [types, attacks, seeds, pilot, fuzz, years, upgrade, package]
   script:
-    - .ci/prepare debootstrap systemd-container
+    - .ci/prepare debootstrap systemd-container podman lintian
     - .ci/long $PART

@@ -3,7 +3,7 @@ name: CI
 on:
   push:
     branches: [main]
-    tags: ["*"]
+    tags: ["v*"]
   workflow_dispatch:
   pull_request:
   schedule:
@@ -40,25 +40,25 @@ jobs:
           key: ${{ matrix.part }}
       - run: .ci/run ${{ matrix.part }}
 
-  artifacts:
-    if: github.ref_type == 'tag' || github.event_name == 'workflow_dispatch'
+  candidate:
+    if: startsWith(github.ref, 'refs/tags/v') && github.event_name == 'push'
+    needs: check
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 120
+    permissions:
+      contents: write
     # A newer system would make the program need a newer C library.
     container: rust:1.95-bookworm
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - run: .ci/prepare
-      - run: .ci/long artifacts
-      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
-        with:
-          name: kreisnetz
-          path: |
-            target/debian/*.deb
-            target/debian/*.tar.gz
-          if-no-files-found: error
+      - run: .ci/prepare jq
+      - run: .ci/candidate build target/candidate "$GITHUB_REF_NAME"
+      # The build scripts of dependencies do not get the token.
+      - run: .ci/candidate github target/candidate "$GITHUB_REF_NAME"
+        env:
+          GITHUB_TOKEN: ${{ github.token }}
 
   long:
     if: github.event_name == 'schedule'
@@ -78,5 +78,5 @@ jobs:
           persist-credentials: false
           # The upgrade builds an earlier commit.
           fetch-depth: 0
-      - run: .ci/prepare debootstrap systemd-container
+      - run: .ci/prepare debootstrap systemd-container podman lintian
       - run: .ci/long ${{ matrix.part }}
