@@ -16,7 +16,7 @@ from pathlib import Path
 from urllib.parse import unquote
 
 # Example content and test data describe other people's files.
-EXEMPT = re.compile(r"^testnet/(content/.+/|showcase/)|(^|/)tests(/|\.rs$)|\.snap$")
+EXEMPT = re.compile(r"^testnet/(content/.+/|launcher/showcase/)|(^|/)tests(/|\.rs$)|\.snap$")
 # Files that a document tells its reader to create.
 TO_CREATE = {".github/workflows/kreisnetz.yml", "packaging/maintainers"}
 FENCED = re.compile(r"^ *(`{3,}).*?^ *\1", re.MULTILINE | re.DOTALL)

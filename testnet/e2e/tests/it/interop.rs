@@ -66,7 +66,7 @@ fn python_script_can_verify_catalog_signature() {
         })
         .collect();
     let script =
-        Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testnet/tests/foreign/verify_catalog.py");
+        Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testnet/foreign/verify_catalog.py");
     let verify = || {
         Command::new(&python)
             .arg(&script)

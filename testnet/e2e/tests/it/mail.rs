@@ -13,14 +13,14 @@ const STAFF: &str = "team-digital@kreis.example";
 const ADMINS: &str = "it@kreis.example";
 const PAGE: &str = "https://intranet.kreis.example/katalog";
 
-/// An SMTP server process that runs `testnet/tests/foreign/smtp_relay.py`.
+/// An SMTP server process that runs `testnet/foreign/smtp_relay.py`.
 struct Relay {
     _process: Running,
 }
 
 impl Relay {
     fn start(folder: &Path, port: u16, options: &[&str]) -> Self {
-        let script = "../../testnet/tests/foreign/smtp_relay.py";
+        let script = "../../testnet/foreign/smtp_relay.py";
         let mut child = Command::new(python())
             .arg(Path::new(env!("CARGO_MANIFEST_DIR")).join(script))
             .args([folder.to_str().unwrap(), &port.to_string()])

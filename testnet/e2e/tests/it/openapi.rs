@@ -39,7 +39,7 @@ fn api_passes_fuzzing_with_schemathesis() {
 
     let options = std::env::var("SCHEMATHESIS_OPTIONS").unwrap_or_else(|_| SHORT_RUN.to_owned());
     let output = Command::new(python)
-        .arg(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testnet/tests/foreign/fuzz_api.py"))
+        .arg(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testnet/foreign/fuzz_api.py"))
         .arg(node.home.join("run/control.sock"))
         .arg(address_of(peer))
         .args(options.split_whitespace())
@@ -67,8 +67,7 @@ fn generated_python_client_works() {
     node.publish_service("saal", "Saal");
     let output = Command::new(python())
         .arg(
-            Path::new(env!("CARGO_MANIFEST_DIR"))
-                .join("../../testnet/tests/foreign/generated_client.py"),
+            Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testnet/foreign/generated_client.py"),
         )
         .arg(node.home.join("run/control.sock"))
         .current_dir(town.folder())

@@ -17,7 +17,7 @@ pub(crate) fn python() -> PathBuf {
     let status = Command::new(&python).args(["-c", imports]).status();
     assert!(
         status.is_ok_and(|status| status.success()),
-        "{} needs the packages of testnet/tests/foreign/requirements.txt",
+        "{} needs the packages of testnet/foreign/requirements.txt",
         python.display()
     );
     python
@@ -25,10 +25,10 @@ pub(crate) fn python() -> PathBuf {
 
 /// Returns the folder of the js-libp2p client.
 pub(crate) fn js_client() -> PathBuf {
-    let folder = in_checkout("testnet/tests/foreign/libp2p");
+    let folder = in_checkout("testnet/foreign/libp2p");
     assert!(
         folder.join("node_modules").exists(),
-        "run: npm ci --prefix testnet/tests/foreign/libp2p"
+        "run: npm ci --prefix testnet/foreign/libp2p"
     );
     folder
 }

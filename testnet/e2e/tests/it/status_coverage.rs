@@ -16,7 +16,7 @@ const UNCHANGED: &[&str] = &[
     "revision",
     "store.format",
     "kreisnetz_build_info",
-    // Needs more than 120 nodes; see `crates/net/src/tests/limiting.rs`.
+    // Needs more than 120 nodes; see `protocol/net/src/tests/limiting.rs`.
     "traffic.turned_away",
     "kreisnetz_turned_away_total",
     // Fixed by the identity and the charter.

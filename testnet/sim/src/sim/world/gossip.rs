@@ -2,7 +2,7 @@
 //! accepted it.
 //!
 //! Heartbeats, IHAVE and IWANT are not modelled, so lost messages are recovered by reconciliation.
-//! The parameters match `crates/net/src/gossip.rs`: a node asks 4 peers into its mesh if it has
+//! The parameters match `protocol/net/src/gossip.rs`: a node asks 4 peers into its mesh if it has
 //! fewer than 3, accepts all that ask, and publishes to all its peers.
 
 use kreisnetz_catalog::parse_head;
