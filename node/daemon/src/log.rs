@@ -13,8 +13,9 @@ use std::io::IsTerminal;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use tracing::Dispatch;
+use tracing_subscriber::filter::Targets;
 use tracing_subscriber::layer::SubscriberExt;
-use tracing_subscriber::{EnvFilter, Layer, fmt};
+use tracing_subscriber::{Layer, fmt};
 
 use kreisnetz_home::Home;
 use kreisnetz_home::config::{Log, LogFormat};
@@ -70,7 +71,7 @@ pub(crate) fn new(
     Ok((logger.into(), limiter))
 }
 
-fn filter(settings: &Log, verbosity: Verbosity) -> Result<EnvFilter, Failure> {
+fn filter(settings: &Log, verbosity: Verbosity) -> Result<Targets, Failure> {
     let level = match verbosity {
         Verbosity::Quiet => "error",
         Verbosity::Normal => settings.level.as_str(),
@@ -84,7 +85,7 @@ fn filter(settings: &Log, verbosity: Verbosity) -> Result<EnvFilter, Failure> {
     } else {
         format!("warn,libp2p_gossipsub=error,yamux=error,kreisnetz={level}")
     };
-    EnvFilter::try_new(directives).map_err(|error| {
+    directives.parse::<Targets>().map_err(|error| {
         let message = msg!(
             "error-config_invalid-unparsable",
             key = "log.level",

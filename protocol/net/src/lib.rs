@@ -56,5 +56,3 @@ mod transport;
 mod test_peers;
 #[cfg(test)]
 mod tests;
-
-pub use transport::warm_up_rng;

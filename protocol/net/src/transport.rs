@@ -43,8 +43,6 @@ pub(super) fn build(
     rules: &DialRules,
     servers: WebServers,
 ) -> Result<Boxed<(PeerId, StreamMuxerBox)>, TransportError> {
-    warm_up_rng();
-
     let tcp = DialFilter::new(
         tcp::tokio::Transport::new(tcp::Config::new().nodelay(true)),
         rules.clone(),
@@ -76,15 +74,6 @@ fn flatten_timeout(error: TransportTimeoutError<io::Error>) -> io::Error {
         TransportTimeoutError::Timeout => ErrorKind::TimedOut.into(),
         TransportTimeoutError::TimerError(error) | TransportTimeoutError::Other(error) => error,
     }
-}
-
-/// Warms up the RNG used by handshakes. Its first use gathers jitter entropy for about 30 ms, which
-/// would delay the first connection.
-pub fn warm_up_rng() {
-    std::thread::spawn(|| {
-        // Any error will resurface in the first handshake.
-        let _ = aws_lc_rs::rand::fill(&mut [0; 1]);
-    });
 }
 
 /// Returns the yamux configuration. Its stream limit also bounds the total receive window.

@@ -43,6 +43,8 @@ mod table;
 use std::process::ExitCode;
 
 use clap::{Parser, Subcommand};
+use tracing_subscriber::filter::Targets;
+use tracing_subscriber::prelude::*;
 
 /// All implementations use the same allocator as a kreisnetz node.
 #[global_allocator]
@@ -93,10 +95,14 @@ fn main() -> ExitCode {
     if program::PROGRAM.is_node() {
         return kreisnetz_cli::main();
     }
-    tracing_subscriber::fmt()
-        .with_env_filter(tracing_subscriber::EnvFilter::from_default_env())
-        .with_writer(std::io::stderr)
-        .init();
+    let filter = std::env::var("RUST_LOG").unwrap_or_else(|_| "error".to_owned());
+    let Ok(filter) = filter.parse::<Targets>() else {
+        eprintln!("error: RUST_LOG must be a list such as warn,kreisnetz=debug");
+        return ExitCode::FAILURE;
+    };
+    let lines = tracing_subscriber::fmt::layer().with_writer(std::io::stderr);
+    tracing_subscriber::registry().with(filter).with(lines).init();
+
     let arguments = Arguments::parse();
     if let Some(ended) = namespace::rerun() {
         return ended;

@@ -146,8 +146,6 @@ fn run(
     has_web: bool,
     link: Link,
 ) -> Result<(), Failure> {
-    // A user is waiting, so do this while the store opens.
-    kreisnetz_net::warm_up_rng();
     let home = Home::new(loaded.home()).with_credential(loaded.variables());
     home.require_owner()?;
 
