@@ -25,7 +25,6 @@ use crate::publiccode::has_contacts;
 
 pub(crate) mod git;
 mod metadata;
-pub mod pictures;
 pub(crate) mod remarks;
 pub(crate) mod staging;
 pub(crate) mod tree;
@@ -245,9 +244,9 @@ fn clean_image(
     report: &mut impl FnMut(Problem),
 ) -> Result<(), Failure> {
     let bytes = read_file(path, INSPECTED_BYTES_MAX).ok();
-    let mut cleaned = bytes.clone().and_then(pictures::without_metadata);
+    let mut cleaned = bytes.clone().and_then(kreisnetz_pictures::without_metadata);
     if is_picture {
-        cleaned = cleaned.and_then(pictures::fit);
+        cleaned = cleaned.and_then(kreisnetz_pictures::fit);
     }
     match cleaned {
         Some(cleaned) if Some(&cleaned) != bytes.as_ref() => replace(path, SECRET_MODE, &cleaned)?,

@@ -2,9 +2,9 @@
 
 use std::io::Read;
 
-use kreisnetz_authoring::files::pictures::{Encoded, INPUT_BYTES_MAX, reencode};
 use kreisnetz_home::blocking::spawn_blocking;
-pub use kreisnetz_query::PictureRole as Role;
+pub use kreisnetz_pictures::Role;
+use kreisnetz_pictures::{Encoded, INPUT_BYTES_MAX, reencode};
 use tokio::sync::Semaphore;
 
 /// Allows one conversion at a time in the whole process.

@@ -12,7 +12,6 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_authoring::files::pictures::Encoded;
 use kreisnetz_blobs::{Blob, read_complete};
 use kreisnetz_catalog::{Rank, Ranked};
 use kreisnetz_entries::manifest::{IMAGE_BYTES_MAX, ManifestFile};
@@ -21,6 +20,7 @@ use kreisnetz_entries::{EntryKey, readme};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::{FOLDER_MODE, PLAIN_MODE, create_folder, io_failure, replace};
 use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_pictures::Encoded;
 use kreisnetz_protocol::{Offence, Reason};
 use kreisnetz_query::{
     GALLERY_FILE, Gallery, MANIFEST_FILE, Picture, PictureSource, QueryView, README_FILE,

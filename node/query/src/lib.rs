@@ -19,7 +19,7 @@ mod sources;
 
 pub use entries::gate::{PermittedAsset, Requester};
 pub use entries::pictures::{
-    GALLERY_FILE, Gallery, MANIFEST_FILE, Picture, PictureRole, PictureSource, README_FILE,
+    GALLERY_FILE, Gallery, MANIFEST_FILE, Picture, PictureSource, README_FILE,
 };
 pub use exports::public::{Offer, PublicView, PublicViews};
 pub use monitoring::status::{StatusContext, foreign_heads};

@@ -16,7 +16,7 @@ use toml_edit::DocumentMut;
 use super::git::{Checkout, is_repository};
 use super::remarks::{Remark, Remarks};
 use super::tree::Tree;
-use super::{INSPECTED_BYTES_MAX, copy, located, pictures};
+use super::{INSPECTED_BYTES_MAX, copy, located};
 use crate::draft_text;
 
 /// Copies the files that the draft `text` lists to `target`, and records their modes in it. They are
@@ -311,7 +311,7 @@ impl<'a> Staging<'a> {
 fn cleaned_picture(path: &Path) -> Option<Vec<u8>> {
     let bytes = read_file(path, INSPECTED_BYTES_MAX).ok()?;
     if super::is_cleanable(file_format::FileFormat::from_bytes(&bytes)) {
-        return pictures::fit(pictures::without_metadata(bytes)?);
+        return kreisnetz_pictures::fit(kreisnetz_pictures::without_metadata(bytes)?);
     }
     (bytes.len() as u64 <= IMAGE_BYTES_MAX).then_some(bytes)
 }

@@ -12,6 +12,7 @@ use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::vocabulary::AssetType;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_pictures::Role;
 use kreisnetz_replica::files::AssetFiles;
 
 use crate::QueryView;
@@ -46,12 +47,6 @@ pub struct Picture {
     pub height: u32,
 }
 
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub enum PictureRole {
-    Logo,
-    Screenshot,
-}
-
 /// The pictures that an entry declares.
 #[derive(Clone, Debug)]
 pub struct PictureSource {
@@ -60,7 +55,7 @@ pub struct PictureSource {
     pub entry_key: EntryKey,
     pub pictures: Option<AssetFiles>,
     /// The role and path of each picture file or folder, in the author's order.
-    pub paths: Vec<(PictureRole, SafePath)>,
+    pub paths: Vec<(Role, SafePath)>,
     /// The release of software without a description. Its README is kept with the pictures.
     pub readme: Option<AssetFiles>,
 }
@@ -109,8 +104,8 @@ impl QueryView {
                 continue;
             };
             let role = match name {
-                "logo" => PictureRole::Logo,
-                "screenshot" => PictureRole::Screenshot,
+                "logo" => Role::Logo,
+                "screenshot" => Role::Screenshot,
                 _ => continue,
             };
             key += &format!("\n{name} {path}");
@@ -159,7 +154,7 @@ impl QueryView {
             is_pending: source
                 .paths
                 .iter()
-                .any(|(role, _)| *role == PictureRole::Screenshot),
+                .any(|(role, _)| *role == Role::Screenshot),
             ..Gallery::default()
         };
         Some((folder, gallery.unwrap_or_else(pending)))

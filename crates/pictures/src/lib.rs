@@ -12,7 +12,6 @@ use image::{DynamicImage, GenericImageView, ImageDecoder, Limits, Rgb, RgbImage}
 use img_parts::ImageICC;
 use img_parts::jpeg::{Jpeg, JpegSegment, markers};
 use kreisnetz_entries::manifest::IMAGE_BYTES_MAX;
-use kreisnetz_query::PictureRole as Role;
 
 /// Maximum size of another publisher's picture.
 pub const INPUT_BYTES_MAX: u64 = 8 << 20;
@@ -53,6 +52,13 @@ const PNG_CHUNKS: [&[u8; 4]; 15] = [
 const LOGO_SIDE_MAX: u32 = 192;
 const SCREENSHOT_PIXELS_MAX: u32 = 1920 * 1200;
 
+/// What a picture is shown as, which decides its size.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Role {
+    Logo,
+    Screenshot,
+}
+
 /// A re-encoded picture without transparency or metadata. Its size is at most [`IMAGE_BYTES_MAX`]
 /// bytes.
 #[derive(Debug)]
@@ -71,7 +77,7 @@ pub fn reencode(bytes: Vec<u8>, role: Role) -> Option<Encoded> {
 }
 
 /// Shrinks one of our pictures, in its own format, unless other nodes can display it as it is.
-pub(super) fn fit(bytes: Vec<u8>) -> Option<Vec<u8>> {
+pub fn fit(bytes: Vec<u8>) -> Option<Vec<u8>> {
     static DECODER: Mutex<()> = Mutex::new(());
     let _guard = DECODER.lock().unwrap_or_else(PoisonError::into_inner);
     if bytes.len() as u64 <= IMAGE_BYTES_MAX && decode_any(bytes.clone(), FOREIGN).is_some() {
@@ -82,7 +88,7 @@ pub(super) fn fit(bytes: Vec<u8>) -> Option<Vec<u8>> {
 
 /// Removes everything from a JPEG or PNG file that is not needed to display it. Its pixels stay as
 /// they are. Returns `None` if it is invalid.
-pub(super) fn without_metadata(bytes: Vec<u8>) -> Option<Vec<u8>> {
+pub fn without_metadata(bytes: Vec<u8>) -> Option<Vec<u8>> {
     if !bytes.starts_with(&SOI) {
         let mut png = img_parts::png::Png::from_bytes(bytes.into()).ok()?;
         png.chunks_mut()
