@@ -4,7 +4,7 @@ use kreisnetz_entries::kind::{Kind, KindError};
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::vocabulary::Vocabulary;
 
-use crate::failure::{Cause, ErrorCode, Failure};
+use crate::failure::{Cause, Failure, failure};
 use crate::i18n::{Value, msg};
 
 /// Parses the argument of `flag` as a vocabulary value, for example `Betrieb` as `operation`.
@@ -25,14 +25,11 @@ pub fn term(flag: &str, input: &str, vocabulary: &Vocabulary) -> Result<&'static
 /// Parses the argument of `flag` as the id or a label of a task.
 pub fn task(flag: &str, input: &str) -> Result<&'static Task, Failure> {
     task::by_label(input).ok_or_else(|| {
-        let failure = Failure::new(
-            ErrorCode::Usage,
-            msg!("error-usage-task", flag, value = input),
-        )
-        .with_cause(Cause::Flag {
-            flag: flag.to_owned(),
-        })
-        .hint(msg!("hint-usage-task"));
+        let failure = failure!("error-usage-task", flag, value = input)
+            .with_cause(Cause::Flag {
+                flag: flag.to_owned(),
+            })
+            .hint(msg!("hint-usage-task"));
         with_nearest(failure, task::nearest(input))
     })
 }
@@ -55,18 +52,15 @@ pub fn kind(flag: &str, input: &str) -> Result<Kind, Failure> {
 /// Returns the error for a missing required `flag`, listing the allowed values.
 pub fn missing(flag: &str, vocabulary: &Vocabulary) -> Failure {
     let allowed = Value::list(vocabulary.values());
-    Failure::new(
-        ErrorCode::MissingInput,
-        msg!("error-missing_input-flag", flag),
-    )
-    .with_cause(Cause::Flag {
-        flag: flag.to_owned(),
-    })
-    .hint(msg!(
-        "hint-missing_input-choice",
-        allowed,
-        vocabulary = vocabulary.name
-    ))
+    failure!("error-missing_input-flag", flag)
+        .with_cause(Cause::Flag {
+            flag: flag.to_owned(),
+        })
+        .hint(msg!(
+            "hint-missing_input-choice",
+            allowed,
+            vocabulary = vocabulary.name
+        ))
 }
 
 fn unknown<'a>(
@@ -76,11 +70,7 @@ fn unknown<'a>(
     allowed: impl Iterator<Item = &'a str>,
 ) -> Failure {
     let allowed = Value::list(allowed);
-    Failure::new(
-        ErrorCode::Usage,
-        msg!("error-usage-choice", flag, value, allowed, vocabulary),
-    )
-    .with_cause(Cause::Flag {
+    failure!("error-usage-choice", flag, value, allowed, vocabulary).with_cause(Cause::Flag {
         flag: flag.to_owned(),
     })
 }

@@ -11,6 +11,20 @@ mod error_code;
 pub use cause::Cause;
 pub use document::ERROR_SCHEMA;
 pub use error_code::{ErrorCode, UnknownErrorCode};
+/// Creates a [`Failure`] from the key and the arguments of its message, which are those of [`msg!`].
+/// The word after `error-` is the failure's code.
+///
+/// ```
+/// # use kreisnetz_api::failure::{ErrorCode, failure};
+/// let failure = failure!("error-not_found-vouch", county = "Uelzen");
+/// assert_eq!(failure.code(), ErrorCode::NotFound);
+/// ```
+///
+/// ```compile_fail
+/// # use kreisnetz_api::failure::failure;
+/// let failure = failure!("ago-days", count = 3_u64);
+/// ```
+pub use kreisnetz_macros::failure;
 
 use std::fmt;
 
@@ -30,7 +44,7 @@ pub struct Failure {
 }
 
 impl Failure {
-    /// Creates a failure with the general hint of its code.
+    /// Creates a failure with the general hint of its code. For a fixed message, use [`failure!`].
     pub fn new(code: ErrorCode, message: Message) -> Self {
         Self {
             code,
@@ -44,7 +58,7 @@ impl Failure {
     /// Creates an internal error. `what` says in English what failed, and should not contain
     /// `Debug` output.
     pub fn internal(what: impl fmt::Display) -> Self {
-        Self::new(ErrorCode::Internal, msg!("error-internal-what", %what))
+        failure!("error-internal-what", %what)
     }
 
     /// Replaces the hints by one. Each of its lines is a command or an action.

@@ -6,8 +6,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
-use crate::failure::{ErrorCode, Failure};
-use crate::i18n::msg;
+use crate::failure::{Failure, failure};
 
 const QUERY_BYTES_MAX: usize = 8 * 1024;
 /// The characters to percent-encode (RFC 3986).
@@ -117,10 +116,7 @@ pub(crate) fn parse<R: Serialize + DeserializeOwned>(
     };
     deserialize(&pairs).ok_or_else(|| {
         match pairs.chunks(1).find(|pair| deserialize(pair).is_none()) {
-            Some([(name, value)]) => Failure::new(
-                ErrorCode::Usage,
-                msg!("error-usage-query_value", field = name, value),
-            ),
+            Some([(name, value)]) => failure!("error-usage-query_value", field = name, value),
             _ => malformed_query(),
         }
     })
@@ -132,10 +128,7 @@ fn normalise(
     defaults: &Fields,
 ) -> Result<Vec<(String, String)>, Failure> {
     if query.len() > QUERY_BYTES_MAX {
-        return Err(Failure::new(
-            ErrorCode::TooLarge,
-            msg!("error-too_large-limit", limit = %QUERY_BYTES_MAX),
-        ));
+        return Err(failure!("error-too_large-limit", limit = %QUERY_BYTES_MAX));
     }
     // `form_urlencoded` would pass on a stray `%` and replace invalid UTF-8.
     let is_escape = |rest: &str| rest.bytes().take(2).filter(u8::is_ascii_hexdigit).count() == 2;
@@ -150,10 +143,9 @@ fn normalise(
         let name = name.replace('-', "_");
         let Some(default) = defaults.get(&name) else {
             let known: Vec<&str> = defaults.keys().map(String::as_str).collect();
-            return Err(Failure::new(
-                ErrorCode::UnknownField,
-                msg!("error-unknown_field-field", field = %name, known = known.join(", ")),
-            ));
+            return Err(
+                failure!("error-unknown_field-field", field = %name, known = known.join(", ")),
+            );
         };
 
         let value = match (default.is_boolean(), value.as_str()) {
@@ -171,11 +163,11 @@ fn normalise(
 }
 
 fn malformed_query() -> Failure {
-    Failure::new(ErrorCode::Usage, msg!("error-usage-query"))
+    failure!("error-usage-query")
 }
 
 pub(crate) fn invalid_body(error: serde_json::Error) -> Failure {
-    Failure::new(ErrorCode::Usage, msg!("error-usage-body", what = %error))
+    failure!("error-usage-body", what = %error)
 }
 
 #[cfg(test)]
@@ -183,6 +175,8 @@ pub(crate) fn invalid_body(error: serde_json::Error) -> Failure {
 mod tests {
     use super::*;
     use crate::endpoint::{Body, Endpoint, Visit};
+    use crate::failure::ErrorCode;
+    use crate::i18n::msg;
     use crate::{FileRequest, ReadRequest, SearchRequest, ShowRequest};
 
     fn search(query: &str) -> Result<SearchRequest, Failure> {

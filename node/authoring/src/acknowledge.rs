@@ -1,6 +1,6 @@
 //! `acknowledge`: clears the alarm that is raised when another machine signs a head with our key.
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{AcknowledgeData, AcknowledgeRequest, AnswerSource, ApiResponse, moment_of};
 use kreisnetz_identity::Timestamp;
@@ -77,9 +77,5 @@ fn count_to_acknowledge(data: &AcknowledgeData) -> Option<u64> {
 }
 
 fn alarm_changed_error() -> Failure {
-    Failure::new(
-        ErrorCode::ExpectationFailed,
-        msg!("error-expectation_failed-alarm"),
-    )
-    .hint(msg!("hint-expectation_failed-shown"))
+    failure!("error-expectation_failed-alarm").hint(msg!("hint-expectation_failed-shown"))
 }

@@ -7,7 +7,7 @@
 
 use std::path::PathBuf;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{
     AdoptData, AdoptRequest, ApiResponse, HeldRelease, PublishData, ReleaseLabel, UntrustedText,
@@ -395,8 +395,7 @@ fn check_estimate(before: Option<&Entry>, request: &AdoptRequest) -> Result<(), 
         _ => None,
     };
     if kept.is_some() && costs.is_estimate() != request.estimate {
-        return Err(Failure::new(ErrorCode::Usage, msg!("error-usage-estimate"))
-            .hint(msg!("hint-usage-estimate")));
+        return Err(failure!("error-usage-estimate").hint(msg!("hint-usage-estimate")));
     }
     Ok(())
 }
@@ -537,10 +536,7 @@ fn require_provider(
     let key = &resolved.key;
     if key.publisher == snapshot.own_id() {
         snapshot.require_leaf(resolved)?;
-        return Err(Failure::new(
-            ErrorCode::Usage,
-            msg!("error-usage-own_entry", ref = request.reference),
-        ));
+        return Err(failure!("error-usage-own_entry", ref = request.reference));
     }
 
     // An adoption can still be ended after its publisher has lapsed or was blocked.
@@ -587,10 +583,9 @@ fn select_release(
 
     let live = snapshot.require_live(resolved, state)?;
     if !live.entry.schema().is_some_and(|schema| schema.adoptable) {
-        return Err(Failure::new(
-            ErrorCode::Usage,
-            msg!("error-usage-not_adoptable", ref = live.reference(), kind = %live.entry.kind_name()),
-        ));
+        return Err(
+            failure!("error-usage-not_adoptable", ref = live.reference(), kind = %live.entry.kind_name()),
+        );
     }
     let key = live.key();
     let current =

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, AssetDrafts, DraftRequest, DraftText};
 use kreisnetz_entries::EntryKey;
@@ -33,11 +33,8 @@ impl<N: Announce> Authoring<N> {
             let snapshot = sources.snapshot();
             let resolved = snapshot.resolve_text(&request.slug, Scope::Own)?;
             if resolved.pin().is_some() {
-                return Err(Failure::new(
-                    ErrorCode::Usage,
-                    msg!("error-usage-slug", value = request.slug),
-                )
-                .hint(msg!("hint-usage-edit_release")));
+                return Err(failure!("error-usage-slug", value = request.slug)
+                    .hint(msg!("hint-usage-edit_release")));
             }
             load(&sources, &snapshot, &resolved)
         });
@@ -83,10 +80,7 @@ fn load(
     };
     if let Some(entry) = sources.published(slug)? {
         if matches!(entry.kind(), Some(Kind::Vouch | Kind::Recall)) {
-            return Err(Failure::new(
-                ErrorCode::Usage,
-                msg!("error-usage-not_editable"),
-            ));
+            return Err(failure!("error-usage-not_editable"));
         }
         draft.text = of(db, &entry);
         draft.based_on = vec![entry.digest().to_string()];
@@ -141,11 +135,10 @@ pub fn from_file(path: String, slug: Option<&str>, text: String) -> Result<Draft
     let based_on = match header {
         Some((original, base)) if Some(original) == slug => vec![base.to_owned()],
         Some((original, _)) => {
-            return Err(Failure::new(
-                ErrorCode::Usage,
-                msg!("error-usage-draft_copy", file = path, slug = original),
-            )
-            .hint(msg!("hint-usage-draft_copy", slug = original)));
+            return Err(
+                failure!("error-usage-draft_copy", file = path, slug = original)
+                    .hint(msg!("hint-usage-draft_copy", slug = original)),
+            );
         }
         None => Vec::new(),
     };

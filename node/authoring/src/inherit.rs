@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, PublishData, PublishRequest, Warning};
 use kreisnetz_catalog::Position;
@@ -131,7 +131,7 @@ fn resolve_source<'v>(
     Err(match old.identity.ags().zip(own.identity.ags()) {
         Some((old_ags, own_ags)) if old_ags == own_ags => no_old_catalog(name),
         // Most likely the user wants to take over one solution, so the hint explains that.
-        _ => Failure::new(ErrorCode::Usage, msg!("error-usage-other_county", name))
+        _ => failure!("error-usage-other_county", name)
             .hint(msg!("hint-usage-other_county", name, old = %old.slug(), own = %own.slug())),
     })
 }
@@ -174,11 +174,7 @@ fn is_earlier_identity(snapshot: &Snapshot, own: &KnownPublisher, known: &KnownP
 }
 
 fn no_old_catalog(name: &str) -> Failure {
-    Failure::new(
-        ErrorCode::NotFound,
-        msg!("error-not_found-old_catalog", name),
-    )
-    .hint(msg!("hint-not_found-old_catalog"))
+    failure!("error-not_found-old_catalog", name).hint(msg!("hint-not_found-old_catalog"))
 }
 
 struct Copier<'a> {
@@ -234,10 +230,9 @@ impl Copier<'_> {
         }
 
         match unknown.first() {
-            Some(name) => Err(Failure::new(
-                ErrorCode::NotFound,
-                msg!("error-not_found-ref", ref = format!("{}/{name}", self.old.slug())),
-            )),
+            Some(name) => {
+                Err(failure!("error-not_found-ref", ref = format!("{}/{name}", self.old.slug())))
+            }
             None => Ok(selected),
         }
     }

@@ -38,7 +38,7 @@ use std::sync::Arc;
 
 pub use acknowledge::acknowledge_stopped;
 pub use announce::{Announce, NoNetwork};
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{AnswerSource, ApiResponse, Document, Moment, Warning, moment_of};
 use kreisnetz_catalog::{Leaf, Rank};
@@ -342,11 +342,9 @@ impl PlanSources {
             .components()
             .all(|component| matches!(component, Component::Normal(_)));
         if !is_safe {
-            return Err(Failure::new(
-                ErrorCode::NotFound,
-                msg!("error-not_found-file", file = path),
-            )
-            .hint(msg!("hint-not_found-file")));
+            return Err(
+                failure!("error-not_found-file", file = path).hint(msg!("hint-not_found-file"))
+            );
         }
         let folder = self.home.resolve(kreisnetz_home::proposals::FOLDER);
         Ok(folder.join(path))

@@ -2,8 +2,8 @@
 
 use std::path::{Path, PathBuf};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{SuggestedCommand, msg};
+use kreisnetz_api::failure::{Failure, failure};
+use kreisnetz_api::i18n::SuggestedCommand;
 use kreisnetz_blobs::{BlobStore, Export, Limits};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::entry::Entry;
@@ -38,12 +38,7 @@ pub fn save_all(home: &Home, db: &StoreReader) -> Result<Vec<Leaf>, Failure> {
         };
         let entry = load_revision(db, &digest)
             .map_err(read_failure)?
-            .ok_or_else(|| {
-                Failure::new(
-                    ErrorCode::StoreDamaged,
-                    msg!("error-store_damaged-ref", ref = %leaf.slug()),
-                )
-            })?;
+            .ok_or_else(|| failure!("error-store_damaged-ref", ref = %leaf.slug()))?;
         save(home, db, &entry)?;
     }
     Ok(lost)

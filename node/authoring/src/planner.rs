@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use jiff::civil::Date;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{Difference, DraftText, Problem, ProblemKind, ProblemLevel};
 use kreisnetz_catalog::{Content, Position};
@@ -723,9 +723,5 @@ pub(crate) fn is_error(problem: &Problem) -> bool {
 /// Builds a `draft_invalid` error that lists all `problems`.
 pub(crate) fn invalid(problems: Vec<Problem>) -> Failure {
     let errors = problems.iter().filter(|problem| is_error(problem)).count();
-    Failure::new(
-        ErrorCode::DraftInvalid,
-        msg!("error-draft_invalid-errors", %errors),
-    )
-    .with_problems(problems)
+    failure!("error-draft_invalid-errors", %errors).with_problems(problems)
 }

@@ -22,8 +22,7 @@ use crate::form_values::to_values;
 use crate::planner::Planner;
 use crate::share::document;
 use kreisnetz_api::ProblemLevel;
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_home::entropy::token;
 use kreisnetz_home::proposals::{ID_DIGITS, not_found};
@@ -89,10 +88,7 @@ impl<N: Announce> ProposalService for UserProposals<'_, N> {
             (record, target.ok())
         };
         if !self.user.is_author_of(&record.summary) {
-            return Err(Failure::new(
-                ErrorCode::PermissionDenied,
-                msg!("error-permission_denied-author"),
-            ));
+            return Err(failure!("error-permission_denied-author"));
         }
         // The posted action and kind determine `edit.fields`.
         if edit.action != record.summary.action || edit.kind != record.summary.kind {
@@ -333,20 +329,14 @@ impl<N: Announce> UserProposals<'_, N> {
         if self.user.is_approver {
             return Ok(());
         }
-        Err(Failure::new(
-            ErrorCode::PermissionDenied,
-            msg!("error-permission_denied-approver"),
-        ))
+        Err(failure!("error-permission_denied-approver"))
     }
 
     /// Checks that the user may approve this proposal.
     fn check_approver(&self, summary: &Summary) -> Result<(), Failure> {
         self.require_approver()?;
         if self.user.four_eyes && self.user.may_be_author_of(summary) {
-            return Err(Failure::new(
-                ErrorCode::PermissionDenied,
-                msg!("error-permission_denied-four_eyes"),
-            ));
+            return Err(failure!("error-permission_denied-four_eyes"));
         }
         Ok(())
     }

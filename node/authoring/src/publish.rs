@@ -5,7 +5,7 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{ApiResponse, PublishData, PublishRequest, Publisher, Warning};
 use kreisnetz_blobs::FileSet;
@@ -241,12 +241,11 @@ impl<N: Announce> Authoring<N> {
         };
         if (held_by.len() as u64) < wait {
             // The error message explains that the head was still signed and stored.
-            return Err(Failure::new(
-                ErrorCode::Timeout,
-                msg!("error-timeout-held_by", held_by = held_by.len(), wait),
-            )
-            .hint(msg!("hint-timeout-held_by"))
-            .with_cause(Cause::TooFewHolders));
+            return Err(
+                failure!("error-timeout-held_by", held_by = held_by.len(), wait)
+                    .hint(msg!("hint-timeout-held_by"))
+                    .with_cause(Cause::TooFewHolders),
+            );
         }
         Ok(held_by)
     }
@@ -311,11 +310,9 @@ fn no_room_warning(plan: &Plan, visits: &BTreeMap<Slug, Visit>) -> Option<Warnin
 /// Fails if the user has confirmed another plan.
 fn require_shown(plan: &Plan, shown: Option<&str>) -> Result<(), Failure> {
     if shown.is_some_and(|shown| shown != plan.digest) {
-        return Err(Failure::new(
-            ErrorCode::ExpectationFailed,
-            msg!("error-expectation_failed-shown"),
-        )
-        .hint(msg!("hint-expectation_failed-shown")));
+        return Err(
+            failure!("error-expectation_failed-shown").hint(msg!("hint-expectation_failed-shown"))
+        );
     }
     Ok(())
 }

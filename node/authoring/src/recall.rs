@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{ApiResponse, Problem, PublishData, RecallRequest, Warning};
 use kreisnetz_catalog::{Leaf, Position};
@@ -175,11 +175,8 @@ pub(super) fn plan(
         (Some(reason), None) => {
             require_recallable(&snapshot.require_leaf(&resolved)?, &name)?;
             let Some(ids) = select(sources, &slug, &listed, &pins, request)? else {
-                return Err(Failure::new(
-                    ErrorCode::MissingInput,
-                    msg!("error-missing_input-recall_versions"),
-                )
-                .hint(msg!("hint-missing_input-recall_versions", ref = name)));
+                return Err(failure!("error-missing_input-recall_versions")
+                    .hint(msg!("hint-missing_input-recall_versions", ref = name)));
             };
             let warnings = &mut change_set.warnings;
             warnings.extend(coverage(&listed, &ids, request.before.is_some()));
@@ -211,10 +208,7 @@ pub(super) fn plan(
             };
             let roots = cleared(sources, &snapshot, slug, is_meant, &text)?;
             if roots.is_empty() {
-                return Err(Failure::new(
-                    ErrorCode::NotFound,
-                    msg!("error-not_found-open_recall", ref = name),
-                ));
+                return Err(failure!("error-not_found-open_recall", ref = name));
             }
             roots
         }

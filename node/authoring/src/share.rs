@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use file_format::{FileFormat, Kind as FormatKind};
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{DraftText, File, Problem, ProblemLevel};
 use kreisnetz_blobs::open_beneath;
@@ -125,11 +125,10 @@ impl Share {
         });
         let (metadata, absolute) = found.map_err(|error| io_failure(path, &error))?;
         if metadata.is_symlink() {
-            return Err(Failure::new(
-                ErrorCode::ImportInvalid,
-                msg!("error-import_invalid-document_link", file = path.display()),
-            )
-            .hint(msg!("hint-import_invalid-document_link")));
+            return Err(
+                failure!("error-import_invalid-document_link", file = path.display())
+                    .hint(msg!("hint-import_invalid-document_link")),
+            );
         }
         let name = absolute.file_name().unwrap_or_default().to_string_lossy();
         let name = SafePath::parse_lenient(&name)
@@ -153,11 +152,10 @@ impl Share {
             None => metadata.len() == 0,
         };
         if is_empty {
-            return Err(Failure::new(
-                ErrorCode::ImportInvalid,
-                msg!("error-import_invalid-empty", file = path.display()),
-            )
-            .hint(msg!("hint-import_invalid-empty")));
+            return Err(
+                failure!("error-import_invalid-empty", file = path.display())
+                    .hint(msg!("hint-import_invalid-empty")),
+            );
         }
 
         // A link of the home's owner must not lead to a path that is then read with the user's rights.
@@ -208,11 +206,10 @@ impl Share {
         let is_own_file = package.parent() == self.path && self.has_file(&package.name);
         let mut taken = self.files().chain(self.packages.iter().map(Self::name));
         if !is_own_file && taken.any(|path| Path::new(&path.to_lowercase()).starts_with(&name)) {
-            return Err(Failure::new(
-                ErrorCode::ImportInvalid,
-                msg!("error-import_invalid-package_name", name = package.name),
-            )
-            .hint(msg!("hint-import_invalid-package_name")));
+            return Err(
+                failure!("error-import_invalid-package_name", name = package.name)
+                    .hint(msg!("hint-import_invalid-package_name")),
+            );
         }
         drop(taken);
         self.packages.push(package);
@@ -830,11 +827,10 @@ impl Share {
             if main.len() <= 1 {
                 files.retain(|file| !is_main(file));
             } else if is_software(fields) {
-                return Err(Failure::new(
-                    ErrorCode::ImportInvalid,
-                    msg!("error-import_invalid-packages", names = main.join(", ")),
-                )
-                .hint(msg!("hint-import_invalid-packages")));
+                return Err(
+                    failure!("error-import_invalid-packages", names = main.join(", "))
+                        .hint(msg!("hint-import_invalid-packages")),
+                );
             }
             files.insert(0, toml! { path = path role = "main" }.into());
         }

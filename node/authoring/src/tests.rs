@@ -17,6 +17,7 @@ use std::fs;
 use std::path::Path;
 use std::thread::JoinHandle;
 
+use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::{AdoptRequest, DraftText, Operation, PublishRequest, WithdrawRequest};
 use kreisnetz_api::{Problem, PublishData, UndoRequest};
 use kreisnetz_catalog::admission::Policy;

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, Problem, ProblemLevel, PublishData, UndoRequest, Warning};
 use kreisnetz_catalog::{CATALOG_BYTES_MAX, Change, Position, is_erasure};
@@ -88,8 +88,7 @@ fn plan(sources: &PlanSources, next: Position) -> Result<Plan, Failure> {
     let record = load(&sources.home)?;
     if record.is_recall && record.replaced.is_empty() {
         return Err(
-            Failure::new(ErrorCode::NotFound, msg!("error-not_found-undo_recall"))
-                .hint(msg!("hint-not_found-undo_recall")),
+            failure!("error-not_found-undo_recall").hint(msg!("hint-not_found-undo_recall"))
         );
     }
 
@@ -102,10 +101,7 @@ fn plan(sources: &PlanSources, next: Position) -> Result<Plan, Failure> {
         revert(sources, replaced, &mut set)?;
     }
     if set.changes.is_empty() {
-        return Err(
-            Failure::new(ErrorCode::NotFound, msg!("error-not_found-undo"))
-                .hint(msg!("hint-not_found-undo")),
-        );
+        return Err(failure!("error-not_found-undo").hint(msg!("hint-not_found-undo")));
     }
 
     set.warnings

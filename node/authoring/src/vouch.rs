@@ -4,7 +4,7 @@
 //! would not count is rejected here, before it is signed.
 
 use jiff::civil::Date;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{ApiResponse, IssuedVouch, VouchData, VouchRequest};
 use kreisnetz_catalog::admission::{Policy, Register};
@@ -147,11 +147,7 @@ pub(super) fn resolve<'v>(
         if matches!(error, NamingError::Ambiguous { .. }) {
             return naming_failure(county, error);
         }
-        Failure::new(
-            ErrorCode::NotFound,
-            msg!("error-not_found-identity", county),
-        )
-        .hint(msg!("hint-not_found-identity"))
+        failure!("error-not_found-identity", county).hint(msg!("hint-not_found-identity"))
     })?;
 
     let is_exact = county.parse::<PublisherId>() == Ok(id) || known.has_exact_slug(county);
@@ -214,13 +210,14 @@ pub(crate) fn withdrawable(snapshot: &Snapshot, name: &str) -> Result<Vec<Slug>,
         .map(|(slug, _)| slug.clone())
         .collect();
     if slugs.is_empty() {
-        let message = msg!("error-not_found-vouch", county = name);
-        return Err(Failure::new(ErrorCode::NotFound, message).hint(msg!("hint-not_found-vouch")));
+        return Err(
+            failure!("error-not_found-vouch", county = name).hint(msg!("hint-not_found-vouch"))
+        );
     }
 
     if network_register(snapshot).admit().membership(&id) == Membership::Admitted {
         let name = snapshot.derived.slug_of(&id);
-        let failure = Failure::new(ErrorCode::Usage, msg!("error-usage-vouch_member", name));
+        let failure = failure!("error-usage-vouch_member", name);
         return Err(failure.hint(msg!("hint-usage-vouch_member", name)));
     }
     Ok(slugs)
@@ -235,7 +232,7 @@ pub(crate) fn require_no_vouch(snapshot: &Snapshot, slug: &Slug) -> Result<(), F
     let id = vouch.publisher();
     let known = snapshot.derived.publisher(&id);
     let name = known.map_or_else(|| id.to_string(), |known| unique_name(snapshot, known));
-    let failure = Failure::new(ErrorCode::Usage, msg!("error-usage-withdraw_vouch", %slug));
+    let failure = failure!("error-usage-withdraw_vouch", %slug);
     Err(failure.hint(msg!("hint-usage-withdraw_vouch", name)))
 }
 
@@ -249,10 +246,7 @@ fn free_slug(sources: &PlanSources, vouch: &Vouch) -> Result<Slug, Failure> {
             return Ok(slug);
         }
     }
-    Err(Failure::new(
-        ErrorCode::Exists,
-        msg!("error-exists-entry", ref = with_id),
-    ))
+    Err(failure!("error-exists-entry", ref = with_id))
 }
 
 /// Returns a label for the subject of a vouch: its AGS or its shortened ID.
@@ -304,8 +298,7 @@ fn add_vouch(register: &mut Register, author: PublisherId, vouch: Vouch) -> Resu
     let vouches = [register.vouches_by(&author), &[vouch]].concat();
     let limit = register.vouches_max(&author);
     if vouches.len() > limit {
-        let message = msg!("error-vouch_limit-counties", %limit);
-        return Err(Failure::new(ErrorCode::VouchLimit, message));
+        return Err(failure!("error-vouch_limit-counties", %limit));
     }
     register.set_vouches(author, vouches);
     Ok(())

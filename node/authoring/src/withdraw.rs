@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, PublishData, Warning, WithdrawRequest, choice};
 use kreisnetz_catalog::{Content, Leaf, Position, is_erasure};
@@ -61,10 +61,7 @@ pub(crate) fn plan(
             let key = EntryKey::new(snapshot.own_id(), slug);
             snapshot.require_unblocked(&key)?;
             let reference = snapshot.name(&key);
-            return Err(Failure::new(
-                ErrorCode::Withdrawn,
-                msg!("error-withdrawn-reason", ref = %reference, reason = %earlier),
-            ));
+            return Err(failure!("error-withdrawn-reason", ref = %reference, reason = %earlier));
         }
 
         if is_erasure(reason) {
@@ -226,8 +223,7 @@ fn select(
         };
         let found = matching_content(&leaves, parts.slug);
         if found.is_empty() || parts.version.is_some() || !parts.publisher.is_none_or(is_own) {
-            let message = msg!("error-not_found-ref", ref = name);
-            return Err(Failure::new(ErrorCode::NotFound, message));
+            return Err(failure!("error-not_found-ref", ref = name));
         }
         selected.extend(found);
     }
@@ -241,10 +237,7 @@ fn select(
     }
 
     if selected.is_empty() {
-        return Err(Failure::new(
-            ErrorCode::Usage,
-            msg!("error-usage-slug", value = ""),
-        ));
+        return Err(failure!("error-usage-slug", value = ""));
     }
     Ok(selected
         .into_iter()
@@ -273,10 +266,7 @@ fn mirrors_from(sources: &PlanSources, source: &str) -> Result<Vec<Leaf>, Failur
         named.is_some_and(|named| named.to_lowercase() == wanted)
     });
     if mirrors.is_empty() {
-        return Err(
-            Failure::new(ErrorCode::NotFound, msg!("error-not_found-mirror", source))
-                .hint(msg!("hint-not_found-mirror")),
-        );
+        return Err(failure!("error-not_found-mirror", source).hint(msg!("hint-not_found-mirror")));
     }
 
     let mut leaves = Vec::new();

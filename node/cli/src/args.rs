@@ -5,8 +5,8 @@ use std::path::PathBuf;
 
 use clap::builder::{PossibleValue, TypedValueParser};
 use kreisnetz_api::choice;
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Language, msg};
+use kreisnetz_api::failure::{Failure, failure};
+use kreisnetz_api::i18n::Language;
 use kreisnetz_entries::lenient;
 use kreisnetz_entries::vocabulary::Vocabulary;
 use kreisnetz_home::config::Span;
@@ -45,10 +45,7 @@ pub(crate) fn reject(is_set: bool, flag: &str, command: &str) -> Result<(), Fail
     if !is_set {
         return Ok(());
     }
-    Err(Failure::new(
-        ErrorCode::Usage,
-        msg!("error-usage-conflict", %flag, other = %command),
-    ))
+    Err(failure!("error-usage-conflict", %flag, other = %command))
 }
 
 /// When to colour the output.

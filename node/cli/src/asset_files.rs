@@ -10,7 +10,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use kreisnetz_api::endpoint::Cbor;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Message, Value, msg};
 use kreisnetz_api::{
     ContentRequest, FetchData, FetchProgress, FetchRequest, File, FileOrigin, FileRequest,
@@ -203,12 +203,8 @@ pub(crate) async fn export(
         despite_recall: fetched.recalled,
     };
     let Cbor(document) = client.call(&request).await?;
-    let manifest = Manifest::decode(&document).map_err(|error| {
-        Failure::new(
-            ErrorCode::EncodingInvalid,
-            msg!("error-encoding_invalid-node_manifest", why = %error),
-        )
-    })?;
+    let manifest = Manifest::decode(&document)
+        .map_err(|error| failure!("error-encoding_invalid-node_manifest", why = %error))?;
     if Some(manifest.digest().to_string()) != fetched.manifest {
         return Err(Failure::from(ErrorCode::HashMismatch));
     }
@@ -321,37 +317,25 @@ impl FolderWriter {
 
 fn export_failure(folder: &Path, error: ExportError) -> Failure {
     match error {
-        ExportError::Occupied => Failure::new(
-            ErrorCode::Exists,
-            msg!("error-exists-occupied", path = folder.display()),
-        )
-        .hint(msg!("hint-exists-occupied")),
+        ExportError::Occupied => failure!("error-exists-occupied", path = folder.display())
+            .hint(msg!("hint-exists-occupied")),
         ExportError::Hazard { path, hazard } => hazard_failure(&path, hazard),
-        ExportError::Mismatch { path } => Failure::new(
-            ErrorCode::HashMismatch,
-            msg!("error-hash_mismatch-path", %path),
-        ),
-        ExportError::Name { path, error } => Failure::new(
-            ErrorCode::PermissionDenied,
-            msg!("error-permission_denied-file_name", folder, path, why = %error),
-        )
-        .hint(msg!("hint-permission_denied-file_name")),
-        ExportError::Link { path, error } => Failure::new(
-            ErrorCode::PermissionDenied,
-            msg!("error-permission_denied-no_links", folder, path, why = %error),
-        )
-        .hint(msg!("hint-permission_denied-no_links")),
+        ExportError::Mismatch { path } => failure!("error-hash_mismatch-path", %path),
+        ExportError::Name { path, error } => {
+            failure!("error-permission_denied-file_name", folder, path, why = %error)
+                .hint(msg!("hint-permission_denied-file_name"))
+        }
+        ExportError::Link { path, error } => {
+            failure!("error-permission_denied-no_links", folder, path, why = %error)
+                .hint(msg!("hint-permission_denied-no_links"))
+        }
         ExportError::Io(error) if error.raw_os_error().is_some() => match error.kind() {
-            ErrorKind::StorageFull | ErrorKind::QuotaExceeded => Failure::new(
-                ErrorCode::DiskFull,
-                msg!("error-disk_full-not_saved", folder, why = %error),
-            )
-            .hint(msg!("hint-disk_full-not_saved")),
-            _ => Failure::new(
-                ErrorCode::PermissionDenied,
-                msg!("error-permission_denied-not_saved", folder, why = %error),
-            )
-            .hint(msg!("hint-permission_denied-not_saved")),
+            ErrorKind::StorageFull | ErrorKind::QuotaExceeded => {
+                failure!("error-disk_full-not_saved", folder, why = %error)
+                    .hint(msg!("hint-disk_full-not_saved"))
+            }
+            _ => failure!("error-permission_denied-not_saved", folder, why = %error)
+                .hint(msg!("hint-permission_denied-not_saved")),
         },
         ExportError::Io(error) => into_failure(error, "receiving a file"),
     }

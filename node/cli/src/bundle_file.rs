@@ -4,7 +4,7 @@ use std::fs::File;
 use std::io::{self, BufReader, Read, Seek, SeekFrom, Write};
 use std::path::Path;
 
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Day, moment_of};
 use kreisnetz_bundle::format::{BUNDLE_BYTES_MAX, MAGIC, is_bundle};
@@ -38,10 +38,7 @@ pub(crate) fn is_url(text: &str) -> bool {
 /// Refuses an address with `user:password@`, which would not be sent but appear in messages.
 pub(crate) fn require_no_login(url: &str) -> Result<(), Failure> {
     if mask_login(url).is_some() {
-        return Err(
-            Failure::new(ErrorCode::ImportInvalid, msg!("error-import_invalid-login"))
-                .hint(msg!("hint-import_invalid-login")),
-        );
+        return Err(failure!("error-import_invalid-login").hint(msg!("hint-import_invalid-login")));
     }
     Ok(())
 }
@@ -58,15 +55,12 @@ impl Download {
     pub(crate) async fn start(loaded: &LoadedConfig, url: &str) -> Result<Self, Failure> {
         require_no_login(url)?;
         let to_failure = |cause: io::Error| {
-            Failure::new(
-                ErrorCode::ImportInvalid,
-                msg!("error-import_invalid-download", %url, why = %cause),
-            )
-            .hint(msg!("hint-import_invalid-download"))
-            .with_cause(Cause::Download {
-                url: url.to_owned(),
-                why: cause.to_string(),
-            })
+            failure!("error-import_invalid-download", %url, why = %cause)
+                .hint(msg!("hint-import_invalid-download"))
+                .with_cause(Cause::Download {
+                    url: url.to_owned(),
+                    why: cause.to_string(),
+                })
         };
         let file = NamedTempFile::new().map_err(to_failure)?;
         let scratch = Scratch::mark(file.path());
@@ -74,10 +68,7 @@ impl Download {
 
         let bytes = download(outbound::proxy(loaded)?, url, BUNDLE_BYTES_MAX, target).await;
         if bytes.map_err(to_failure)? > BUNDLE_BYTES_MAX {
-            return Err(Failure::new(
-                ErrorCode::TooLarge,
-                msg!("error-too_large-limit", limit = %BUNDLE_BYTES_MAX),
-            ));
+            return Err(failure!("error-too_large-limit", limit = %BUNDLE_BYTES_MAX));
         }
         Ok(Self {
             file,
@@ -101,11 +92,10 @@ impl Download {
                 let newest = issued.max().map(|issued| moment_of(issued).day());
                 Ok(Self { newest, ..bundle })
             }
-            _ => Err(Failure::new(
-                ErrorCode::HashMismatch,
-                msg!("error-hash_mismatch-site", %url),
-            )
-            .hint(msg!("hint-hash_mismatch-site"))),
+            _ => {
+                Err(failure!("error-hash_mismatch-site", %url)
+                    .hint(msg!("hint-hash_mismatch-site")))
+            }
         }
     }
 
@@ -128,17 +118,12 @@ pub(crate) fn open(path: &Path) -> Result<(File, u64), Failure> {
     file.seek(SeekFrom::Start(0)).map_err(to_failure)?;
 
     if !is_bundle(&magic) {
-        return Err(Failure::new(
-            ErrorCode::ImportInvalid,
-            msg!("error-import_invalid-bundle"),
-        )
-        .hint(msg!("hint-import_invalid-bundle")));
+        return Err(
+            failure!("error-import_invalid-bundle").hint(msg!("hint-import_invalid-bundle"))
+        );
     }
     if length > BUNDLE_BYTES_MAX {
-        return Err(Failure::new(
-            ErrorCode::TooLarge,
-            msg!("error-too_large-limit", limit = %BUNDLE_BYTES_MAX),
-        ));
+        return Err(failure!("error-too_large-limit", limit = %BUNDLE_BYTES_MAX));
     }
     Ok((file, length))
 }
@@ -176,11 +161,9 @@ fn check_report(report: &BundleReport) -> Result<(), Failure> {
         return Ok(());
     }
     match report.integrity {
-        Integrity::Truncated => Err(Failure::new(
-            ErrorCode::StoreDamaged,
-            msg!("error-store_damaged-export"),
-        )
-        .hint(msg!("hint-store_damaged-export"))),
+        Integrity::Truncated => {
+            Err(failure!("error-store_damaged-export").hint(msg!("hint-store_damaged-export")))
+        }
         Integrity::Intact | Integrity::Altered => {
             let publisher = report
                 .refused
@@ -188,10 +171,7 @@ fn check_report(report: &BundleReport) -> Result<(), Failure> {
                 .and_then(|refused| refused.publisher)
                 .map(|id| id.to_string())
                 .unwrap_or_default();
-            Err(Failure::new(
-                ErrorCode::StoreDamaged,
-                msg!("error-store_damaged-ref", ref = %publisher),
-            ))
+            Err(failure!("error-store_damaged-ref", ref = %publisher))
         }
     }
 }

@@ -14,7 +14,7 @@ use hyper::client::conn::http1;
 use hyper::{Request, Response, header};
 use hyper_util::rt::TokioIo;
 use kreisnetz_api::endpoint::{self, Cbor, Endpoint, Method};
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{AliveRequest, ApiResponse};
 use kreisnetz_home::config::LoadedConfig;
@@ -156,7 +156,7 @@ impl Client {
             Patience::Fixed(timeout) => {
                 sleep(*timeout).await;
                 let seconds = timeout.as_secs();
-                Failure::new(ErrorCode::Timeout, msg!("error-timeout-seconds", %seconds))
+                failure!("error-timeout-seconds", %seconds)
                     .with_cause(Cause::NoResponse { seconds })
             }
             Patience::WhileAlive { home, silence_max } => {
@@ -218,14 +218,10 @@ impl Client {
         let stream = UnixStream::connect(socket)
             .await
             .map_err(|error| match error.kind() {
-                std::io::ErrorKind::PermissionDenied => Failure::new(
-                    ErrorCode::PermissionDenied,
-                    msg!("error-permission_denied-socket", socket),
-                ),
-                _ => Failure::new(
-                    ErrorCode::NodeNotRunning,
-                    msg!("error-node_not_running-socket", socket),
-                ),
+                std::io::ErrorKind::PermissionDenied => {
+                    failure!("error-permission_denied-socket", socket)
+                }
+                _ => failure!("error-node_not_running-socket", socket),
             })?;
         let (mut sender, connection) = http1::handshake(TokioIo::new(stream))
             .await
@@ -327,24 +323,17 @@ pub(crate) fn map_lost_response<T>(
 
 /// Returns the error for a connection that closed early.
 fn connection_lost() -> Failure {
-    Failure::new(
-        ErrorCode::NodeNotRunning,
-        msg!("error-node_not_running-broken_off"),
-    )
-    .hint(msg!("hint-node_not_running-broken_off"))
+    failure!("error-node_not_running-broken_off").hint(msg!("hint-node_not_running-broken_off"))
 }
 
 /// Returns the error for a node that is frozen, or of which a part hangs.
 fn node_stuck() -> Failure {
-    Failure::new(ErrorCode::Timeout, msg!("error-timeout-stuck")).hint(msg!("hint-timeout-stuck"))
+    failure!("error-timeout-stuck").hint(msg!("hint-timeout-stuck"))
 }
 
 fn response_too_large() -> Failure {
-    Failure::new(
-        ErrorCode::TooLarge,
-        msg!("error-too_large-response", mib = RESPONSE_BYTES_MAX >> 20),
-    )
-    .hint(msg!("hint-too_large-response"))
+    failure!("error-too_large-response", mib = RESPONSE_BYTES_MAX >> 20)
+        .hint(msg!("hint-too_large-response"))
 }
 
 fn http_failure(error: hyper::Error) -> Failure {
@@ -357,11 +346,8 @@ fn http_failure(error: hyper::Error) -> Failure {
 
 /// The error for a file, or part of a file name, that no honest node sends.
 pub(crate) fn unsafe_file(name: &str) -> Failure {
-    Failure::new(
-        ErrorCode::EncodingInvalid,
-        msg!("error-encoding_invalid-node_file", name = %name.escape_debug()),
-    )
-    .hint(msg!("hint-encoding_invalid-node_file"))
+    failure!("error-encoding_invalid-node_file", name = %name.escape_debug())
+        .hint(msg!("hint-encoding_invalid-node_file"))
 }
 
 fn malformed_response(error: serde_json::Error) -> Failure {

@@ -4,7 +4,7 @@ use std::ops::Deref;
 use std::pin::pin;
 use std::time::{Duration, Instant};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResult, ExportRequest, SyncData, SyncProgressRequest, SyncRequest};
 use kreisnetz_daemon::daemon::Contact;
@@ -141,9 +141,9 @@ fn try_start(
     lock: Option<HomeLock>,
 ) -> Result<(Guard, Option<HomeLock>), Failure> {
     if lock.is_none() {
-        return Err(Failure::new(
-            ErrorCode::HomeInUse,
-            msg!("error-home_in_use-home", home = home.root().display()),
+        return Err(failure!(
+            "error-home_in_use-home",
+            home = home.root().display()
         ));
     }
     // Without this check, a service that is starting would delay the attempt.

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{
     ApiResponse, ApiResult, Document, HandoverAsset, HandoverData, HandoverRequest, PeerState,
@@ -77,7 +77,7 @@ pub(crate) async fn connect_for_files(session: &mut Session<'_>) -> Result<Node,
             .iter()
             .all(|peer| peer.state != PeerState::Connected)
     {
-        let no_answer = Failure::new(ErrorCode::Timeout, msg!("error-timeout-sync"));
+        let no_answer = failure!("error-timeout-sync");
         note_not_compared(session, &no_answer);
     }
     Ok(node)
@@ -117,7 +117,7 @@ async fn sync_unless_offline(node: &Node, has_timeout: bool) -> ApiResult<SyncDa
     };
     tokio::select! {
         result = node.sync(|data| has_peer.store(data.peers > 0, Ordering::Relaxed)) => result,
-        () = give_up => Err(Failure::new(ErrorCode::Timeout, msg!("error-timeout-sync")).hint(msg!("hint-timeout-sync"))),
+        () = give_up => Err(failure!("error-timeout-sync").hint(msg!("hint-timeout-sync"))),
     }
 }
 

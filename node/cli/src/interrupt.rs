@@ -9,8 +9,8 @@ use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Language, msg};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
+use kreisnetz_api::i18n::Language;
 use kreisnetz_home::{Scratch, read_text};
 use rustix::termios::tcgetpgrp;
 use signal_hook::consts::SIGINT;
@@ -97,7 +97,7 @@ fn erase_secret(mut terminal: File) {
 
 fn report_interruption(json: bool, language: Language) {
     let failure = if IS_HOME_NEW.load(Ordering::SeqCst) {
-        Failure::new(ErrorCode::Interrupted, msg!("error-interrupted-connect"))
+        failure!("error-interrupted-connect")
     } else {
         Failure::from(ErrorCode::Interrupted)
     };

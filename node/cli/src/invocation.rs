@@ -3,8 +3,7 @@
 use std::io::ErrorKind;
 use std::path::Path;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_entries::county;
 use kreisnetz_home::config::{LoadedConfig, Sources, load};
 use kreisnetz_home::store::require_current_format;
@@ -177,12 +176,8 @@ fn load_counties(home: &Home) -> Result<(), Failure> {
         Err(error) => return Err(io_failure(&path, &error)),
     };
 
-    let invalid = |error| {
-        Failure::new(
-            ErrorCode::ConfigInvalid,
-            msg!("error-config_invalid-counties", path = path.display(), why = %error),
-        )
-    };
+    let invalid =
+        |error| failure!("error-config_invalid-counties", path = path.display(), why = %error);
     county::set_list(&text).map_err(invalid)
 }
 

@@ -44,7 +44,7 @@ pub use process::{Process, Terminals};
 use std::io::{BufReader, stderr, stdin, stdout};
 use std::process::ExitCode;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::moment_of;
 use kreisnetz_home::clock::Clock;
@@ -110,9 +110,8 @@ fn run(process: &mut Process<'_>) -> Result<u8, Failure> {
 
     let is_garbled = |word: &&String| word.contains(char::REPLACEMENT_CHARACTER);
     if let Some(value) = process.args.iter().find(is_garbled) {
-        let message = msg!("error-usage-argument_encoding", value);
         let hint = msg!("hint-usage-argument_encoding");
-        return Err(Failure::new(ErrorCode::Usage, message).hint(hint));
+        return Err(failure!("error-usage-argument_encoding", value).hint(hint));
     }
 
     let has_command = !commands::positionals(&process.args).is_empty();

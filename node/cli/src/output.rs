@@ -4,7 +4,7 @@ use std::borrow::Borrow;
 use std::io::{self, ErrorKind, Write};
 use std::path::Path;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Installation, Language, Message, instant, msg};
 use kreisnetz_api::{
     AnswerSource, ApiResponse, Document, Moment, Problem, ProblemLevel, Warning, WarningKind,
@@ -118,7 +118,7 @@ impl<'a> Output<'a> {
     /// Writes raw bytes. Fails if stdout is a terminal.
     pub(super) fn bytes(&mut self, mut content: impl io::Read) -> WriteResult {
         if self.is_terminal {
-            return Err(Failure::new(ErrorCode::Usage, msg!("error-usage-terminal")));
+            return Err(failure!("error-usage-terminal"));
         }
         io::copy(&mut content, self.stdout)
             .and_then(|_| self.stdout.flush())

@@ -1,6 +1,6 @@
 //! Reads references from the URLs of web pages. A URL is never fetched, so any host will do.
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_entries::lenient::mask_login;
 use kreisnetz_entries::reference::from_page_url;
@@ -65,11 +65,8 @@ fn without_brackets(text: &str) -> &str {
 }
 
 fn not_an_entry(text: &str) -> Failure {
-    Failure::new(
-        ErrorCode::Usage,
-        msg!("error-usage-page_url", value = %mask_login(text).as_deref().unwrap_or(text)),
-    )
-    .hint(msg!("hint-usage-page_url"))
+    failure!("error-usage-page_url", value = %mask_login(text).as_deref().unwrap_or(text))
+        .hint(msg!("hint-usage-page_url"))
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 use std::error::Error as _;
 
 use clap::error::{ContextKind, ContextValue, ErrorKind};
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Language, Message, msg};
 use kreisnetz_home::config::nearest;
 
@@ -88,12 +88,9 @@ fn unknown_command(name: &str, command: Option<&str>) -> Failure {
         Some(command) => actions(command),
         None => subcommand_names(&GRAMMAR),
     };
-    let failure = Failure::new(
-        ErrorCode::UnknownCommand,
-        msg!(
-            "error-unknown_command-command",
-            command = action.as_deref().unwrap_or(name)
-        ),
+    let failure = failure!(
+        "error-unknown_command-command",
+        command = action.as_deref().unwrap_or(name)
     );
     let nearest = match name {
         // The documents speak of joining, and no command has that name.

@@ -4,7 +4,7 @@ use std::borrow::Borrow;
 use std::collections::BTreeSet;
 use std::io;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::terminal;
 use rustyline::DefaultEditor;
@@ -262,16 +262,11 @@ fn read_failure(error: &io::Error) -> Failure {
     if error.kind() != io::ErrorKind::InvalidData {
         return Failure::internal(format!("reading from stdin: {error}"));
     }
-    Failure::new(ErrorCode::Usage, msg!("error-usage-answer_encoding"))
-        .hint(msg!("hint-usage-answer_encoding"))
+    failure!("error-usage-answer_encoding").hint(msg!("hint-usage-answer_encoding"))
 }
 
 pub(crate) fn missing(flag: &str) -> Failure {
-    Failure::new(
-        ErrorCode::MissingInput,
-        msg!("error-missing_input-flag", %flag),
-    )
-    .hint(msg!("hint-missing_input-flag", %flag))
+    failure!("error-missing_input-flag", %flag).hint(msg!("hint-missing_input-flag", %flag))
 }
 
 pub(crate) fn yes_or_no(answer: &str) -> Option<bool> {

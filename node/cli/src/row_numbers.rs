@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::time::Instant;
 
 use kreisnetz_api::Moment;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_entries::county;
 use kreisnetz_home::{Home, SECRET_MODE, read_text, replace};
@@ -114,13 +114,11 @@ pub(super) fn resolve(
         });
     };
     if !is_terminal {
-        return Err(Failure::new(ErrorCode::Usage, msg!("error-usage-row_pipe"))
-            .hint(msg!("hint-usage-row")));
+        return Err(failure!("error-usage-row_pipe").hint(msg!("hint-usage-row")));
     }
 
-    look_up(home, what, now, row).ok_or_else(|| {
-        Failure::new(ErrorCode::Usage, msg!("error-usage-row", %row)).hint(msg!("hint-usage-row"))
-    })
+    look_up(home, what, now, row)
+        .ok_or_else(|| failure!("error-usage-row", %row).hint(msg!("hint-usage-row")))
 }
 
 pub(super) fn parse_row_number(text: &str) -> Option<usize> {
@@ -207,6 +205,7 @@ fn remove_expired(home: &Path) {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
+    use kreisnetz_api::failure::ErrorCode;
 
     #[test]
     fn splits_numbers_on_commas_and_conjunctions() {

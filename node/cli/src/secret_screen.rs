@@ -7,7 +7,7 @@ use std::io::{self, BufRead, BufReader, Write};
 use std::path::PathBuf;
 use std::time::Duration;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_identity::RecoveryKey;
 use kreisnetz_lifecycle::init::SheetPresenter;
@@ -68,11 +68,8 @@ impl SecretScreen {
             .filter(|file| tcgetattr(file).is_ok());
         file.map(|file| Terminal(BufReader::new(file)))
             .ok_or_else(|| {
-                Failure::new(
-                    ErrorCode::MissingInput,
-                    msg!("error-missing_input-flag", flag = "--sheet"),
-                )
-                .hint(msg!("hint-missing_input-sheet"))
+                failure!("error-missing_input-flag", flag = "--sheet")
+                    .hint(msg!("hint-missing_input-sheet"))
             })
     }
 

@@ -16,8 +16,7 @@ use std::net::SocketAddr;
 use std::path::Path;
 
 use kreisnetz_address::Contact;
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::{Check, PeerItem, ReachData, UnreachablePeer};
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{Home, charter_file, open_reader, peer_id, read_key};
@@ -87,12 +86,9 @@ impl Target {
         };
 
         let target = address.as_deref().and_then(Self::parse);
-        target.map(|target| vec![target]).ok_or_else(|| {
-            Failure::new(
-                ErrorCode::Usage,
-                msg!("error-usage-doctor_target", value = text),
-            )
-        })
+        target
+            .map(|target| vec![target])
+            .ok_or_else(|| failure!("error-usage-doctor_target", value = text))
     }
 
     /// Returns the addresses from the `bootstrap` setting, invitations and the charter, except our

@@ -10,8 +10,7 @@ pub(crate) use stderr::without_addresses;
 use std::fs::File;
 use std::io::IsTerminal;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::{Failure, failure};
 use tracing::Dispatch;
 use tracing_subscriber::filter::Targets;
 use tracing_subscriber::layer::SubscriberExt;
@@ -86,12 +85,11 @@ fn filter(settings: &Log, verbosity: Verbosity) -> Result<Targets, Failure> {
         format!("warn,libp2p_gossipsub=error,yamux=error,kreisnetz={level}")
     };
     directives.parse::<Targets>().map_err(|error| {
-        let message = msg!(
+        failure!(
             "error-config_invalid-unparsable",
             key = "log.level",
             value = level,
             why = %error
-        );
-        Failure::new(ErrorCode::ConfigInvalid, message)
+        )
     })
 }

@@ -31,7 +31,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use kreisnetz_api::endpoint::Endpoint;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{AnswerSource, ApiResponse, Document, moment_of};
 use kreisnetz_authoring::Authoring;
@@ -245,11 +245,8 @@ impl Node {
         let network = self.store_view.membership().charter.network();
         let bytes = hex::decode(inception).unwrap_or_default();
         let identity = kreisnetz_identity::Identity::verify(&bytes, network).map_err(|_| {
-            Failure::new(
-                ErrorCode::ImportInvalid,
-                msg!("error-import_invalid-application"),
-            )
-            .hint(msg!("hint-import_invalid-application"))
+            failure!("error-import_invalid-application")
+                .hint(msg!("hint-import_invalid-application"))
         })?;
 
         self.lookups.add(identity.publisher());
@@ -330,8 +327,5 @@ impl fmt::Debug for NodeState {
 }
 
 fn stopping(_: NetworkStopped) -> Failure {
-    Failure::new(
-        ErrorCode::NodeStarting,
-        msg!("error-node_starting-stopping"),
-    )
+    failure!("error-node_starting-stopping")
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fs::File;
 use std::sync::Arc;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{FetchData, FetchProgress, FileOrigin, Publisher};
 use kreisnetz_blobs::{Blob, ReadError};
@@ -65,10 +65,7 @@ impl Assets {
         if let FileSelection::One(path) = &selection {
             listed.retain(|file| file.path.as_untrusted() == path);
             if listed.is_empty() {
-                return Err(Failure::new(
-                    ErrorCode::NotFound,
-                    msg!("error-not_found-ref", ref = format!("{reference}/{path}")),
-                ));
+                return Err(failure!("error-not_found-ref", ref = format!("{reference}/{path}")));
             }
         }
 
@@ -157,12 +154,7 @@ impl Assets {
     ) -> Result<(File, u64), Failure> {
         let reference = &asset.reference;
         let (id, manifest) = self.stored_manifest(asset).await?;
-        let missing = || {
-            Failure::new(
-                ErrorCode::NotFound,
-                msg!("error-not_found-ref", ref = format!("{reference}/{path}")),
-            )
-        };
+        let missing = || failure!("error-not_found-ref", ref = format!("{reference}/{path}"));
         let file = manifest.file(path).ok_or_else(missing)?;
 
         let assets = self.clone();
@@ -185,11 +177,8 @@ impl Assets {
     pub(super) fn read_failure(&self, id: &Digest, error: ReadError) -> Failure {
         match error {
             ReadError::Incomplete => not_stored(),
-            ReadError::Io(error) => Failure::new(
-                ErrorCode::StoreDamaged,
-                msg!("error-store_damaged-why", why = %error),
-            )
-            .hint(msg!("hint-store_damaged-why")),
+            ReadError::Io(error) => failure!("error-store_damaged-why", why = %error)
+                .hint(msg!("hint-store_damaged-why")),
             ReadError::ChecksumMismatch => {
                 tracing::warn!(event = "false_checksum", set = %id, "manifest has a wrong SHA-256; deleting its files");
                 if let Err(error) = self.store.set_valid(id, false) {
@@ -206,12 +195,7 @@ impl Assets {
         &self,
         asset: &NamedAsset,
     ) -> Result<(Digest, Arc<Manifest>), Failure> {
-        let missing = || {
-            Failure::new(
-                ErrorCode::NotFound,
-                msg!("error-not_found-ref", ref = %asset.reference),
-            )
-        };
+        let missing = || failure!("error-not_found-ref", ref = %asset.reference);
         let id = asset.files.as_ref().ok_or_else(missing)?.id();
         if self.store.is_valid(&id) == Some(false) {
             return Err(checksum_mismatch());
@@ -269,9 +253,5 @@ impl Offer for Assets {
 }
 
 pub(super) fn not_stored() -> Failure {
-    Failure::new(
-        ErrorCode::FilesIncomplete,
-        msg!("error-files_incomplete-not_held"),
-    )
-    .hint(msg!("hint-files_incomplete-not_held"))
+    failure!("error-files_incomplete-not_held").hint(msg!("hint-files_incomplete-not_held"))
 }

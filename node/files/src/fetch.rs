@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use kreisnetz_api::FetchProgress;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_blobs::{Blob, BlobStore, FileSet, Purpose, WriteError};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
@@ -218,8 +218,7 @@ impl Assets {
             .store_view
             .derived()
             .slug_of(&asset.entry_key.publisher);
-        let message = msg!("error-no_holder-past", publisher = publisher.as_str());
-        Failure::new(ErrorCode::NoHolder, message).hint(msg!(
+        failure!("error-no_holder-past", publisher = publisher.as_str()).hint(msg!(
             "hint-no_holder-past",
             publisher,
             ref = self.name(&asset.set())

@@ -2,8 +2,7 @@
 
 use std::time::Duration;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_blobs::{InvalidManifest, accept_manifest};
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_home::blocking::spawn_blocking;
@@ -79,10 +78,9 @@ impl Assets {
         let ask = |holder| self.ask_for_manifest(holder, search);
         match first_answer(&mut holders, ask).await {
             Some((sender, Ok(manifest))) => Ok(Some((manifest, Some(sender)))),
-            Some((_, Err(refused))) => Err(Failure::new(
-                ErrorCode::EncodingInvalid,
-                msg!("error-encoding_invalid-manifest", reason = %refused.code(), why = %refused),
-            )),
+            Some((_, Err(refused))) => Err(
+                failure!("error-encoding_invalid-manifest", reason = %refused.code(), why = %refused),
+            ),
             None => Ok(None),
         }
     }

@@ -5,7 +5,7 @@ use std::io::ErrorKind;
 use std::path::Path;
 use std::sync::Arc;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_catalog::{CHAIN_BYTES_MAX, Chain};
 use kreisnetz_identity::{Digest, NetworkId};
@@ -28,11 +28,8 @@ pub fn read(path: &Path) -> Result<Chain, Failure> {
 /// Parses a charter. `file` is only used in error messages.
 pub fn parse(file: &str, bytes: &[u8]) -> Result<Chain, Failure> {
     Chain::parse(bytes).map_err(|error| {
-        Failure::new(
-            ErrorCode::ImportInvalid,
-            msg!("error-import_invalid-charter", %file, why = %error),
-        )
-        .hint(msg!("hint-import_invalid-charter"))
+        failure!("error-import_invalid-charter", %file, why = %error)
+            .hint(msg!("hint-import_invalid-charter"))
     })
 }
 
@@ -44,11 +41,8 @@ pub fn parse(file: &str, bytes: &[u8]) -> Result<Chain, Failure> {
 pub fn load(home: &Home) -> Result<Arc<Chain>, Failure> {
     let path = home.charter();
     let invalid = |reason: &dyn std::fmt::Display| {
-        Failure::new(
-            ErrorCode::ConfigInvalid,
-            msg!("error-config_invalid-charter", path = path.display(), why = %reason),
-        )
-        .hint(msg!("hint-config_invalid-charter"))
+        failure!("error-config_invalid-charter", path = path.display(), why = %reason)
+            .hint(msg!("hint-config_invalid-charter"))
     };
     let bytes = read_file(&path, CHAIN_BYTES_MAX as u64).map_err(|error| match error.kind() {
         ErrorKind::PermissionDenied => io_failure(&path, &error),
@@ -68,10 +62,7 @@ pub fn require_network(chain: &Chain, network: NetworkId) -> Result<(), Failure>
     if chain.network() == network {
         return Ok(());
     }
-    Err(Failure::new(
-        ErrorCode::NetworkMismatch,
-        msg!("error-network_mismatch-found", found = %chain.network(), expected = %network),
-    ))
+    Err(failure!("error-network_mismatch-found", found = %chain.network(), expected = %network))
 }
 
 /// A change to the current charter.
@@ -108,9 +99,5 @@ impl Update {
 }
 
 pub fn concurrent_change() -> Failure {
-    Failure::new(
-        ErrorCode::ExpectationFailed,
-        msg!("error-expectation_failed-charter_changed"),
-    )
-    .hint(msg!("hint-expectation_failed-shown"))
+    failure!("error-expectation_failed-charter_changed").hint(msg!("hint-expectation_failed-shown"))
 }

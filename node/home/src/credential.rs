@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_identity::{KeyRole, SecretKey};
 
@@ -48,8 +48,7 @@ impl Home {
         }
         read_key(&self.signing_key(), KeyRole::Signing).map_err(|failure| match failure.code() {
             ErrorCode::KeyMissing if self.uses_credential() => {
-                Failure::new(ErrorCode::KeyMissing, msg!("error-key_missing-credential"))
-                    .hint(msg!("hint-key_missing-credential"))
+                failure!("error-key_missing-credential").hint(msg!("hint-key_missing-credential"))
             }
             _ => failure,
         })

@@ -1,6 +1,6 @@
 //! Recognises file systems that lack the permissions, locks or sockets that a home needs.
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 
 use crate::Home;
@@ -37,14 +37,13 @@ impl Home {
         match (unsuitable, failure.code()) {
             (Some((_, name)), Internal | PermissionDenied | StoreDamaged) => {
                 let why = failure.message();
-                let message = msg!(
+                failure!(
                     "error-config_invalid-file_system",
                     home = self.root(),
                     name,
                     why
-                );
-                Failure::new(ErrorCode::ConfigInvalid, message)
-                    .hint(msg!("hint-config_invalid-file_system"))
+                )
+                .hint(msg!("hint-config_invalid-file_system"))
             }
             _ => failure,
         }

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_identity::{INCEPTION_BYTES_MAX, Identity};
 
@@ -17,10 +17,7 @@ pub fn read(path: &Path) -> Result<Identity, Failure> {
     let bytes = read_prefix(path, INCEPTION_BYTES_MAX as u64 + 1)
         .map_err(|error| io_failure(path, &error))?;
     Identity::verify_in_any_network(&bytes).map_err(|error| {
-        Failure::new(
-            ErrorCode::ImportInvalid,
-            msg!("error-import_invalid-identity", file = path.display(), why = %error),
-        )
-        .hint(msg!("hint-import_invalid-identity"))
+        failure!("error-import_invalid-identity", file = path.display(), why = %error)
+            .hint(msg!("hint-import_invalid-identity"))
     })
 }

@@ -4,7 +4,7 @@ use std::io::{ErrorKind, Read};
 use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, Failure, failure};
 use kreisnetz_api::i18n::{msg, shell_quote};
 use kreisnetz_identity::{
     KEY_FILE_BYTES_MAX, KeyFileError, KeyRole, SecretKey, decode_key_file, encode_key_file,
@@ -34,7 +34,7 @@ pub(super) fn read_key_with_mask(
 ) -> Result<SecretKey, Failure> {
     let file = open_file(path).map_err(|error| match error.kind() {
         ErrorKind::NotFound => {
-            Failure::new(ErrorCode::KeyMissing, msg!("error-key_missing-path", path))
+            failure!("error-key_missing-path", path)
         }
         _ => io_failure(path, &error),
     })?;
@@ -43,13 +43,10 @@ pub(super) fn read_key_with_mask(
     let metadata = file.metadata().map_err(|error| io_failure(path, &error))?;
     let mode = metadata.permissions().mode() & 0o7777;
     if mode & forbidden != 0 {
-        return Err(Failure::new(
-            ErrorCode::PermissionDenied,
-            msg!(
-                "error-permission_denied-mode",
-                path = path.display(),
-                mode = format!("{mode:04o}")
-            ),
+        return Err(failure!(
+            "error-permission_denied-mode",
+            path = path.display(),
+            mode = format!("{mode:04o}")
         )
         .with_cause(Cause::LocalFile)
         .hint(msg!(
@@ -69,12 +66,9 @@ pub(super) fn read_key_with_mask(
         Err(error) => return Err(io_failure(path, &error)),
     };
     key.map_err(|error| {
-        Failure::new(
-            ErrorCode::ConfigInvalid,
-            msg!(
-                "error-config_invalid-reason",
-                reason = format!("{}: {error}", path.display())
-            ),
+        failure!(
+            "error-config_invalid-reason",
+            reason = format!("{}: {error}", path.display())
         )
         .hint(msg!("hint-config_invalid-signing_key"))
     })
@@ -105,6 +99,7 @@ mod tests {
     use std::fs;
 
     use super::*;
+    use kreisnetz_api::failure::ErrorCode;
 
     fn key_file(mode: u32) -> (tempfile::TempDir, std::path::PathBuf) {
         let folder = tempfile::tempdir().unwrap();

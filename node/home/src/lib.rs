@@ -50,8 +50,7 @@ pub use write::{DASH, create_folder, io_failure, replace, require_absent, sync_p
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::{Failure, failure};
 
 /// Mode of directories containing keys or data.
 pub const FOLDER_MODE: u32 = 0o700;
@@ -285,9 +284,9 @@ impl Home {
                 Err(io_failure(&self.root, &error))
             }
             _ if self.is_initialised() => Ok(()),
-            _ => Err(Failure::new(
-                ErrorCode::NotInitialised,
-                msg!("error-not_initialised-home", home = self.root.display()),
+            _ => Err(failure!(
+                "error-not_initialised-home",
+                home = self.root.display()
             )),
         }
     }

@@ -11,7 +11,7 @@ use std::panic::resume_unwind;
 use std::path::Path;
 use std::process::{Child, Command, ExitStatus};
 
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Installation, SuggestedCommand, msg};
 use rustix::process::{Gid, Uid, getegid, geteuid, getgid, getuid};
 use rustix::thread::{set_thread_groups, set_thread_res_gid, set_thread_res_uid};
@@ -180,10 +180,8 @@ impl Home {
         match Instance::of_home(self.root()) {
             Some(instance) if self.service_user().is_none() && self.owner().is_none() => {
                 let name = instance.name();
-                Err(
-                    Failure::new(ErrorCode::NotFound, msg!("error-not_found-instance", name))
-                        .hint(msg!("hint-not_found-instance", name)),
-                )
+                Err(failure!("error-not_found-instance", name)
+                    .hint(msg!("hint-not_found-instance", name)))
             }
             _ => Ok(()),
         }
@@ -250,14 +248,13 @@ impl Home {
             Some(owner) if owner.user != own => {
                 let owner = user_name(owner.user);
                 let user = user_name(own);
-                let message = msg!(
+                Err(failure!(
                     "error-permission_denied-owner",
                     home = self.root(),
                     owner,
                     user
-                );
-                Err(Failure::new(ErrorCode::PermissionDenied, message)
-                    .hint(msg!("hint-permission_denied-owner")))
+                )
+                .hint(msg!("hint-permission_denied-owner")))
             }
             _ => Ok(()),
         }

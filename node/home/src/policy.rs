@@ -4,8 +4,8 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{SuggestedCommand, msg};
+use kreisnetz_api::failure::{Failure, failure};
+use kreisnetz_api::i18n::SuggestedCommand;
 use kreisnetz_api::{Decision, LocalRule, TrustData};
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_entries::EntryKey;
@@ -60,12 +60,7 @@ pub fn ignored(path: &Path) -> Result<BTreeSet<String>, Failure> {
 }
 
 fn load(path: &Path) -> Result<(Policy, BTreeSet<String>), Failure> {
-    let invalid = |reason: String| {
-        Failure::new(
-            ErrorCode::ConfigInvalid,
-            msg!("error-config_invalid-policy_file", path = path.display(), why = %reason),
-        )
-    };
+    let invalid = |reason: String| failure!("error-config_invalid-policy_file", path = path.display(), why = %reason);
     let text = match read_text(path, POLICY_BYTES_MAX) {
         Ok(text) => text,
         Err(error) if is_absent(path, &error) => return Ok(Default::default()),
@@ -109,12 +104,7 @@ pub fn decide(path: &Path, key: &str, decision: Decision) -> Result<Policy, Fail
 /// policy file.
 pub fn plan(path: &Path, key: &str, decision: Decision) -> Result<(Policy, String), Failure> {
     read(path)?;
-    let invalid = |reason: String| {
-        Failure::new(
-            ErrorCode::ConfigInvalid,
-            msg!("error-config_invalid-policy_file", path = path.display(), why = %reason),
-        )
-    };
+    let invalid = |reason: String| failure!("error-config_invalid-policy_file", path = path.display(), why = %reason);
 
     let text = match read_text(path, POLICY_BYTES_MAX) {
         Ok(text) => text,
@@ -204,6 +194,7 @@ fn parse_ids(texts: &BTreeSet<String>) -> Result<Vec<PublisherId>, String> {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
+    use kreisnetz_api::failure::ErrorCode;
 
     #[test]
     fn validates_policy_file_contents() {

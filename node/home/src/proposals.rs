@@ -6,7 +6,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use serde::de::{DeserializeOwned, IgnoredAny};
 
@@ -45,7 +45,7 @@ fn is_id(text: &str) -> bool {
 }
 
 pub fn not_found() -> Failure {
-    Failure::new(ErrorCode::NotFound, msg!("error-not_found-proposal"))
+    failure!("error-not_found-proposal")
 }
 
 /// Returns the ids of all proposals, in no particular order.
@@ -70,11 +70,8 @@ pub fn read<T: DeserializeOwned>(home: &Path, id: &str) -> Result<Option<T>, Fai
         bytes => bytes.map_err(|error| io_failure(&path, &error))?,
     };
     serde_json::from_slice(&bytes).map_err(|_| {
-        Failure::new(
-            ErrorCode::ImportInvalid,
-            msg!("error-import_invalid-proposal", file = path),
-        )
-        .hint(msg!("hint-import_invalid-proposal"))
+        failure!("error-import_invalid-proposal", file = path)
+            .hint(msg!("hint-import_invalid-proposal"))
     })
 }
 

@@ -4,7 +4,7 @@ use std::io::ErrorKind;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_identity::{DELEGATION_BYTES_MAX, Delegation, Identity, KeyRole, Signed, Signer};
 
@@ -23,7 +23,7 @@ impl Home {
         let delegation = read_prefix(&path, DELEGATION_BYTES_MAX as u64 + 1).map_err(|error| {
             match error.kind() {
                 ErrorKind::NotFound => {
-                    Failure::new(ErrorCode::KeyMissing, msg!("error-key_missing-path", path))
+                    failure!("error-key_missing-path", path)
                 }
                 _ => io_failure(&path, &error),
             }
@@ -31,8 +31,7 @@ impl Home {
 
         Signer::new(identity, &delegation, key).map_err(|error| {
             let key = self.signing_key_in_use();
-            let message = msg!("error-key_missing-undelegated", key, path, why = %error);
-            let failure = Failure::new(ErrorCode::KeyMissing, message);
+            let failure = failure!("error-key_missing-undelegated", key, path, why = %error);
             // `recover` wrote a new key, and systemd still passes the old one.
             if key != self.signing_key() && self.signing_key().exists() {
                 return failure.hint(msg!("hint-key_missing-renew", where = self.signing_key()));

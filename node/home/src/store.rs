@@ -3,7 +3,7 @@
 use std::io::ErrorKind;
 use std::path::Path;
 
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_catalog::RevisionError;
 use kreisnetz_entries::ENTRY_BYTES_MAX;
@@ -19,8 +19,10 @@ use crate::{Home, HomeLock, PLAIN_MODE, replace};
 /// opened after a crash.
 pub fn require_current_format(home: &Home) -> Result<(), Failure> {
     if home.store().exists() && !home.format_marker().exists() {
-        let message = msg!("error-store_incompatible-home", home = home.root());
-        return Err(Failure::new(ErrorCode::StoreIncompatible, message));
+        return Err(failure!(
+            "error-store_incompatible-home",
+            home = home.root()
+        ));
     }
     Ok(())
 }
@@ -85,11 +87,7 @@ pub fn own_identity(home: &Home) -> Result<Identity, Failure> {
 
 /// Returns the error for trying to publish from a reader.
 pub fn needs_identity() -> Failure {
-    Failure::new(
-        ErrorCode::NotInitialised,
-        msg!("error-not_initialised-reader"),
-    )
-    .hint(msg!("hint-not_initialised-reader"))
+    failure!("error-not_initialised-reader").hint(msg!("hint-not_initialised-reader"))
 }
 
 /// Reads the node's own identity from the store.
@@ -130,36 +128,23 @@ pub fn create(home: &Home, identity: &Identity) -> Result<Store, Failure> {
 pub fn open_failure(path: &Path, error: &OpenError) -> Failure {
     let failure = match error {
         // An initialised home always has a store, so the file was lost.
-        OpenError::NotFound => Failure::new(
-            ErrorCode::StoreDamaged,
-            msg!("error-store_damaged-missing", path),
-        )
-        .hint(msg!("hint-store_damaged-missing")),
-        OpenError::AlreadyExists => {
-            Failure::new(ErrorCode::Exists, msg!("error-exists-path", path))
+        OpenError::NotFound => {
+            failure!("error-store_damaged-missing", path).hint(msg!("hint-store_damaged-missing"))
         }
-        OpenError::AlreadyOpen => Failure::new(
-            ErrorCode::HomeInUse,
-            msg!("error-home_in_use-home", home = path),
-        ),
-        OpenError::NeedsRepair => Failure::new(
-            ErrorCode::StoreDamaged,
-            msg!("error-store_damaged-open", path, why = %error),
-        ),
-        OpenError::Storage(StorageError::Corrupt(why)) => Failure::new(
-            ErrorCode::StoreDamaged,
-            msg!("error-store_damaged-open", path, why),
-        ),
-        OpenError::Incompatible { found } => Failure::new(
-            ErrorCode::StoreIncompatible,
-            msg!("error-store_incompatible-found", path, %found, known = %FORMAT),
-        ),
-        OpenError::OtherFileFormat => Failure::new(
-            ErrorCode::StoreIncompatible,
-            msg!("error-store_incompatible-path", path),
-        ),
+        OpenError::AlreadyExists => {
+            failure!("error-exists-path", path)
+        }
+        OpenError::AlreadyOpen => failure!("error-home_in_use-home", home = path),
+        OpenError::NeedsRepair => failure!("error-store_damaged-open", path, why = %error),
+        OpenError::Storage(StorageError::Corrupt(why)) => {
+            failure!("error-store_damaged-open", path, why)
+        }
+        OpenError::Incompatible { found } => {
+            failure!("error-store_incompatible-found", path, %found, known = %FORMAT)
+        }
+        OpenError::OtherFileFormat => failure!("error-store_incompatible-path", path),
         OpenError::Storage(StorageError::DiskFull) => {
-            Failure::new(ErrorCode::DiskFull, msg!("error-disk_full-path", path))
+            failure!("error-disk_full-path", path)
         }
         OpenError::Storage(StorageError::Io(error)) => match error.kind() {
             ErrorKind::PermissionDenied => crate::io_failure(path, error),
@@ -177,20 +162,14 @@ pub fn storage_failure(fault: &StorageError) -> Failure {
             Failure::from(ErrorCode::PermissionDenied)
         }
         StorageError::Io(error) => Failure::internal(format!("store I/O error: {error}")),
-        StorageError::Corrupt(why) => Failure::new(
-            ErrorCode::StoreDamaged,
-            msg!("error-store_damaged-why", why),
-        ),
+        StorageError::Corrupt(why) => failure!("error-store_damaged-why", why),
     }
 }
 
 /// Converts a read error into an API error.
 pub fn read_failure(error: ReadError) -> Failure {
     match error {
-        ReadError::Corrupt(why) => Failure::new(
-            ErrorCode::StoreDamaged,
-            msg!("error-store_damaged-why", why),
-        ),
+        ReadError::Corrupt(why) => failure!("error-store_damaged-why", why),
         ReadError::Storage(fault) => storage_failure(&fault),
     }
 }
@@ -198,18 +177,13 @@ pub fn read_failure(error: ReadError) -> Failure {
 /// Converts the refusal of a change to our own catalog into an API error.
 pub fn revision_failure(error: RevisionError) -> Failure {
     match error {
-        RevisionError::EntryTooLarge { slug, actual } => Failure::new(
-            ErrorCode::TooLarge,
-            msg!("error-too_large-entry", %slug, %actual, limit = %ENTRY_BYTES_MAX),
-        ),
-        RevisionError::CatalogTooLarge(limits) => Failure::new(
-            ErrorCode::TooLarge,
-            msg!("error-too_large-catalog", limit = %limits.entries, kib = %limits.bytes / 1024),
-        ),
-        RevisionError::NotFound(slug) => Failure::new(
-            ErrorCode::NotFound,
-            msg!("error-not_found-ref", ref = %slug),
-        ),
+        RevisionError::EntryTooLarge { slug, actual } => {
+            failure!("error-too_large-entry", %slug, %actual, limit = %ENTRY_BYTES_MAX)
+        }
+        RevisionError::CatalogTooLarge(limits) => {
+            failure!("error-too_large-catalog", limit = %limits.entries, kib = %limits.bytes / 1024)
+        }
+        RevisionError::NotFound(slug) => failure!("error-not_found-ref", ref = %slug),
         RevisionError::SeqExhausted => Failure::from(ErrorCode::SeqExhausted),
         RevisionError::Catalog(error) => {
             Failure::internal(format!("failed to sign the new head: {error}"))

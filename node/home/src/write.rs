@@ -5,7 +5,7 @@ use std::io::{ErrorKind, Write};
 use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
 use std::path::Path;
 
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 
 use super::read::FileRejection;
@@ -17,7 +17,7 @@ pub const DASH: &str = "-";
 /// Fails if `path` is `-`. Users would expect that to mean standard output, not a file named `-`.
 pub(super) fn reject_dash(path: &Path) -> Result<(), Failure> {
     if path == Path::new(DASH) {
-        Err(Failure::new(ErrorCode::Usage, msg!("error-usage-dash")))
+        Err(failure!("error-usage-dash"))
     } else {
         Ok(())
     }
@@ -38,11 +38,7 @@ pub fn create_folder(path: &Path, mode: u32) -> Result<(), Failure> {
 /// Checks that nothing exists at `path`, not even a dangling symlink.
 pub fn require_absent(path: &Path) -> Result<(), Failure> {
     if path.symlink_metadata().is_ok() {
-        Err(Failure::new(
-            ErrorCode::Exists,
-            msg!("error-exists-path", path = path.display()),
-        )
-        .with_cause(Cause::LocalFile))
+        Err(failure!("error-exists-path", path = path.display()).with_cause(Cause::LocalFile))
     } else {
         Ok(())
     }
@@ -112,26 +108,17 @@ pub fn sync_parent(path: &Path) -> Result<(), Failure> {
 /// `too_large` or `internal`.
 pub fn io_failure(path: &Path, error: &std::io::Error) -> Failure {
     if let Some(DecodeError { line }) = error.get_ref().and_then(|inner| inner.downcast_ref()) {
-        return Failure::new(
-            ErrorCode::ImportInvalid,
-            msg!("error-import_invalid-not_text", file = path, %line),
-        )
-        .hint(msg!("hint-import_invalid-not_text"));
+        return failure!("error-import_invalid-not_text", file = path, %line)
+            .hint(msg!("hint-import_invalid-not_text"));
     }
     match error.get_ref().and_then(|inner| inner.downcast_ref()) {
         Some(FileRejection::NotAFile) => {
-            return Failure::new(
-                ErrorCode::ImportInvalid,
-                msg!("error-import_invalid-not_a_file", file = path),
-            )
-            .hint(msg!("hint-import_invalid-not_a_file"));
+            return failure!("error-import_invalid-not_a_file", file = path)
+                .hint(msg!("hint-import_invalid-not_a_file"));
         }
         Some(FileRejection::TooLong(limit)) => {
-            return Failure::new(
-                ErrorCode::TooLarge,
-                msg!("error-too_large-file", file = path.display(), %limit),
-            )
-            .hint(msg!("hint-too_large-file"));
+            return failure!("error-too_large-file", file = path.display(), %limit)
+                .hint(msg!("hint-too_large-file"));
         }
         None => {}
     }

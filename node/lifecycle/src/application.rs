@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use futures::future::join_all;
 use kreisnetz_address::Contact;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{Application, AskedMember, InitData};
 use kreisnetz_home::config::LoadedConfig;
@@ -64,11 +64,7 @@ pub fn parse(argument: &str) -> Result<Option<Identity>, Failure> {
     let digits: String = text.chars().filter(char::is_ascii_hexdigit).collect();
     let identity = Identity::verify_in_any_network(&hex::decode(digits).unwrap_or_default());
     identity.map(Some).map_err(|_| {
-        Failure::new(
-            ErrorCode::ImportInvalid,
-            msg!("error-import_invalid-application"),
-        )
-        .hint(msg!("hint-import_invalid-application"))
+        failure!("error-import_invalid-application").hint(msg!("hint-import_invalid-application"))
     })
 }
 

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{CharterData, CharterRelation};
 use kreisnetz_catalog::Chain;
@@ -31,33 +31,21 @@ pub fn describe(chain: &Chain) -> CharterData {
 /// - `expectation_failed` if `chain` conflicts with the node's charter
 pub fn require_signable(chain: &Chain, description: &CharterData) -> Result<(), Failure> {
     if chain.predecessor().is_none() {
-        return Err(
-            Failure::new(ErrorCode::Usage, msg!("error-usage-charter_first"))
-                .hint(msg!("hint-usage-charter_first")),
-        );
+        return Err(failure!("error-usage-charter_first").hint(msg!("hint-usage-charter_first")));
     }
     if chain.approval().is_none() {
-        return Err(Failure::new(
-            ErrorCode::ImportInvalid,
-            msg!("error-import_invalid-charter_incomplete"),
-        )
-        .hint(msg!("hint-import_invalid-charter_incomplete")));
+        return Err(failure!("error-import_invalid-charter_incomplete")
+            .hint(msg!("hint-import_invalid-charter_incomplete")));
     }
     if !chain.is_well_formed_proposal() {
-        return Err(Failure::new(
-            ErrorCode::ImportInvalid,
-            msg!("error-import_invalid-charter_irregular"),
-        )
-        .hint(msg!("hint-import_invalid-charter_irregular")));
+        return Err(failure!("error-import_invalid-charter_irregular")
+            .hint(msg!("hint-import_invalid-charter_irregular")));
     }
     if let Some(effect) = &description.effect
         && effect.relation == CharterRelation::Fork
     {
-        return Err(Failure::new(
-            ErrorCode::ExpectationFailed,
-            msg!("error-expectation_failed-charter_outdated"),
-        )
-        .hint(msg!("hint-expectation_failed-charter_outdated")));
+        return Err(failure!("error-expectation_failed-charter_outdated")
+            .hint(msg!("hint-expectation_failed-charter_outdated")));
     }
     Ok(())
 }
@@ -100,11 +88,8 @@ fn trustee_of(chain: &Chain, sheet: &RecoverySheet) -> Result<Arc<Identity>, Fai
         .find(|trustee| owns(&trustee.identity, sheet));
     match trustee {
         Some(trustee) => Ok(Arc::clone(&trustee.identity)),
-        None => Err(Failure::new(
-            ErrorCode::SignatureInvalid,
-            msg!("error-signature_invalid-charter_sheet"),
-        )
-        .hint(msg!("hint-signature_invalid-charter_sheet"))),
+        None => Err(failure!("error-signature_invalid-charter_sheet")
+            .hint(msg!("hint-signature_invalid-charter_sheet"))),
     }
 }
 

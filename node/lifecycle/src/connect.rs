@@ -6,7 +6,7 @@ use std::io::BufReader;
 use std::path::{Path, PathBuf};
 
 use kreisnetz_address::{Contact, INVITATION_PREFIX, Invitation, display_address};
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_bundle::{OpenError, Reader};
 use kreisnetz_catalog::Chain;
@@ -58,10 +58,8 @@ pub fn is_invitation(text: &str) -> bool {
 
 /// Parses an invitation. Fails with `usage` if it is damaged.
 pub fn parse_invitation(text: &str) -> Result<Invitation, Failure> {
-    Invitation::parse(text).ok_or_else(|| {
-        Failure::new(ErrorCode::Usage, msg!("error-usage-invitation"))
-            .hint(msg!("hint-usage-invitation"))
-    })
+    Invitation::parse(text)
+        .ok_or_else(|| failure!("error-usage-invitation").hint(msg!("hint-usage-invitation")))
 }
 
 /// If `text` is an invitation, allows its private addresses, as [`Origin::Typed`] does.
@@ -144,29 +142,22 @@ impl Network {
             Ok(size) => size,
             Err(error) => {
                 let why = error.to_string();
-                return Err(Failure::new(
-                    ErrorCode::ImportInvalid,
-                    msg!("error-import_invalid-invitation_download", url, why),
-                )
-                .hint(msg!("hint-import_invalid-invitation_download"))
-                .with_cause(Cause::Download { url, why }));
+                return Err(
+                    failure!("error-import_invalid-invitation_download", url, why)
+                        .hint(msg!("hint-import_invalid-invitation_download"))
+                        .with_cause(Cause::Download { url, why }),
+                );
             }
         };
 
         let text = String::from_utf8_lossy(&body);
         if Invitation::parse(&text).is_none() {
             if size > PAGE_BYTES_MAX || text.contains('<') {
-                return Err(Failure::new(
-                    ErrorCode::ImportInvalid,
-                    msg!("error-import_invalid-invitation_html", url),
-                )
-                .hint(msg!("hint-import_invalid-invitation_html")));
+                return Err(failure!("error-import_invalid-invitation_html", url)
+                    .hint(msg!("hint-import_invalid-invitation_html")));
             }
-            return Err(Failure::new(
-                ErrorCode::ImportInvalid,
-                msg!("error-import_invalid-invitation_page", url),
-            )
-            .hint(msg!("hint-import_invalid-invitation_page")));
+            return Err(failure!("error-import_invalid-invitation_page", url)
+                .hint(msg!("hint-import_invalid-invitation_page")));
         }
         Self::from_invitation(loaded, &text, Origin::Page).await
     }
@@ -180,11 +171,8 @@ impl Network {
         let charter = open_bundle(path)?.charter();
         Ok(Self {
             charter: charter.ok_or_else(|| {
-                Failure::new(
-                    ErrorCode::ImportInvalid,
-                    msg!("error-import_invalid-bundle_charter", file = path),
-                )
-                .hint(msg!("hint-import_invalid-bundle_charter"))
+                failure!("error-import_invalid-bundle_charter", file = path)
+                    .hint(msg!("hint-import_invalid-bundle_charter"))
             })?,
             contacts: Vec::new(),
             private_ranges: Vec::new(),
@@ -282,11 +270,8 @@ impl Drop for NewHome {
 /// Converts `error`. If no node was reached, lists each address of `invitation` with its reason.
 fn fetch_failure(invitation: &Invitation, error: FetchError) -> Failure {
     let FetchError::Unreachable(reasons) = error else {
-        return Failure::new(
-            ErrorCode::HashMismatch,
-            msg!("error-hash_mismatch-invitation"),
-        )
-        .hint(msg!("hint-hash_mismatch-invitation"));
+        return failure!("error-hash_mismatch-invitation")
+            .hint(msg!("hint-hash_mismatch-invitation"));
     };
 
     let mut attempts = Vec::new();

@@ -5,7 +5,7 @@ use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, ToSocketAddrs, UdpSocket}
 use std::sync::Arc;
 
 use kreisnetz_address::{PORT_MIN, Refusal, is_local, socket_of};
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_catalog::{Chain, Trustee};
 use kreisnetz_home::config::Config;
@@ -119,11 +119,8 @@ impl Founder {
                 .collect(),
         });
         Chain::found(unfounded.network(), terms).map_err(|error| {
-            Failure::new(
-                ErrorCode::Usage,
-                msg!("error-usage-charter_invalid", why = %error),
-            )
-            .hint(msg!("hint-usage-charter_invalid"))
+            failure!("error-usage-charter_invalid", why = %error)
+                .hint(msg!("hint-usage-charter_invalid"))
         })
     }
 }
@@ -151,10 +148,7 @@ fn plain_host(host: &str) -> Result<String, Failure> {
     // The user has to know that form anyway, for the certificate and the web server.
     let ascii = url::Host::parse(name).map_err(|_| unusable(host))?;
     let value = host.replacen(name, &ascii.to_string(), 1);
-    Err(
-        Failure::new(ErrorCode::Usage, msg!("error-usage-host", value = host))
-            .hint(msg!("hint-usage-host_ascii", value)),
-    )
+    Err(failure!("error-usage-host", value = host).hint(msg!("hint-usage-host_ascii", value)))
 }
 
 /// The ways to reach a host.
@@ -208,11 +202,8 @@ fn https_address(url: &str) -> Option<String> {
 /// Looks up `HOST` or `HOST:PORT`.
 fn lookup_direct(host: &str, default_port: u16) -> Result<Host, Failure> {
     let sockets = socket_per_family(host, default_port).map_err(|error| {
-        Failure::new(
-            ErrorCode::NotFound,
-            msg!("error-not_found-unresolved", value = host, why = %error),
-        )
-        .hint(msg!("hint-not_found-unresolved"))
+        failure!("error-not_found-unresolved", value = host, why = %error)
+            .hint(msg!("hint-not_found-unresolved"))
     })?;
     let is_usable = |socket: &SocketAddr| {
         let is_port_allowed = socket.port() == HTTPS_PORT || socket.port() >= PORT_MIN;
@@ -247,8 +238,7 @@ fn socket_per_family(host: &str, default_port: u16) -> std::io::Result<Vec<Socke
 }
 
 fn unusable(host: &str) -> Failure {
-    Failure::new(ErrorCode::Usage, msg!("error-usage-host", value = host))
-        .hint(msg!("hint-usage-host"))
+    failure!("error-usage-host", value = host).hint(msg!("hint-usage-host"))
 }
 
 /// Returns the multiaddress of `name`, if that is a public host name.
@@ -303,6 +293,7 @@ fn multiaddress(socket: SocketAddr) -> String {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
+    use kreisnetz_api::failure::ErrorCode;
 
     #[test]
     fn converts_hosts_to_multiaddresses() {

@@ -22,7 +22,7 @@ pub(crate) use tests::test_home;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{InitData, InitFile, InitNetwork, Publisher, moment_of};
 use kreisnetz_catalog::Chain;
@@ -66,11 +66,8 @@ pub struct NonInteractive;
 
 impl SheetPresenter for NonInteractive {
     fn show(&mut self, _: &NewSheet<'_>) -> Result<(), Failure> {
-        Err(Failure::new(
-            ErrorCode::MissingInput,
-            msg!("error-missing_input-flag", flag = "--sheet"),
-        )
-        .hint(msg!("hint-missing_input-sheet")))
+        Err(failure!("error-missing_input-flag", flag = "--sheet")
+            .hint(msg!("hint-missing_input-sheet")))
     }
 }
 
@@ -360,11 +357,10 @@ pub fn check_sheet(home: &Home, path: &Path) -> Result<(), Failure> {
 /// Fails if `sheet` is inside the home. It could be stolen there along with the signing key.
 fn require_outside(home: &Home, sheet: &Path) -> Result<(), Failure> {
     if canonicalise_prefix(sheet)?.starts_with(canonicalise_prefix(home.root())?) {
-        return Err(Failure::new(
-            ErrorCode::Usage,
-            msg!("error-usage-sheet_in_home", file = sheet.display()),
-        )
-        .hint(msg!("hint-usage-sheet_in_home")));
+        return Err(
+            failure!("error-usage-sheet_in_home", file = sheet.display())
+                .hint(msg!("hint-usage-sheet_in_home")),
+        );
     }
     Ok(())
 }
@@ -385,13 +381,12 @@ fn check_existing(plan: &Plan, home: &Home, request: &InitRequest) -> Result<Ini
     let identity = kreisnetz_home::identity_file::read(&home.identity())
         .or_else(|_| store::own_identity(home))?;
     let differs = |difference: Message| {
-        let message = msg!(
+        failure!(
             "error-already_initialised-differs",
             home = home.root(),
             publisher = %identity.publisher(),
             difference
-        );
-        Failure::new(ErrorCode::AlreadyInitialised, message)
+        )
     };
 
     if !plan.holder.owns(&identity) {

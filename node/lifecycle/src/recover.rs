@@ -19,7 +19,7 @@ use std::sync::Arc;
 
 use install::Installation;
 use jiff::civil::Date;
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{
     AnswerSource, ApiResponse, CatalogSource, RecentChange, RecoverData, Warning, moment_of,
@@ -145,10 +145,7 @@ pub fn run(
     } = &inputs;
     let leaves_alone = request.leave && inputs.is_only_member();
     if request.leave && !leaves_alone && charter.trustee(&identity.publisher()).is_some() {
-        return Err(
-            Failure::new(ErrorCode::Usage, msg!("error-usage-leave_trustee"))
-                .hint(msg!("hint-usage-leave_trustee")),
-        );
+        return Err(failure!("error-usage-leave_trustee").hint(msg!("hint-usage-leave_trustee")));
     }
     let roots = root_keys(identity, &request.sheets, |number| {
         operator.prompt_key(number)
@@ -528,16 +525,15 @@ fn known_identity(
     if let (Some(from_sheet), Some(from_home)) = (from_sheet, &local_state.identity)
         && from_sheet != from_home
     {
-        let message = msg!(
+        return Err(failure!(
             "error-already_initialised-other_sheet",
             home = home.root().display(),
             name = %from_home.name(),
             digits = %from_home.publisher().check_digits(),
             sheet_name = %from_sheet.name(),
             sheet_digits = %from_sheet.publisher().check_digits()
-        );
-        return Err(Failure::new(ErrorCode::AlreadyInitialised, message)
-            .hint(msg!("hint-already_initialised-other_sheet")));
+        )
+        .hint(msg!("hint-already_initialised-other_sheet")));
     }
 
     let from_backup = file
@@ -572,8 +568,7 @@ fn find_identity(
         None => peers.find_identity(&root, charter.network())?,
     };
     found.ok_or_else(|| {
-        Failure::new(ErrorCode::NotFound, msg!("error-not_found-key_identity"))
-            .hint(msg!("hint-not_found-key_identity"))
+        failure!("error-not_found-key_identity").hint(msg!("hint-not_found-key_identity"))
     })
 }
 
@@ -589,22 +584,18 @@ pub(crate) fn root_keys<'a>(
         if identity.root_keys().contains(&root.public()) {
             return Ok((root.public(), root));
         }
-        let message = msg!(
+        Err(failure!(
             "error-signature_invalid-sheet",
             name = %identity.name(),
             digits = %identity.publisher().check_digits()
-        );
-        Err(Failure::new(ErrorCode::SignatureInvalid, message)
-            .hint(msg!("hint-signature_invalid-sheet")))
+        )
+        .hint(msg!("hint-signature_invalid-sheet")))
     };
 
     let roots = sheets.into_iter().map(|sheet| root_of(&sheet.key));
     let mut roots: BTreeMap<_, _> = roots.collect::<Result<_, _>>()?;
     while roots.len() < identity.threshold() {
-        let too_few = Failure::new(
-            ErrorCode::KeyMissing,
-            msg!("error-key_missing-sheets", found = %roots.len(), needed = %identity.threshold()),
-        )
+        let too_few = failure!("error-key_missing-sheets", found = %roots.len(), needed = %identity.threshold())
         .hint(msg!("hint-key_missing-sheets"));
         let (public, root) = match prompt(roots.len() + 1) {
             Err(failure) if failure.code() == ErrorCode::MissingInput => return Err(too_few),
@@ -663,15 +654,11 @@ fn choose_base<'a>(
         (_, Some(newer)) => Ok((CatalogSource::Network, Some(newer))),
         (Some(ours), None) => Ok((own_source, Some(ours))),
         (None, None) if may_be_alone => Ok((CatalogSource::None, None)),
-        (None, None) if fetched.queried == 0 => Err(Failure::new(
-            ErrorCode::NotFound,
-            msg!("error-not_found-no_addresses"),
-        )
-        .hint(msg!("hint-not_found-no_addresses"))
-        .with_cause(Cause::NothingToRecover)),
-        (None, None) => Err(
-            Failure::new(ErrorCode::NotFound, msg!("error-not_found-own_catalog"))
-                .hint(msg!("hint-not_found-own_catalog")),
-        ),
+        (None, None) if fetched.queried == 0 => Err(failure!("error-not_found-no_addresses")
+            .hint(msg!("hint-not_found-no_addresses"))
+            .with_cause(Cause::NothingToRecover)),
+        (None, None) => {
+            Err(failure!("error-not_found-own_catalog").hint(msg!("hint-not_found-own_catalog")))
+        }
     }
 }

@@ -8,7 +8,7 @@
 use std::path::Path;
 
 use kreisnetz_api::Moment;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Language, Message, msg};
 use kreisnetz_catalog::{CHAIN_BYTES_MAX, Chain};
 use kreisnetz_identity::{Identity, RecoveryKey, RecoveryKeyError};
@@ -166,11 +166,8 @@ impl RecoverySheet {
             .collect();
 
         let key_text = key_line(&lines).ok_or_else(|| {
-            Failure::new(
-                ErrorCode::ImportInvalid,
-                msg!("error-import_invalid-no_sheet", file),
-            )
-            .hint(msg!("hint-import_invalid-no_sheet"))
+            failure!("error-import_invalid-no_sheet", file)
+                .hint(msg!("hint-import_invalid-no_sheet"))
         })?;
         let key = key_text.parse().map_err(|error| {
             // Several sheets may be given at once.
@@ -182,11 +179,8 @@ impl RecoverySheet {
         })?;
 
         let damaged = |reason: &dyn std::fmt::Display| {
-            Failure::new(
-                ErrorCode::ImportInvalid,
-                msg!("error-import_invalid-sheet_data", file, why = %reason),
-            )
-            .hint(msg!("hint-import_invalid-sheet_data"))
+            failure!("error-import_invalid-sheet_data", file, why = %reason)
+                .hint(msg!("hint-import_invalid-sheet_data"))
         };
         let identity = armored_lines(&lines, IDENTITY).map(|lines| {
             let bytes = hex::decode(lines.concat()).map_err(|error| damaged(&error))?;

@@ -1,5 +1,6 @@
-//! Expands `msg!`.
+//! Expands `msg!` and `failure!`.
 
+use heck::ToUpperCamelCase;
 use proc_macro2::TokenStream;
 use quote::quote;
 use syn::ext::IdentExt;
@@ -9,7 +10,7 @@ use syn::{Error, Expr, Ident, LitStr, Result, Token, parse_quote};
 
 use crate::signatures::{self, Names};
 
-/// The input of the macro.
+/// The input of both macros.
 pub(crate) struct Call {
     key: LitStr,
     arguments: Punctuated<Argument, Token![,]>,
@@ -66,4 +67,21 @@ pub(crate) fn expand(call: &Call) -> Result<TokenStream> {
 
     signatures::check(key, |signatures| signatures.require(&key.value(), &given))?;
     Ok(message)
+}
+
+pub(crate) fn expand_failure(call: &Call) -> Result<TokenStream> {
+    let message = expand(call)?;
+
+    let key = call.key.value();
+    let parts: Vec<&str> = key.split('-').collect();
+    let ["error", code, ..] = parts[..] else {
+        let advice = "the key of a failure must begin with `error-` and its code";
+        return Err(Error::new_spanned(&call.key, advice));
+    };
+    let code = Ident::new(&code.to_upper_camel_case(), call.key.span());
+
+    Ok(quote!(::kreisnetz_api::failure::Failure::new(
+        ::kreisnetz_api::failure::ErrorCode::#code,
+        #message
+    )))
 }

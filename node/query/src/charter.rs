@@ -7,7 +7,7 @@ pub mod report;
 use std::sync::Arc;
 
 use kreisnetz_address::Contact;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_api::{
@@ -178,10 +178,8 @@ impl QueryView {
         }
 
         if !charter_file::is_founded(&chain) {
-            return Err(
-                Failure::new(ErrorCode::Usage, msg!("error-usage-charter_unfounded"))
-                    .hint(msg!("hint-usage-charter_unfounded")),
-            );
+            return Err(failure!("error-usage-charter_unfounded")
+                .hint(msg!("hint-usage-charter_unfounded")));
         }
         if !request.without_majority {
             require_majority(&chain)?;
@@ -195,11 +193,8 @@ impl QueryView {
         }
 
         let Some(seen) = &request.replaces else {
-            return Err(Failure::new(
-                ErrorCode::MissingInput,
-                msg!("error-missing_input-flag", flag = "replaces"),
-            )
-            .hint(msg!("hint-missing_input-flag", flag = "replaces")));
+            return Err(failure!("error-missing_input-flag", flag = "replaces")
+                .hint(msg!("hint-missing_input-flag", flag = "replaces")));
         };
         if *seen != current.digest().to_string() {
             return Err(charter_file::concurrent_change());
@@ -377,15 +372,14 @@ fn require_majority(chain: &Chain) -> Result<(), Failure> {
     let Some(approval) = missing_approval(chain) else {
         return Ok(());
     };
-    let message = msg!(
+    Err(failure!(
         "error-signatures_missing-charter_majority",
         name = %approval.predecessor.name,
         version = %approval.predecessor.number(),
         have = approval.signers.len(),
         need = %approval.needed
-    );
-    Err(Failure::new(ErrorCode::SignaturesMissing, message)
-        .hint(msg!("hint-signatures_missing-charter_majority")))
+    )
+    .hint(msg!("hint-signatures_missing-charter_majority")))
 }
 
 fn needs_confirmation(relation: CharterRelation, chain: &Chain) -> bool {

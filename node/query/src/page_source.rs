@@ -1,7 +1,7 @@
 //! The queries that the web pages are rendered from.
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Language, msg};
+use kreisnetz_api::failure::{Failure, failure};
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
     ApiResult, CompareData, CompareRequest, CountyData, CountyRequest, OverviewData,
     OverviewRequest, SearchData, SearchRequest, ShowData, ShowRequest, StatusData, StatusRequest,
@@ -65,10 +65,9 @@ impl Context<'_> {
                 && let Some(found) = view.state(&resolved)?.live()
                 && !view.membership.is_member_or_own(&found.key().publisher)
             {
-                return Err(Failure::new(
-                    ErrorCode::NotAdmitted,
-                    msg!("error-not_admitted-publisher", publisher = %resolved.key.publisher),
-                ));
+                return Err(
+                    failure!("error-not_admitted-publisher", publisher = %resolved.key.publisher),
+                );
             }
         }
         Ok(())

@@ -13,7 +13,7 @@ mod share;
 
 use std::time::Instant;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::search_limits::{HITS_MAX, OFFSET_MAX};
@@ -134,11 +134,7 @@ impl QueryView {
         let key = self.resolve_text(reference, Scope::Exact)?.key;
         let position = ranked.iter().position(|one| one.row.entry_key == key);
         let position = position.ok_or_else(|| {
-            Failure::new(
-                ErrorCode::NotFound,
-                msg!("error-not_found-after", ref = reference),
-            )
-            .hint(msg!("hint-not_found-after"))
+            failure!("error-not_found-after", ref = reference).hint(msg!("hint-not_found-after"))
         })?;
         Ok(position + 1)
     }

@@ -5,7 +5,7 @@ mod own;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{FileOrigin, ReleaseLabel};
 use kreisnetz_blobs::{BlobStore, FileSet, Limits, ManifestSummary, RoomError, WriteError};
@@ -157,11 +157,8 @@ fn demands_of(history: &History) -> impl Iterator<Item = (&Release, Demand)> {
 
 /// Returns the failure of a download whose entry no longer names the files.
 pub fn entry_changed(reference: &str) -> Failure {
-    Failure::new(
-        ErrorCode::ExpectationFailed,
-        msg!("error-expectation_failed-download", ref = reference),
-    )
-    .hint(msg!("hint-expectation_failed-download", ref = reference))
+    failure!("error-expectation_failed-download", ref = reference)
+        .hint(msg!("hint-expectation_failed-download", ref = reference))
 }
 
 /// An asset's reference, version and files.
@@ -193,11 +190,9 @@ pub fn open_store(home: &Home, settings: &Settings) -> Result<Arc<BlobStore>, Fa
 pub fn write_failure(error: &WriteError) -> Failure {
     match error {
         WriteError::DiskFull => Failure::from(ErrorCode::DiskFull),
-        WriteError::Io { .. } => Failure::new(
-            ErrorCode::StoreDamaged,
-            msg!("error-store_damaged-why", why = %error),
-        )
-        .hint(msg!("hint-store_damaged-why")),
+        WriteError::Io { .. } => {
+            failure!("error-store_damaged-why", why = %error).hint(msg!("hint-store_damaged-why"))
+        }
     }
 }
 
@@ -210,23 +205,19 @@ pub fn hazard_failure(path: &str, hazard: Hazard) -> Failure {
 }
 
 pub fn checksum_mismatch() -> Failure {
-    Failure::new(
-        ErrorCode::HashMismatch,
-        msg!("error-hash_mismatch-checksum"),
-    )
-    .hint(msg!("hint-hash_mismatch-checksum"))
+    failure!("error-hash_mismatch-checksum").hint(msg!("hint-hash_mismatch-checksum"))
 }
 
 pub fn room_failure(error: &RoomError) -> Failure {
     match error {
         RoomError::Quota { limit } => {
-            Failure::new(ErrorCode::Quota, msg!("error-quota-publisher", %limit))
+            failure!("error-quota-publisher", %limit)
         }
         RoomError::Daily { limit } => {
-            Failure::new(ErrorCode::Quota, msg!("error-quota-daily", %limit))
+            failure!("error-quota-daily", %limit)
         }
         RoomError::Total { limit } => {
-            Failure::new(ErrorCode::Quota, msg!("error-quota-total", %limit))
+            failure!("error-quota-total", %limit)
         }
         RoomError::Write(error) => write_failure(error),
     }

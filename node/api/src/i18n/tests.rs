@@ -16,7 +16,7 @@ use serde_json::json;
 use super::{
     Argument, Family, Installation, Language, Message, SuggestedCommand, Value, files, msg,
 };
-use crate::failure::{ErrorCode, Failure};
+use crate::failure::{ErrorCode, Failure, failure};
 use crate::{Moment, Problem, ProblemKind, Warning, WarningKind};
 
 type Messages = BTreeMap<String, Signature>;
@@ -150,7 +150,7 @@ fn without_spans(text: &str, start: &str, end: &str) -> String {
 
 /// The ways in which code names messages.
 struct Uses {
-    /// The keys in `msg!`.
+    /// The keys in `msg!` and `failure!`.
     keys: BTreeSet<String>,
     /// The text before and after `{}` in each pattern of `#[label(..)]`.
     labels: Vec<(String, String)>,
@@ -163,7 +163,9 @@ impl Uses {
     }
 
     fn of(code: &str) -> Self {
-        let calls = code.split("msg!(").skip(1);
+        let calls = ["msg!(", "failure!("]
+            .into_iter()
+            .flat_map(|name| code.split(name).skip(1));
         let keys = calls
             .filter_map(|call| call.trim_start().strip_prefix('"')?.split('"').next())
             .map(str::to_owned)
@@ -500,10 +502,7 @@ fn error_with_unknown_code_keeps_its_message() {
         ),
         (ErrorCode::Internal, "wait for the full moon")
     );
-    let ours = Failure::new(
-        ErrorCode::ExpectationFailed,
-        msg!("error-expectation_failed-expected", expected = %21, actual = %22),
-    );
+    let ours = failure!("error-expectation_failed-expected", expected = %21, actual = %22);
     let document = serde_json::to_string(&ours).unwrap();
     assert_eq!(serde_json::from_str::<Failure>(&document).unwrap(), ours);
     assert!(

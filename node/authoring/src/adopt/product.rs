@@ -4,8 +4,7 @@
 //! counties, and outlasts each of them.
 
 use kreisnetz_api::AdoptRequest;
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::{Cause, Failure, failure};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_replica::LiveEntry;
@@ -78,10 +77,8 @@ fn reject_update(request: &AdoptRequest) -> Result<(), Failure> {
     }
     let flag = "--update";
     Err(
-        Failure::new(ErrorCode::Usage, msg!("error-usage-product_version", flag)).with_cause(
-            Cause::Flag {
-                flag: flag.to_owned(),
-            },
-        ),
+        failure!("error-usage-product_version", flag).with_cause(Cause::Flag {
+            flag: flag.to_owned(),
+        }),
     )
 }

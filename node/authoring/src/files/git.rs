@@ -15,7 +15,7 @@ use std::process::{Child, Command, Stdio};
 use jiff::Timestamp;
 use jiff::civil::Date;
 use jiff::fmt::strtime;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_home::Home;
 use unicode_normalization::UnicodeNormalization;
@@ -82,11 +82,10 @@ impl Checkout {
                 .is_some_and(|nearest| !is_top(nearest))
         });
         if is_history {
-            return Err(Failure::new(
-                ErrorCode::ImportInvalid,
-                msg!("error-import_invalid-bare", file = folder.display()),
-            )
-            .hint(msg!("hint-import_invalid-bare")));
+            return Err(
+                failure!("error-import_invalid-bare", file = folder.display())
+                    .hint(msg!("hint-import_invalid-bare")),
+            );
         }
         let Some((mut checkout, depth)) = Self::find(home, folder) else {
             return Ok(None);
@@ -105,11 +104,10 @@ impl Checkout {
         } else if depth > 0 {
             Ok(None)
         } else {
-            Err(Failure::new(
-                ErrorCode::ImportInvalid,
-                msg!("error-import_invalid-no_commit", file = folder.display()),
+            Err(
+                failure!("error-import_invalid-no_commit", file = folder.display())
+                    .hint(msg!("hint-import_invalid-no_commit")),
             )
-            .hint(msg!("hint-import_invalid-no_commit")))
         }
     }
 
@@ -361,10 +359,7 @@ impl Checkout {
     }
 
     fn failure(&self, why: impl std::fmt::Display) -> Failure {
-        Failure::new(
-            ErrorCode::ImportInvalid,
-            msg!("error-import_invalid-git", file = self.folder.display(), %why),
-        )
-        .hint(msg!("hint-import_invalid-git"))
+        failure!("error-import_invalid-git", file = self.folder.display(), %why)
+            .hint(msg!("hint-import_invalid-git"))
     }
 }

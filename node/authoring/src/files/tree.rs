@@ -7,7 +7,7 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::ProblemLevel;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_blobs::open_beneath;
 use kreisnetz_entries::manifest::{
@@ -132,13 +132,12 @@ impl Tree {
             open_beneath(&self.folder, self.name_of(file))
         });
         opened.map_err(|error| {
-            let message = msg!(
+            failure!(
                 "error-import_invalid-document_unreadable",
                 file = self.folder.display(),
                 why = %error
-            );
-            Failure::new(ErrorCode::ImportInvalid, message)
-                .hint(msg!("hint-import_invalid-document_unreadable"))
+            )
+            .hint(msg!("hint-import_invalid-document_unreadable"))
         })
     }
 
@@ -258,11 +257,8 @@ impl Tree {
     }
 
     fn unfit(&self, why: impl std::fmt::Display) -> Failure {
-        Failure::new(
-            ErrorCode::ImportInvalid,
-            msg!("error-import_invalid-tree", file = self.folder.display(), %why),
-        )
-        .hint(msg!("hint-import_invalid-tree"))
+        failure!("error-import_invalid-tree", file = self.folder.display(), %why)
+            .hint(msg!("hint-import_invalid-tree"))
     }
 
     /// Copies the files to `target`. A link becomes a file that contains its target.

@@ -1,6 +1,6 @@
 //! `edit SLUG@VERSION --latest`: makes a published release the latest.
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, LatestRequest, PublishData, Warning};
 use kreisnetz_entries::EntryKey;
@@ -46,8 +46,7 @@ impl Planner<'_> {
         let resolved = self.snapshot.resolve_text(name, Scope::Own)?;
         let slug = &resolved.key.slug;
         let Some(pin) = resolved.pin() else {
-            let message = msg!("error-usage-latest_version", %slug);
-            return Err(Failure::new(ErrorCode::Usage, message)
+            return Err(failure!("error-usage-latest_version", %slug)
                 .hint(msg!("hint-not_found-version", ref = %slug)));
         };
         self.snapshot
@@ -96,14 +95,10 @@ impl Planner<'_> {
         {
             None => Ok(()),
             Some(Objection::Recall(_)) => {
-                let failure =
-                    Failure::new(ErrorCode::Recalled, msg!("error-recalled-ref", ref = name));
+                let failure = failure!("error-recalled-ref", ref = name);
                 Err(failure.hint(msg!("hint-recalled-latest", ref = %asset.slug)))
             }
-            Some(_) => Err(Failure::new(
-                ErrorCode::Blocked,
-                msg!("error-blocked-copy", ref = name),
-            )),
+            Some(_) => Err(failure!("error-blocked-copy", ref = name)),
         }
     }
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{AdoptRequest, Operation, Problem, RecallRequest, Warning, WithdrawRequest};
 use kreisnetz_catalog::{Change, Content, Leaf, Position};
@@ -104,10 +104,9 @@ pub(super) fn preview(
 /// Names the form input that can resolve a failure to plan.
 fn with_input(failure: Failure) -> Failure {
     match failure.code() {
-        ErrorCode::Recalled => Failure::new(ErrorCode::Recalled, msg!("error-recalled-proposal"))
-            .with_cause(Cause::Flag {
-                flag: "--despite-recall".to_owned(),
-            }),
+        ErrorCode::Recalled => failure!("error-recalled-proposal").with_cause(Cause::Flag {
+            flag: "--despite-recall".to_owned(),
+        }),
         ErrorCode::MissingInput => failure.with_cause(Cause::Flag {
             flag: "versions".to_owned(),
         }),
@@ -247,10 +246,7 @@ fn edited(kind: Kind, record: &Record, target: &Target) -> Values {
 }
 
 pub(super) fn changed_since_preview() -> Failure {
-    Failure::new(
-        ErrorCode::ExpectationFailed,
-        msg!("error-expectation_failed-preview"),
-    )
+    failure!("error-expectation_failed-preview")
 }
 
 pub(super) fn rejected(failure: Failure) -> Preview {

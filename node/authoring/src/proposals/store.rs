@@ -8,8 +8,7 @@ use std::sync::atomic::AtomicU64;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use crate::editing::{Action, ProposalFile, Summary, User, Values, field_of};
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_blobs::BlobStore;
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::draft::is_excluded;
@@ -96,10 +95,7 @@ impl Record {
         if user.may_see(&self.summary) {
             return Ok(());
         }
-        Err(Failure::new(
-            ErrorCode::PermissionDenied,
-            msg!("error-permission_denied-proposal"),
-        ))
+        Err(failure!("error-permission_denied-proposal"))
     }
 }
 
@@ -161,10 +157,7 @@ impl Proposals {
     /// `usage` for a temporary file, `too_large` if the request has too many files, or an I/O failure.
     pub fn receive(&self, name: &str, earlier: &[ReceivedFile]) -> Result<ReceivedFile, Failure> {
         if is_excluded(name.rsplit(['/', '\\']).next().unwrap_or(name)) {
-            return Err(Failure::new(
-                ErrorCode::Usage,
-                msg!("error-usage-temporary_file"),
-            ));
+            return Err(failure!("error-usage-temporary_file"));
         }
 
         let mut stored = 0;
@@ -235,12 +228,7 @@ impl Proposals {
             .iter()
             .filter(|summary| author.may_be_author_of(summary))
             .count();
-        let full = |limit: usize| {
-            Failure::new(
-                ErrorCode::TooLarge,
-                msg!("error-too_large-proposals", limit),
-            )
-        };
+        let full = |limit: usize| failure!("error-too_large-proposals", limit);
         match (all.len(), own) {
             (COUNT_MAX.., _) => Err(full(COUNT_MAX)),
             (_, COUNT_PER_AUTHOR_MAX..) => Err(full(COUNT_PER_AUTHOR_MAX)),
@@ -252,10 +240,7 @@ impl Proposals {
         let path = proposals::path(&self.home, &record.summary.id)?;
         let bytes = serde_json::to_vec(record).map_err(Failure::internal)?;
         if bytes.len() as u64 > BYTES_MAX {
-            return Err(Failure::new(
-                ErrorCode::TooLarge,
-                msg!("error-too_large-proposal"),
-            ));
+            return Err(failure!("error-too_large-proposal"));
         }
         self.create()?;
         replace(&path, SECRET_MODE, &bytes)

@@ -4,8 +4,8 @@ use crate::editing::{Action, Values, field_of};
 use crate::plan::has_form;
 use crate::planner::Planner;
 use crate::{adopt, draft_text};
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Language, msg};
+use kreisnetz_api::failure::{Failure, failure};
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{AdoptRequest, terminal};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
@@ -135,10 +135,9 @@ impl Target {
         let schema = schema::by_name(&self.kind);
         let has_form = has_form(&self.kind);
         match action {
-            Action::Change { .. } if self.entry.is_none() => Err(Failure::new(
-                ErrorCode::Withdrawn,
-                msg!("error-withdrawn-proposal"),
-            )),
+            Action::Change { .. } if self.entry.is_none() => {
+                Err(failure!("error-withdrawn-proposal"))
+            }
             Action::New { .. } | Action::Change { .. } if !has_form => Err(not_editable()),
             Action::Withdraw { .. } if schema.is_some_and(|schema| schema.singleton) => {
                 Err(not_editable())
@@ -150,7 +149,7 @@ impl Target {
 
     /// Looks up one of our entries, which may be withdrawn.
     fn own(sources: &PlanSources, name: &str) -> Result<Self, Failure> {
-        let missing = || Failure::new(ErrorCode::NotFound, msg!("error-not_found-ref", ref = name));
+        let missing = || failure!("error-not_found-ref", ref = name);
         let slug: Slug = name.parse().map_err(|_| missing())?;
         let leaf = sources.leaf(&slug)?;
         Ok(Self {
@@ -209,7 +208,7 @@ fn own_title(draft: &Table) -> Option<String> {
 }
 
 pub(super) fn not_editable() -> Failure {
-    Failure::new(ErrorCode::Usage, msg!("error-usage-not_editable"))
+    failure!("error-usage-not_editable")
 }
 
 pub(super) fn values_of(db: &StoreReader, entry: &Entry) -> Values {

@@ -7,8 +7,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_blobs::{BlobStore, Purpose};
 use kreisnetz_entries::path::{PATH_PART_BYTES_MAX, SafePath};
 use kreisnetz_entries::text;
@@ -167,18 +166,15 @@ impl Drop for ReceivedFile {
 }
 
 fn request_too_large() -> Failure {
-    Failure::new(
-        ErrorCode::TooLarge,
-        msg!(
-            "error-too_large-upload",
-            limit = REQUEST_BYTES_MAX / MIB,
-            files = REQUEST_FILES_MAX
-        ),
+    failure!(
+        "error-too_large-upload",
+        limit = REQUEST_BYTES_MAX / MIB,
+        files = REQUEST_FILES_MAX
     )
 }
 
 fn storage_full() -> Failure {
-    Failure::new(ErrorCode::TooLarge, msg!("error-too_large-uploads"))
+    failure!("error-too_large-uploads")
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_entries::encoding::decode;
 use serde::de::{Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
@@ -50,11 +50,10 @@ impl Document {
     pub(super) fn parse(name: &str, bytes: &[u8]) -> Result<Self, Failure> {
         let invalid = |message| Failure::new(ErrorCode::ImportInvalid, message);
         if bytes.len() > BYTES_MAX {
-            return Err(Failure::new(
-                ErrorCode::TooLarge,
-                msg!("error-too_large-file", file = name, limit = %BYTES_MAX),
-            )
-            .hint(msg!("hint-too_large-file")));
+            return Err(
+                failure!("error-too_large-file", file = name, limit = %BYTES_MAX)
+                    .hint(msg!("hint-too_large-file")),
+            );
         }
         // The standard requires UTF-8, but an editor may have used another encoding.
         let source = decode(bytes).map_err(|error| {

@@ -12,7 +12,7 @@ use futures::{FutureExt, stream};
 use http_body_util::{BodyExt, StreamBody};
 use hyper::body::{Bytes, Frame, Incoming};
 use kreisnetz_api::endpoint::Endpoint;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_api::{
     AnswerSource, ApiResult, ExportRequest, FetchData, FetchLine, FetchProgress, FetchRequest,
@@ -51,8 +51,8 @@ impl Client {
             .get(PLAN_HEADER)
             .and_then(|plan| serde_json::from_slice(plan.as_bytes()).ok());
         // The node logs the cause. The client only sees a truncated bundle.
-        let truncated = Failure::new(ErrorCode::StoreDamaged, msg!("error-store_damaged-export"))
-            .hint(msg!("hint-store_damaged-export"));
+        let truncated =
+            failure!("error-store_damaged-export").hint(msg!("hint-store_damaged-export"));
         Ok(Export {
             plan: plan.unwrap_or_default(),
             chunks: self.receive(response.into_body(), truncated, pending()),
@@ -65,8 +65,8 @@ impl Client {
     pub async fn site(&self, request: &SiteRequest) -> Result<ChunkReader, Failure> {
         let body = self.open_stream(request).await?;
         // The node logs the cause.
-        let truncated = Failure::new(ErrorCode::StoreDamaged, msg!("error-store_damaged-export"))
-            .hint(msg!("hint-store_damaged-export"));
+        let truncated =
+            failure!("error-store_damaged-export").hint(msg!("hint-store_damaged-export"));
         Ok(ChunkReader::new(self.receive(body, truncated, pending())))
     }
 
@@ -90,12 +90,10 @@ impl Client {
         request: &impl Endpoint,
         spent: Duration,
     ) -> Result<ChunkReader, Failure> {
-        let mut expiry = Box::pin(self.expiry(spent).map(|limit| {
-            Failure::new(
-                ErrorCode::Timeout,
-                msg!("error-timeout-saving", seconds = %limit.as_secs()),
-            )
-        }));
+        let mut expiry = Box::pin(
+            self.expiry(spent)
+                .map(|limit| failure!("error-timeout-saving", seconds = %limit.as_secs())),
+        );
         let body = tokio::select! {
             body = self.open_stream(request) => body?,
             failure = &mut expiry => return Err(failure),
@@ -144,10 +142,7 @@ impl Client {
                 FetchLine::Failed(failure) => return Err(failure),
             }
         }
-        Err(Failure::new(
-            ErrorCode::NodeStarting,
-            msg!("error-node_starting-stopping"),
-        ))
+        Err(failure!("error-node_starting-stopping"))
     }
 
     /// Sends a request and returns the unread body of its response.

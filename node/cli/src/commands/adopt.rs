@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Value, msg, size};
 use kreisnetz_api::{
     AdoptData, AdoptRequest, ApiResponse, ApiResult, FetchData, HeldRelease, Resolution,
@@ -300,24 +300,17 @@ fn explain_unsigned(failure: Failure, reference: &str) -> Failure {
     if failure.code() != ErrorCode::FilesIncomplete {
         return failure;
     }
-    let message = msg!("error-files_incomplete-adoption", why = failure.message());
     let hint = msg!("hint-files_incomplete-adoption", ref = reference);
-    Failure::new(ErrorCode::FilesIncomplete, message).hint(hint)
+    failure!("error-files_incomplete-adoption", why = failure.message()).hint(hint)
 }
 
 /// Fails if the files of the planned version cannot be saved in a folder.
 fn require_exportable(plan: &AdoptData) -> Result<(), Failure> {
     if plan.product.is_some() {
-        return Err(Failure::new(
-            ErrorCode::Usage,
-            msg!("error-usage-product_version", flag = "--to"),
-        ));
+        return Err(failure!("error-usage-product_version", flag = "--to"));
     }
     if plan.manifest.is_none() {
-        return Err(Failure::new(
-            ErrorCode::NotFound,
-            msg!("error-not_found-adopted_files", ref = %plan.reference),
-        ));
+        return Err(failure!("error-not_found-adopted_files", ref = %plan.reference));
     }
     Ok(())
 }

@@ -4,7 +4,7 @@ use std::fs::File;
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Message, Value, msg, size, utc_day};
 use kreisnetz_api::{
     AnswerSource, ApiResponse, BackupData, BackupItem, BackupListData, ExportRequest,
@@ -146,10 +146,7 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
     }
     let target = folder.join(file_name(slug, session.output.now));
     if backup::access(session.loaded, &target, || target.exists()) {
-        return Err(Failure::new(
-            ErrorCode::Exists,
-            msg!("error-exists-path", path = target.display()),
-        ));
+        return Err(failure!("error-exists-path", path = target.display()));
     }
 
     if session.global.dry_run {
@@ -206,8 +203,7 @@ async fn export_catalog(backend: &Backend, publisher: &str) -> Result<Export, Fa
     let export = backend.export(&request).await;
     export.map_err(|failure| match failure.code() {
         ErrorCode::NotFound => {
-            Failure::new(ErrorCode::NotFound, msg!("error-not_found-unpublished"))
-                .hint(msg!("hint-not_found-unpublished"))
+            failure!("error-not_found-unpublished").hint(msg!("hint-not_found-unpublished"))
         }
         _ => failure,
     })
@@ -307,11 +303,8 @@ pub(super) fn latest_backup(session: &Session<'_>) -> Result<PathBuf, Failure> {
             (modified.ok(), file.clone())
         })
         .ok_or_else(|| {
-            Failure::new(
-                ErrorCode::NotFound,
-                msg!("error-not_found-no_backup", folder = folder.display()),
-            )
-            .hint(msg!("hint-not_found-no_backup"))
+            failure!("error-not_found-no_backup", folder = folder.display())
+                .hint(msg!("hint-not_found-no_backup"))
         })
 }
 
@@ -323,11 +316,8 @@ fn folder(session: &Session<'_>, explicit: Option<PathBuf>) -> Result<PathBuf, F
         session.loaded.require_valid()?;
     }
     folder.ok_or_else(|| {
-        Failure::new(
-            ErrorCode::MissingInput,
-            msg!("error-missing_input-flag", flag = "DIR"),
-        )
-        .hint(msg!("hint-missing_input-backup_dir"))
+        failure!("error-missing_input-flag", flag = "DIR")
+            .hint(msg!("hint-missing_input-backup_dir"))
     })
 }
 

@@ -3,7 +3,7 @@
 use std::io::ErrorKind;
 use std::path::PathBuf;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::{msg, shell_quote};
 use kreisnetz_api::{AnswerSource, ApiResponse, ConfigData, ConfigKey, ConfigLayer, Problem};
 use kreisnetz_daemon::daemon;
@@ -142,12 +142,9 @@ fn blame_the_value(failure: Failure, name: &str) -> Failure {
         file: "config set".to_owned(),
         ..problem.clone().at(None, None)
     };
-    Failure::new(
-        ErrorCode::ConfigInvalid,
-        msg!("error-config_invalid-not_saved"),
-    )
-    .hint(msg!("hint-config_invalid-not_saved", key = %name))
-    .with_problems(failure.problems().iter().map(relocate).collect())
+    failure!("error-config_invalid-not_saved")
+        .hint(msg!("hint-config_invalid-not_saved", key = %name))
+        .with_problems(failure.problems().iter().map(relocate).collect())
 }
 
 /// Removes a setting, known or not, and prints the value that applies instead.

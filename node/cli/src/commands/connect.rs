@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
     AnswerSource, ApiResponse, BundleIntegrity, ConnectData, DialRequest, ImportData, SyncData,
@@ -55,11 +55,8 @@ impl Input {
             parse_invitation(text)?;
             Ok(Self::Invitation(text.to_owned()))
         } else {
-            Err(Failure::new(
-                ErrorCode::Usage,
-                msg!("error-usage-connect_source", source = text),
-            )
-            .hint(msg!("hint-usage-connect_source")))
+            Err(failure!("error-usage-connect_source", source = text)
+                .hint(msg!("hint-usage-connect_source")))
         }
     }
 }
@@ -233,12 +230,9 @@ async fn require_dialable(session: &Session<'_>, network: &Network) -> Result<()
     if network.private_ranges.is_empty() || !session.client().is_running().await {
         return Ok(());
     }
-    Err(Failure::new(
-        ErrorCode::HomeInUse,
-        msg!(
-            "error-home_in_use-connect",
-            ranges = network.private_ranges.join(", ")
-        ),
+    Err(failure!(
+        "error-home_in_use-connect",
+        ranges = network.private_ranges.join(", ")
     )
     .hint(msg!("hint-home_in_use-connect")))
 }
@@ -318,11 +312,9 @@ async fn follow_charter(
     if own.digest() == new.digest() {
         return Ok(false);
     }
-    let mismatch = Failure::new(
-        ErrorCode::NetworkMismatch,
-        msg!("error-network_mismatch-connect", home = session.home(), name = %new.name),
-    )
-    .hint(msg!("hint-network_mismatch-connect"));
+    let mismatch =
+        failure!("error-network_mismatch-connect", home = session.home(), name = %new.name)
+            .hint(msg!("hint-network_mismatch-connect"));
     if own.network() != new.network() {
         return Err(mismatch);
     }
@@ -413,11 +405,8 @@ async fn fill(session: &mut Session<'_>, found: &Found<'_>) -> Result<Filled, Fa
                 Input::Page(url) => url.clone(),
                 Input::Invitation(_) | Input::Bundle(_) => path.display().to_string(),
             };
-            return Err(Failure::new(
-                ErrorCode::HashMismatch,
-                msg!("error-hash_mismatch-connect_bundle", file),
-            )
-            .hint(msg!("hint-hash_mismatch-connect_bundle")));
+            return Err(failure!("error-hash_mismatch-connect_bundle", file)
+                .hint(msg!("hint-hash_mismatch-connect_bundle")));
         }
         Filled {
             totals: node.call(&SyncProgressRequest {}).await?,

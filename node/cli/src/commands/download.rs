@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_api::{
     AnswerSource, ApiResponse, FetchData, FetchRequest, OwnUse, ReleaseInfo, ReleaseState, ShowData,
@@ -44,11 +44,10 @@ pub(super) async fn run(session: &mut Session<'_>, args: DownloadArgs) -> Result
     let node = connect_for_files(session).await?;
     let mut fetched = fetch(session, &node, &request).await?;
     if fetched.manifest.is_none() {
-        return Err(Failure::new(
-            ErrorCode::NotFound,
-            msg!("error-not_found-no_files", ref = %fetched.reference),
-        )
-        .hint(msg!("hint-not_found-no_files", ref = %fetched.reference)));
+        return Err(
+            failure!("error-not_found-no_files", ref = %fetched.reference)
+                .hint(msg!("hint-not_found-no_files", ref = %fetched.reference)),
+        );
     }
 
     let to = args

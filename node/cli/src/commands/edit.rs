@@ -7,7 +7,7 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
     AnswerSource, ApiResponse, DraftRequest, DraftText, LatestRequest, ShowRequest, choice,
@@ -104,7 +104,7 @@ pub(super) async fn new(session: &mut Session<'_>, args: NewArgs) -> Result<u8, 
     } else if is_complete {
         publish_unedited(session, draft, path).await
     } else {
-        let failure = Failure::new(ErrorCode::MissingInput, msg!("error-missing_input-editor"));
+        let failure = failure!("error-missing_input-editor");
         match choice::kind("KIND", kind) {
             Ok(Kind::Request) => Err(failure.hint(msg!("hint-missing_input-question"))),
             _ => Err(failure.hint(msg!("hint-missing_input-editor"))),
@@ -147,8 +147,7 @@ async fn draft_from_template(
 ) -> Result<DraftText, Failure> {
     let mut template = match choice::kind("KIND", kind)? {
         Kind::Vouch | Kind::Recall | Kind::Release | Kind::County | Kind::Node => {
-            return Err(Failure::new(ErrorCode::Usage, msg!("error-usage-new_kind"))
-                .hint(msg!("hint-usage-new_kind")));
+            return Err(failure!("error-usage-new_kind").hint(msg!("hint-usage-new_kind")));
         }
         kind => Template::new(kind),
     };
@@ -158,10 +157,7 @@ async fn draft_from_template(
     }
     if let Some(name) = &args.task {
         let Some(task) = task::by_label(name) else {
-            return Err(Failure::new(
-                ErrorCode::NotFound,
-                msg!("error-not_found-task", task = %name),
-            ));
+            return Err(failure!("error-not_found-task", task = %name));
         };
         template = template.with_item("tasks", task.id());
     }
@@ -341,11 +337,9 @@ fn confirm_files(
     }
     if !session.is_interactive() {
         session.show(&found);
-        return Err(Failure::new(
-            ErrorCode::MissingInput,
-            msg!("error-missing_input-edit_files"),
-        )
-        .hint(msg!("hint-missing_input-edit_files")));
+        return Err(
+            failure!("error-missing_input-edit_files").hint(msg!("hint-missing_input-edit_files"))
+        );
     }
     session.confirm_statement(&found, msg!("edit-take-files"))
 }
@@ -360,7 +354,6 @@ fn open_editor(session: &Session<'_>, path: &Path) -> Result<(), Failure> {
         .envs(session.loaded.variables());
     match interrupt::while_left_to_child(|| session.as_user(path, || command.status())) {
         Ok(status) if status.success() => Ok(()),
-        _ => Err(Failure::new(ErrorCode::Usage, msg!("error-usage-editor"))
-            .hint(msg!("hint-usage-editor"))),
+        _ => Err(failure!("error-usage-editor").hint(msg!("hint-usage-editor"))),
     }
 }

@@ -3,7 +3,7 @@
 use std::borrow::Borrow;
 use std::str::FromStr;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::health::CheckId;
 use kreisnetz_api::i18n::{Family, Installation, Language, Message, msg};
 use kreisnetz_entries::task;
@@ -204,7 +204,7 @@ fn unknown_topic(topic: &str) -> Failure {
         .into_iter()
         .chain(TOPICS.iter().copied())
         .chain(error_topics);
-    let failure = Failure::new(ErrorCode::NotFound, msg!("error-not_found-topic", topic));
+    let failure = failure!("error-not_found-topic", topic);
     match kreisnetz_home::config::nearest(topic, names.map(str::to_owned)) {
         Some(nearest) => failure.hint(msg!("hint-not_found-nearest", nearest)),
         None => failure.hint(msg!("hint-not_found-topic")),

@@ -4,7 +4,7 @@ mod service;
 
 use std::path::{Path, PathBuf};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{Admission, moment_of};
 use kreisnetz_api::{AnswerSource, ApiResponse, Application, InitData, terminal};
@@ -165,10 +165,9 @@ fn set_up(session: &mut Session<'_>, args: &InitArgs) -> Result<Created, Failure
 /// Fails if `home` has an identity without its keys. Only `recover` can replace them.
 fn require_keys(home: &Home) -> Result<(), Failure> {
     match home.missing_key() {
-        Some(path) if home.is_initialised() && !home.is_reader() => Err(Failure::new(
-            ErrorCode::KeyMissing,
-            msg!("error-key_missing-path", path),
-        )),
+        Some(path) if home.is_initialised() && !home.is_reader() => {
+            Err(failure!("error-key_missing-path", path))
+        }
         _ => Ok(()),
     }
 }
@@ -560,13 +559,10 @@ fn require_no_member(session: &Session<'_>, args: &InitArgs, county: &str) -> Re
     // Whatever keeps the store from answering stops `init` later.
     let found = open_store(session.loaded).and_then(|store| store.query(&request));
     match found.map(|response| response.data.publisher) {
-        Ok(known) if matches!(known.admission, Admission::Founding | Admission::Admitted) => {
-            Err(Failure::new(
-                ErrorCode::AlreadyInitialised,
-                msg!("error-already_initialised-member", name = %known.name.as_untrusted()),
-            )
-            .hint(msg!("hint-already_initialised-member")))
-        }
+        Ok(known) if matches!(known.admission, Admission::Founding | Admission::Admitted) => Err(
+            failure!("error-already_initialised-member", name = %known.name.as_untrusted())
+                .hint(msg!("hint-already_initialised-member")),
+        ),
         _ => Ok(()),
     }
 }

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, RecoverData};
 use kreisnetz_home::Home;
@@ -72,10 +72,7 @@ async fn finish(
     };
     node.stop()?;
     if !is_complete {
-        return Err(
-            Failure::new(ErrorCode::Timeout, msg!("error-timeout-leave"))
-                .hint(msg!("hint-timeout-leave")),
-        );
+        return Err(failure!("error-timeout-leave").hint(msg!("hint-timeout-leave")));
     }
 
     home.remove_keys()?;

@@ -7,7 +7,7 @@ pub(super) mod publisher;
 pub(super) mod tasks;
 
 use kreisnetz_api::facets::Facet;
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, Failure, failure};
 use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{ApiResponse, Document, FacetValue, PublisherData, SearchData, SearchRequest};
 use kreisnetz_entries::kind::Kind;
@@ -150,11 +150,10 @@ async fn find_publisher(
     typed: &str,
 ) -> Result<PublisherData, Failure> {
     match county::find(backend, name).await {
-        Err(failure) if failure.cause() == Some(&Cause::UnknownPublisher) => Err(Failure::new(
-            ErrorCode::Usage,
-            msg!("error-usage-list", value = %typed),
-        )
-        .hint(msg!("hint-usage-list", words = %search::shell_safe(name)))),
+        Err(failure) if failure.cause() == Some(&Cause::UnknownPublisher) => {
+            Err(failure!("error-usage-list", value = %typed)
+                .hint(msg!("hint-usage-list", words = %search::shell_safe(name))))
+        }
         result => result,
     }
 }

@@ -5,7 +5,7 @@
 use std::path::PathBuf;
 
 use kreisnetz_api::ApiResult;
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, ProblemLevel, PublishData, PublishRequest};
 use kreisnetz_authoring::share::Share;
@@ -225,10 +225,7 @@ impl<'a> Publication<'a> {
         });
         let question = msg!("publish-correct-which");
         let number = session.choose_or_insist(question, choices.collect(), false, |_| {
-            Err(Failure::new(
-                ErrorCode::Usage,
-                msg!("error-usage-choice_number"),
-            ))
+            Err(failure!("error-usage-choice_number"))
         })?;
         number.parse().map_err(Failure::internal)
     }

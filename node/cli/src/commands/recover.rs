@@ -6,7 +6,7 @@ use std::io::Write;
 use std::os::fd::AsRawFd;
 use std::path::{Path, PathBuf};
 
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, Failure, failure};
 use kreisnetz_api::i18n::{Value, msg, utc_day};
 use kreisnetz_api::{
     ApiResponse, CatalogSource, LeafChange, RecentChange, RecoverData, RecoveredEntry,
@@ -163,10 +163,8 @@ fn run(session: &mut Session<'_>, args: RecoverArgs) -> Result<u8, Failure> {
 fn suggest_backup(session: &Session<'_>, failure: Failure) -> Failure {
     let lacks_source = failure.cause() == Some(&Cause::NothingToRecover);
     match latest_backup(session) {
-        Ok(backup) if lacks_source => {
-            Failure::new(ErrorCode::NotFound, msg!("error-not_found-restore_first"))
-                .hint(msg!("hint-not_found-restore_first", backup))
-        }
+        Ok(backup) if lacks_source => failure!("error-not_found-restore_first")
+            .hint(msg!("hint-not_found-restore_first", backup)),
         _ => failure,
     }
 }

@@ -6,7 +6,7 @@ use std::os::unix::net::UnixStream;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Message, SuggestedCommand, ago, msg, utc_day};
 use kreisnetz_api::{
     AnswerSource, ApiResponse, CharterStatus, Check, ForeignHeads, Level, NodeState, StatusData,
@@ -168,10 +168,9 @@ async fn wait_until_ready(session: &Session<'_>) -> Result<ApiResponse<StatusDat
             }
             Err(failure) if !is_transient(&failure) => return Err(failure),
             Err(_) if timed_out => {
-                return Err(Failure::new(
-                    ErrorCode::Timeout,
-                    msg!("error-timeout-seconds", seconds = %client.timeout().unwrap_or_default().as_secs()),
-                ));
+                return Err(
+                    failure!("error-timeout-seconds", seconds = %client.timeout().unwrap_or_default().as_secs()),
+                );
             }
             _ => tokio::time::sleep(POLL_INTERVAL).await,
         }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{ApiResponse, ApiResult, Document, InboxRequest, SyncData};
 use kreisnetz_api::{SyncProgressRequest, Warning, WarningKind};
@@ -23,10 +23,7 @@ pub(super) struct SyncArgs {}
 
 pub(super) async fn run(session: &mut Session<'_>, _: SyncArgs) -> Result<u8, Failure> {
     if session.global.dry_run {
-        return Err(
-            Failure::new(ErrorCode::Usage, msg!("error-usage-sync_dry_run"))
-                .hint(msg!("hint-usage-sync_dry_run")),
-        );
+        return Err(failure!("error-usage-sync_dry_run").hint(msg!("hint-usage-sync_dry_run")));
     }
 
     let node = connect::node_or_embedded(session).await?;

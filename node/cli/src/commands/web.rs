@@ -5,7 +5,7 @@ use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{AnswerSource, ApiResponse, EditRequest, StatusRequest, WebData};
 use kreisnetz_daemon::daemon::Embedded;
@@ -37,9 +37,9 @@ pub(super) struct WebArgs {
 pub(super) async fn run(session: &mut Session<'_>, args: WebArgs) -> Result<u8, Failure> {
     let home = Home::new(session.home());
     if EmbeddedMark::is_set(&home) {
-        return Err(Failure::new(
-            ErrorCode::HomeInUse,
-            msg!("error-home_in_use-home", home = home.root().display()),
+        return Err(failure!(
+            "error-home_in_use-home",
+            home = home.root().display()
         ));
     }
     if args.edit {
@@ -72,29 +72,18 @@ async fn listening_addresses(session: &Session<'_>) -> Result<WebData, Failure> 
         // Users in the node's group cannot read the home's settings. For those users, we cannot
         // determine whether the listener is enabled.
         return Err(if Home::new(session.home()).is_own() {
-            Failure::new(
-                ErrorCode::ConfigInvalid,
-                msg!("error-config_invalid-web_off"),
-            )
-            .hint(msg!("hint-config_invalid-web_off"))
+            failure!("error-config_invalid-web_off").hint(msg!("hint-config_invalid-web_off"))
         } else {
-            Failure::new(
-                ErrorCode::PermissionDenied,
-                msg!(
-                    "error-permission_denied-path",
-                    path = session.home().display()
-                ),
+            failure!(
+                "error-permission_denied-path",
+                path = session.home().display()
             )
             .with_cause(Cause::LocalFile)
         });
     }
 
     let needs_restart = |address: &str| {
-        Failure::new(
-            ErrorCode::NodeNotRunning,
-            msg!("error-node_not_running-web", address),
-        )
-        .hint(msg!("hint-node_not_running-web"))
+        failure!("error-node_not_running-web", address).hint(msg!("hint-node_not_running-web"))
     };
     if web.enabled && TcpStream::connect(&web.listen).await.is_err() {
         return Err(needs_restart(&web.listen));

@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_home::config::{Config, LoadedConfig};
 use kreisnetz_home::{Home, io_failure, read_text};
@@ -129,13 +129,10 @@ pub fn metrics_token(config: &Config, home: &Home) -> Result<Option<String>, Fai
         .trim()
         .to_owned();
     if token.is_empty() {
-        return Err(Failure::new(
-            ErrorCode::ConfigInvalid,
-            msg!(
-                "error-config_invalid-value",
-                key = "metrics.token_file",
-                value = path.display()
-            ),
+        return Err(failure!(
+            "error-config_invalid-value",
+            key = "metrics.token_file",
+            value = path.display()
         ));
     }
     Ok(Some(token))
@@ -145,14 +142,8 @@ async fn bind(key: &str, address: &str) -> Result<TcpListener, Failure> {
     TcpListener::bind(address)
         .await
         .map_err(|error| match error.kind() {
-            std::io::ErrorKind::AddrInUse => Failure::new(
-                ErrorCode::AddressInUse,
-                msg!("error-address_in_use-address", %address),
-            )
-            .hint(msg!("hint-address_in_use-listener", key)),
-            _ => Failure::new(
-                ErrorCode::ConfigInvalid,
-                msg!("error-config_invalid-value", key, value = %address),
-            ),
+            std::io::ErrorKind::AddrInUse => failure!("error-address_in_use-address", %address)
+                .hint(msg!("hint-address_in_use-listener", key)),
+            _ => failure!("error-config_invalid-value", key, value = %address),
         })
 }

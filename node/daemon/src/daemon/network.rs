@@ -6,8 +6,7 @@ use std::time::Duration;
 
 use ipnet::IpNet;
 use kreisnetz_address::Contact;
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_files::FileServer;
 use kreisnetz_home::clock::Clock;
 use kreisnetz_home::config::Config;
@@ -103,13 +102,10 @@ fn https_settings(config: &Config) -> Result<Option<HttpsSettings>, Failure> {
         return Ok(None);
     }
     let invalid = |_| {
-        Failure::new(
-            ErrorCode::ConfigInvalid,
-            msg!(
-                "error-config_invalid-value",
-                key = "network.https_listen",
-                value = listen
-            ),
+        failure!(
+            "error-config_invalid-value",
+            key = "network.https_listen",
+            value = listen
         )
     };
     let servers = parse_all::<IpNet>("network.https_proxies", &config.network.https_proxies)?;
@@ -163,10 +159,7 @@ where
 }
 
 fn unparsable(key: &str, value: &str, why: &impl std::fmt::Display) -> Failure {
-    Failure::new(
-        ErrorCode::ConfigInvalid,
-        msg!("error-config_invalid-unparsable", key, value, %why),
-    )
+    failure!("error-config_invalid-unparsable", key, value, %why)
 }
 
 pub(super) fn start_failure(error: StartError) -> Failure {
@@ -179,15 +172,9 @@ pub(super) fn start_failure(error: StartError) -> Failure {
 fn listen_failure(error: ListenError) -> Failure {
     let ListenError { address, reason } = error;
     if matches!(reason, ListenReason::Busy) {
-        return Failure::new(
-            ErrorCode::AddressInUse,
-            msg!("error-address_in_use-address", %address),
-        );
+        return failure!("error-address_in_use-address", %address);
     }
-    Failure::new(
-        ErrorCode::ConfigInvalid,
-        msg!("error-config_invalid-listen", %address, why = %reason),
-    )
+    failure!("error-config_invalid-listen", %address, why = %reason)
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@ use std::thread::JoinHandle;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use kreisnetz_address::Contact;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_files::{Assets, FileServer};
 use kreisnetz_home::clock::Clock;
@@ -73,11 +73,10 @@ impl Startup {
     pub(super) fn new(loaded: LoadedConfig, home: Home) -> Result<Self, Failure> {
         // libp2p would write the secrets of every connection to this file.
         if std::env::var_os("SSLKEYLOGFILE").is_some() {
-            return Err(Failure::new(
-                ErrorCode::ConfigInvalid,
-                msg!("error-config_invalid-key_log", key = "SSLKEYLOGFILE"),
-            )
-            .hint(msg!("hint-config_invalid-key_log", key = "SSLKEYLOGFILE")));
+            return Err(
+                failure!("error-config_invalid-key_log", key = "SSLKEYLOGFILE")
+                    .hint(msg!("hint-config_invalid-key_log", key = "SSLKEYLOGFILE")),
+            );
         }
         let proxy = outbound::proxy(&loaded)?;
         home.require_initialised()?;

@@ -11,8 +11,7 @@ use axum::http::{HeaderMap, StatusCode, header};
 use axum::middleware::{self, Next};
 use axum::response::Response;
 use axum::routing::get;
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::{Check, Level, NodeState, StatusData, StatusRequest};
 use prometheus_client::encoding::text::encode;
 use prometheus_client::metrics::counter::ConstCounter;
@@ -82,10 +81,8 @@ async fn metrics(State(shared): SharedState, request: Request) -> Response {
     if let Some(token) = &shared.token
         && !has_token(request.headers(), token)
     {
-        let mut rejection = reply::error(&Failure::new(
-            ErrorCode::PermissionDenied,
-            msg!("error-permission_denied-path", path = "/metrics"),
-        ));
+        let mut rejection =
+            reply::error(&failure!("error-permission_denied-path", path = "/metrics"));
         *rejection.status_mut() = StatusCode::UNAUTHORIZED;
         return rejection;
     }

@@ -27,7 +27,7 @@ use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, Uri, header};
 use axum::middleware::{self, Next};
 use axum::response::Response;
 use axum::routing::get;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::failure;
 use kreisnetz_api::i18n::msg;
 use tokio::sync::Semaphore;
 use tokio_util::sync::CancellationToken;
@@ -101,10 +101,8 @@ async fn guard(State(shared): SharedState, request: Request, next: Next) -> Resp
 }
 
 fn read_only() -> Response {
-    let mut response = reply::error(
-        &Failure::new(ErrorCode::Usage, msg!("error-usage-read_only"))
-            .hint(msg!("hint-usage-read_only")),
-    );
+    let mut response =
+        reply::error(&failure!("error-usage-read_only").hint(msg!("hint-usage-read_only")));
     *response.status_mut() = StatusCode::METHOD_NOT_ALLOWED;
     response
         .headers_mut()

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use axum::serve::Listener;
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_home::{FOLDER_MODE, SOCKET_PATH_BYTES_MAX, create_folder};
 use tokio::net::{UnixListener, UnixStream};
@@ -27,15 +27,12 @@ const ACCEPT_BACKOFF: Duration = Duration::from_secs(1);
 pub(crate) async fn open(path: PathBuf, key: &str, mode: u32) -> Result<SocketListener, Failure> {
     let length = path.as_os_str().len();
     if length > SOCKET_PATH_BYTES_MAX {
-        return Err(Failure::new(
-            ErrorCode::ConfigInvalid,
-            msg!(
-                "error-config_invalid-socket_length",
-                key,
-                path,
-                length,
-                limit = SOCKET_PATH_BYTES_MAX
-            ),
+        return Err(failure!(
+            "error-config_invalid-socket_length",
+            key,
+            path,
+            length,
+            limit = SOCKET_PATH_BYTES_MAX
         ));
     }
 
@@ -46,27 +43,18 @@ pub(crate) async fn open(path: PathBuf, key: &str, mode: u32) -> Result<SocketLi
 
 fn open_failure(key: &str, path: &Path, error: &io::Error) -> Failure {
     match error.kind() {
-        ErrorKind::PermissionDenied => Failure::new(
-            ErrorCode::PermissionDenied,
-            msg!("error-permission_denied-path", path),
-        )
-        .with_cause(Cause::LocalFile),
-        ErrorKind::AddrInUse => Failure::new(
-            ErrorCode::AddressInUse,
-            msg!("error-address_in_use-address", address = path.display()),
-        )
-        .hint(msg!("hint-address_in_use-socket", key)),
-        ErrorKind::AlreadyExists => Failure::new(
-            ErrorCode::ConfigInvalid,
-            msg!("error-config_invalid-no_socket", key, path = path.display()),
-        )
-        .hint(msg!("hint-config_invalid-no_socket", key)),
+        ErrorKind::PermissionDenied => {
+            failure!("error-permission_denied-path", path).with_cause(Cause::LocalFile)
+        }
+        ErrorKind::AddrInUse => failure!("error-address_in_use-address", address = path.display())
+            .hint(msg!("hint-address_in_use-socket", key)),
+        ErrorKind::AlreadyExists => {
+            failure!("error-config_invalid-no_socket", key, path = path.display())
+                .hint(msg!("hint-config_invalid-no_socket", key))
+        }
         ErrorKind::NotFound | ErrorKind::NotADirectory | ErrorKind::ReadOnlyFilesystem => {
-            Failure::new(
-                ErrorCode::ConfigInvalid,
-                msg!("error-config_invalid-socket", key, path = path.display()),
-            )
-            .hint(msg!("hint-config_invalid-socket_folder"))
+            failure!("error-config_invalid-socket", key, path = path.display())
+                .hint(msg!("hint-config_invalid-socket_folder"))
         }
         _ => Failure::internal(format!("opening the socket {}: {error}", path.display())),
     }

@@ -4,8 +4,7 @@ use std::collections::BTreeSet;
 use std::fs::File;
 
 use kreisnetz_api::endpoint::Cbor;
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::{
     ApiResult, ContentRequest, FetchData, FetchProgress, FetchRequest, FileRequest,
     ManifestRequest, ResolveData, ResolveRequest,
@@ -21,7 +20,7 @@ use super::{Handler, Node};
 
 impl Handler for ResolveRequest {
     async fn handle(self, node: &Node) -> ApiResult<ResolveData> {
-        let missing = || Failure::new(ErrorCode::Usage, msg!("error-usage-resolution"));
+        let missing = || failure!("error-usage-resolution");
         let resolution = self.resolution.ok_or_else(missing)?;
         let text = self.reference.clone();
         let selected = node
@@ -157,12 +156,9 @@ impl Node {
     ) -> Result<PermittedAsset, Failure> {
         let digest = manifest
             .map(|digest| {
-                digest.parse().map_err(|_| {
-                    Failure::new(
-                        ErrorCode::NotFound,
-                        msg!("error-not_found-ref", ref = %digest),
-                    )
-                })
+                digest
+                    .parse()
+                    .map_err(|_| failure!("error-not_found-ref", ref = %digest))
             })
             .transpose()?;
         self.read(move |catalogs| {

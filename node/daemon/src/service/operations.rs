@@ -2,8 +2,7 @@
 
 use kreisnetz_address::Contact;
 use kreisnetz_api::endpoint::{Json, Method};
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::{
     AliveRequest, AnswerSource, ApiResponse, ApiResult, DialRequest, InboxData, InboxRequest,
     Moment, OpenApiRequest, PeersData, PeersRequest, ReachData, ReachRequest, ReadRequest,
@@ -31,7 +30,7 @@ impl Handler for AliveRequest {
         tokio::select! {
             _ = passed.changed() => Ok(node.respond(VersionData::current())),
             () = node.supervisor.stopping() => {
-                Err(Failure::new(ErrorCode::NodeStarting, msg!("error-node_starting-stopping")))
+                Err(failure!("error-node_starting-stopping"))
             }
         }
     }
@@ -67,12 +66,7 @@ impl Node {
 
 impl Handler for DialRequest {
     async fn handle(self, node: &Node) -> ApiResult<PeersData> {
-        let invalid = |reason: String| {
-            Failure::new(
-                ErrorCode::Usage,
-                msg!("error-usage-address", address = %self.address, why = %reason),
-            )
-        };
+        let invalid = |reason: String| failure!("error-usage-address", address = %self.address, why = %reason);
         let contact = Contact::parse(&self.address).map_err(|error| invalid(error.to_string()))?;
         node.net
             .dial(contact)

@@ -9,7 +9,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use kreisnetz_address::display_address;
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResult, SyncData, SyncProgressRequest, SyncRequest};
 use kreisnetz_catalog::{Rank, Ranked};
@@ -301,10 +301,7 @@ impl Node {
             } else {
                 complete_since = None;
                 if !tally.missing.is_empty() && self.disk_space.level() >= SpaceLevel::OwnOnly {
-                    return Err(Failure::new(
-                        ErrorCode::DiskFull,
-                        msg!("error-disk_full-others"),
-                    ));
+                    return Err(failure!("error-disk_full-others"));
                 }
 
                 let idle = timers.progressed.elapsed();
@@ -417,11 +414,8 @@ fn ranks(derived: &Derived) -> BTreeMap<PublisherId, Rank> {
 
 fn timeout_failure(progress: &Progress, network: &NetworkStatus) -> Failure {
     if progress.peers > 0 {
-        return Failure::new(
-            ErrorCode::Timeout,
-            msg!("error-timeout-sync_incomplete", missing = %progress.missing),
-        )
-        .hint(msg!("hint-timeout-sync_incomplete"));
+        return failure!("error-timeout-sync_incomplete", missing = %progress.missing)
+            .hint(msg!("hint-timeout-sync_incomplete"));
     }
 
     let attempts = network.unreached.iter().filter_map(|peer| {

@@ -5,7 +5,7 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::ConfigLayer;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use toml_edit::{DocumentMut, Item, RawString, Table, TableLike};
 
@@ -87,11 +87,8 @@ impl LoadedConfig {
     fn document(&self, system: bool) -> Result<DocumentMut, Failure> {
         let path = self.file(system);
         let invalid = |_| {
-            Failure::new(
-                ErrorCode::ConfigInvalid,
-                msg!("error-config_invalid-file", file = path.display()),
-            )
-            .hint(msg!("hint-config_invalid-syntax"))
+            failure!("error-config_invalid-file", file = path.display())
+                .hint(msg!("hint-config_invalid-syntax"))
         };
         read(&path)?.parse().map_err(invalid)
     }
@@ -132,8 +129,7 @@ impl LoadedConfig {
 /// `not_found`, with the closest known name as a hint.
 pub fn find(name: &str) -> Result<&'static Key, Failure> {
     keys().find(|key| key.name == name).ok_or_else(|| {
-        let failure = Failure::new(ErrorCode::NotFound, msg!("error-not_found-key", key = name))
-            .hint(msg!("hint-not_found-key"));
+        let failure = failure!("error-not_found-key", key = name).hint(msg!("hint-not_found-key"));
         match nearest(name, keys().map(|key| key.name.to_owned())) {
             Some(nearest) => failure.hint(msg!("hint-not_found-nearest", nearest)),
             None => failure,
@@ -173,23 +169,15 @@ fn without(mut document: DocumentMut, name: &str) -> Option<String> {
 }
 
 fn with_value(mut document: DocumentMut, key: &Key, text: &str) -> Result<String, Failure> {
-    let invalid = |_| {
-        Failure::new(
-            ErrorCode::ConfigInvalid,
-            msg!("error-config_invalid-value", key = key.name, value = text),
-        )
-    };
+    let invalid = |_| failure!("error-config_invalid-value", key = key.name, value = text);
     let (section, name) = key.parts();
     let value: toml_edit::Value = key.parse(text).to_string().parse().map_err(invalid)?;
     let table = document
         .entry(section)
         .or_insert_with(|| Item::Table(Table::new()));
-    let table = table.as_table_like_mut().ok_or_else(|| {
-        Failure::new(
-            ErrorCode::ConfigInvalid,
-            msg!("error-config_invalid-section", section),
-        )
-    })?;
+    let table = table
+        .as_table_like_mut()
+        .ok_or_else(|| failure!("error-config_invalid-section", section))?;
 
     match table.get_mut(name).and_then(Item::as_value_mut) {
         Some(existing) => {

@@ -5,7 +5,7 @@ use std::io;
 use std::ops::Range;
 use std::path::Path;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ConfigLayer, ConfigOrigin, Problem, ProblemKind};
 use toml::Value;
@@ -193,10 +193,7 @@ fn origin(layer: ConfigLayer, file: Option<&str>, line: Option<u32>) -> ConfigOr
 pub(super) fn unreadable(path: &Path, error: &io::Error) -> Failure {
     match error.kind() {
         io::ErrorKind::PermissionDenied => io_failure(path, error),
-        _ => Failure::new(
-            ErrorCode::ConfigInvalid,
-            msg!("error-config_invalid-file", file = path.display()),
-        ),
+        _ => failure!("error-config_invalid-file", file = path.display()),
     }
 }
 

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{ConfigLayer, ConfigOrigin, Problem, ProblemKind};
 use toml::{Table, Value};
@@ -240,11 +240,10 @@ impl LoadedConfig {
             ("web.privacy_statement", &web.privacy_statement),
         ];
         match links.into_iter().find(|(_, url)| url.is_empty()) {
-            Some((key, _)) if !web.public.is_empty() => Err(Failure::new(
-                ErrorCode::ConfigInvalid,
-                msg!("error-config_invalid-public_links", %key),
-            )
-            .hint(msg!("hint-config_invalid-public_links", %key))),
+            Some((key, _)) if !web.public.is_empty() => {
+                Err(failure!("error-config_invalid-public_links", %key)
+                    .hint(msg!("hint-config_invalid-public_links", %key)))
+            }
             _ => Ok(()),
         }
     }
@@ -283,21 +282,14 @@ impl LoadedConfig {
     /// Returns the clock to use, which tests can override.
     pub fn clock(&self) -> Result<Clock, Failure> {
         Clock::from_variables(self.variables()).map_err(|InvalidClock(text)| {
-            Failure::new(
-                ErrorCode::ConfigInvalid,
-                msg!("error-config_invalid-value", key = %NOW_VARIABLE, value = %text),
-            )
+            failure!("error-config_invalid-value", key = %NOW_VARIABLE, value = %text)
         })
     }
 
     /// Checks that no two listeners share an address or socket path.
     pub fn require_distinct_listeners(&self) -> Result<(), Failure> {
-        let conflict = |key: &str, value: String| {
-            Err(Failure::new(
-                ErrorCode::ConfigInvalid,
-                msg!("error-config_invalid-value", key, value),
-            ))
-        };
+        let conflict =
+            |key: &str, value: String| Err(failure!("error-config_invalid-value", key, value));
         let web = &self.config.web;
         let metrics = &self.config.metrics;
 
@@ -354,15 +346,9 @@ fn failure(problems: Vec<Problem>) -> Option<Failure> {
     let is_unknown =
         |problem: &Problem| matches!(problem.kind, Some(ProblemKind::UnknownSetting { .. }));
     let mut failure = if problems.iter().all(is_unknown) {
-        Failure::new(
-            ErrorCode::ConfigUnknownKey,
-            msg!("error-config_unknown_key-faults", faults),
-        )
+        failure!("error-config_unknown_key-faults", faults)
     } else {
-        Failure::new(
-            ErrorCode::ConfigInvalid,
-            msg!("error-config_invalid-faults", faults),
-        )
+        failure!("error-config_invalid-faults", faults)
     };
     if let [only] = problems.as_slice()
         && let Some(ProblemKind::UnknownSetting {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use http::uri::Authority;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use zeroize::Zeroizing;
 
@@ -63,11 +63,7 @@ impl LoadedConfig {
         };
 
         let authority = proxy_authority(url).ok_or_else(|| {
-            Failure::new(
-                ErrorCode::ConfigInvalid,
-                msg!("error-config_invalid-proxy", %key),
-            )
-            .hint(msg!("hint-config_invalid-proxy"))
+            failure!("error-config_invalid-proxy", %key).hint(msg!("hint-config_invalid-proxy"))
         })?;
         Ok(Some(ProxySettings {
             authority,
@@ -82,11 +78,10 @@ fn read_password(path: &Path) -> Result<Zeroizing<String>, Failure> {
     let text = read_text(path, PASSWORD_BYTES_MAX).map_err(|error| io_failure(path, &error))?;
     let line = text.lines().next().unwrap_or_default().to_owned();
     if !line.contains(':') {
-        return Err(Failure::new(
-            ErrorCode::ConfigInvalid,
-            msg!("error-config_invalid-proxy_password", path = path.display()),
-        )
-        .hint(msg!("hint-config_invalid-proxy_password")));
+        return Err(
+            failure!("error-config_invalid-proxy_password", path = path.display())
+                .hint(msg!("hint-config_invalid-proxy_password")),
+        );
     }
     Ok(Zeroizing::new(line))
 }

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use kreisnetz_api::Moment;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 
 use kreisnetz_home::{FOLDER_MODE, Home, HomeLock, create_folder, io_failure, sync_parent};
@@ -22,12 +22,9 @@ pub(super) fn conflicting_paths(home: &Home, replace: bool) -> Result<Vec<PathBu
     if paths.is_empty() || replace {
         return Ok(paths);
     }
-    Err(Failure::new(
-        ErrorCode::AlreadyInitialised,
-        msg!(
-            "error-already_initialised-restore",
-            home = home.root().display()
-        ),
+    Err(failure!(
+        "error-already_initialised-restore",
+        home = home.root().display()
     )
     .hint(msg!("hint-already_initialised-replace")))
 }

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Seek, Write};
 use std::path::Path;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_blobs::{Blob, BlobStore, FileSet, Purpose, read_manifest, stored_path};
 use kreisnetz_catalog::VerifiedUpdate;
@@ -225,11 +225,8 @@ impl VerifiedBackup {
             if let Some(blob) = sums.get(name).and_then(|sum| blobs.remove(*sum)) {
                 let failed = |error| {
                     WalkError::Failed(
-                        Failure::new(
-                            ErrorCode::StoreDamaged,
-                            msg!("error-store_damaged-why", why = %error),
-                        )
-                        .hint(msg!("hint-store_damaged-why")),
+                        failure!("error-store_damaged-why", why = %error)
+                            .hint(msg!("hint-store_damaged-why")),
                     )
                 };
                 // Otherwise a damaged file would count as stored already.

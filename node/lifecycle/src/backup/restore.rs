@@ -5,7 +5,7 @@
 use std::io::{self, Read};
 use std::path::Path;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{BackupData, Moment};
 use kreisnetz_blobs::{BlobStore, Limits};
@@ -115,11 +115,10 @@ pub fn restore_files(home: &Home, file: &Path, dry_run: bool) -> Result<BackupDa
     let _lock = HomeLock::acquire(home)?;
     let backup = home.as_user(file, || VerifiedBackup::open(file))?;
     if backup.identity.publisher() != own.publisher() {
-        return Err(Failure::new(
-            ErrorCode::ImportInvalid,
-            msg!("error-import_invalid-other_backup", county = %backup.data.slug),
-        )
-        .hint(msg!("hint-import_invalid-other_backup")));
+        return Err(
+            failure!("error-import_invalid-other_backup", county = %backup.data.slug)
+                .hint(msg!("hint-import_invalid-other_backup")),
+        );
     }
 
     let (catalog, _) = backup.read()?;

@@ -5,7 +5,7 @@ use std::io::{Read, Seek};
 use std::path::Path;
 
 use kreisnetz_api::BackupData;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_bundle::{Bundle, BundleReport};
 use kreisnetz_catalog::{CHAIN_BYTES_MAX, Chain, Leaf, VerifiedUpdate};
@@ -43,16 +43,12 @@ impl WalkError {
         match self {
             Self::Failed(failure) => failure,
             Self::Archive(ArchiveError::Read(error)) => io_failure(path, &error),
-            Self::Archive(error @ ArchiveError::Malformed(_)) => Failure::new(
-                ErrorCode::ImportInvalid,
-                msg!("error-import_invalid-backup", file = path.display(), why = %error),
-            )
-            .hint(msg!("hint-import_invalid-backup")),
-            Self::Archive(error) => Failure::new(
-                ErrorCode::HashMismatch,
-                msg!("error-hash_mismatch-backup", path, why = %error),
-            )
-            .hint(msg!("hint-hash_mismatch-backup")),
+            Self::Archive(error @ ArchiveError::Malformed(_)) => {
+                failure!("error-import_invalid-backup", file = path.display(), why = %error)
+                    .hint(msg!("hint-import_invalid-backup"))
+            }
+            Self::Archive(error) => failure!("error-hash_mismatch-backup", path, why = %error)
+                .hint(msg!("hint-hash_mismatch-backup")),
         }
     }
 }
@@ -79,13 +75,10 @@ impl VerifiedBackup {
         let contents = scan(&file).map_err(|broken| broken.into_failure(path))?;
 
         let incomplete = || {
-            Failure::new(
-                ErrorCode::ImportInvalid,
-                msg!(
-                    "error-import_invalid-backup",
-                    file = path.display(),
-                    why = "required members are missing"
-                ),
+            failure!(
+                "error-import_invalid-backup",
+                file = path.display(),
+                why = "required members are missing"
             )
             .hint(msg!("hint-import_invalid-backup"))
         };
@@ -131,10 +124,7 @@ impl VerifiedBackup {
             .map_err(|error| io_failure(path, &error))?;
         let result = walk(&self.file, visit);
         if result.map_err(|broken| broken.into_failure(path))? != self.sums {
-            return Err(Failure::new(
-                ErrorCode::HashMismatch,
-                msg!("error-hash_mismatch-path", path = path.display()),
-            ));
+            return Err(failure!("error-hash_mismatch-path", path = path.display()));
         }
         Ok(())
     }
@@ -188,11 +178,10 @@ impl VerifiedBackup {
         let absent = absent_slugs(&update).find(|slug| !is_blocked(slug));
 
         match absent {
-            Some(slug) => Err(Failure::new(
-                ErrorCode::HashMismatch,
-                msg!("error-hash_mismatch-absent_entry", file = %self.data.file, %slug),
-            )
-            .hint(msg!("hint-hash_mismatch-backup"))),
+            Some(slug) => Err(
+                failure!("error-hash_mismatch-absent_entry", file = %self.data.file, %slug)
+                    .hint(msg!("hint-hash_mismatch-backup")),
+            ),
             None => Ok((update, charter)),
         }
     }
@@ -261,11 +250,7 @@ fn scan(file: &File) -> Result<Contents, WalkError> {
 }
 
 fn invalid_catalog(file: impl std::fmt::Display) -> Failure {
-    Failure::new(
-        ErrorCode::HashMismatch,
-        msg!("error-hash_mismatch-catalog", %file),
-    )
-    .hint(msg!("hint-hash_mismatch-backup"))
+    failure!("error-hash_mismatch-catalog", %file).hint(msg!("hint-hash_mismatch-backup"))
 }
 
 fn parse_metadata(text: &str) -> Result<Metadata, WalkError> {
@@ -276,11 +261,8 @@ fn parse_metadata(text: &str) -> Result<Metadata, WalkError> {
         .as_str()
         .is_some_and(|schema| schema != SCHEMA)
     {
-        let failure = Failure::new(
-            ErrorCode::ImportInvalid,
-            msg!("error-import_invalid-backup_version"),
-        )
-        .hint(msg!("hint-import_invalid-backup_version"));
+        let failure = failure!("error-import_invalid-backup_version")
+            .hint(msg!("hint-import_invalid-backup_version"));
         return Err(failure.into());
     }
     Ok(serde_json::from_value(document).map_err(malformed)?)

@@ -1,6 +1,6 @@
 //! Determines the holder of a new identity from the arguments of `init`.
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_entries::confusable;
 use kreisnetz_entries::county::{self, County, CountyError};
@@ -30,11 +30,8 @@ pub(super) fn from_request(request: &InitRequest) -> Result<IdentityOwner, Failu
     }
 
     if request.county.trim().is_empty() {
-        return Err(Failure::new(
-            ErrorCode::MissingInput,
-            msg!("error-missing_input-flag", flag = "--county"),
-        )
-        .hint(msg!("hint-missing_input-flag", flag = "--county")));
+        return Err(failure!("error-missing_input-flag", flag = "--county")
+            .hint(msg!("hint-missing_input-flag", flag = "--county")));
     }
 
     find_county(&request.county).map(IdentityOwner::County)
@@ -42,11 +39,8 @@ pub(super) fn from_request(request: &InitRequest) -> Result<IdentityOwner, Failu
 
 /// Returns the error for a name that could be mistaken for that of `county`.
 fn name_alike(name: &str, county: &County) -> Failure {
-    Failure::new(
-        ErrorCode::Usage,
-        msg!("error-usage-name_alike", name, county = %county.full_name()),
-    )
-    .hint(msg!("hint-usage-name_alike"))
+    failure!("error-usage-name_alike", name, county = %county.full_name())
+        .hint(msg!("hint-usage-name_alike"))
 }
 
 /// Normalises a name and checks that it is one line of Latin script.
@@ -58,11 +52,10 @@ fn validate_name(name: &str) -> Result<String, Failure> {
     if is_valid && !text::slugify(&name).is_empty() {
         return Ok(name);
     }
-    Err(Failure::new(
-        ErrorCode::Usage,
-        msg!("error-usage-name_invalid", value = %confusable::escape_non_latin(&name)),
+    Err(
+        failure!("error-usage-name_invalid", value = %confusable::escape_non_latin(&name))
+            .hint(msg!("hint-usage-name_invalid")),
     )
-    .hint(msg!("hint-usage-name_invalid")))
 }
 
 /// Looks up a county by its name or AGS. Fails with `not_found` or `ambiguous`.
@@ -73,11 +66,7 @@ pub fn find_county(text: &str) -> Result<&'static County, Failure> {
                 Some(nearest) => msg!("hint-not_found-nearest", nearest),
                 None => msg!("hint-not_found-county"),
             };
-            Failure::new(
-                ErrorCode::NotFound,
-                msg!("error-not_found-county", county = text),
-            )
-            .hint(hint)
+            failure!("error-not_found-county", county = text).hint(hint)
         }
         CountyError::Ambiguous { slugs } => {
             let label = |county: &County| format!("{} ({})", county.full_name(), county.ags());
@@ -86,13 +75,10 @@ pub fn find_county(text: &str) -> Result<&'static County, Failure> {
                 .filter_map(county::by_slug)
                 .map(label)
                 .collect();
-            Failure::new(
-                ErrorCode::Ambiguous,
-                msg!(
-                    "error-ambiguous-candidates",
-                    name = text,
-                    candidates = candidates.join(", ")
-                ),
+            failure!(
+                "error-ambiguous-candidates",
+                name = text,
+                candidates = candidates.join(", ")
             )
         }
     })

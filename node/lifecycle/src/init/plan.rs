@@ -1,6 +1,6 @@
 //! Validates and resolves an `init` request before anything is written.
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Admission, Publisher};
 use kreisnetz_catalog::Chain;
@@ -81,19 +81,17 @@ fn charter_for_founder(home: &Home, known: Option<Chain>) -> Result<Chain, Failu
         return Ok(Chain::unfounded(NetworkId::production(), NETWORK_NAME));
     };
     if home.is_reader() || !home.is_initialised() {
-        return Err(Failure::new(
-            ErrorCode::Usage,
-            msg!("error-usage-found_connected", name = %charter.name),
-        )
-        .hint(msg!("hint-usage-found_connected")));
+        return Err(
+            failure!("error-usage-found_connected", name = %charter.name)
+                .hint(msg!("hint-usage-found_connected")),
+        );
     }
     Ok(charter)
 }
 
 /// Returns the error that asks the user to choose a network.
 pub fn no_network() -> Failure {
-    Failure::new(ErrorCode::MissingInput, msg!("error-missing_input-network"))
-        .hint(msg!("hint-missing_input-network"))
+    failure!("error-missing_input-network").hint(msg!("hint-missing_input-network"))
 }
 
 /// Reads the charter from the `--network` file. Fails if it has too few signatures.
@@ -101,12 +99,9 @@ fn read_network_file(path: &std::path::Path) -> Result<Chain, Failure> {
     let chain = charter_file::read(path)?;
     let approval = chain.approval();
     if approval.is_some_and(|approval| approval.signers.len() < approval.needed) {
-        return Err(Failure::new(
-            ErrorCode::SignaturesMissing,
-            msg!(
-                "error-signatures_missing-charter_proposal",
-                file = path.display()
-            ),
+        return Err(failure!(
+            "error-signatures_missing-charter_proposal",
+            file = path.display()
         )
         .hint(msg!("hint-signatures_missing-charter_proposal")));
     }
@@ -116,11 +111,9 @@ fn read_network_file(path: &std::path::Path) -> Result<Chain, Failure> {
 /// Accepts `env`, `none`, an empty text or the URL of a proxy.
 pub fn check_proxy(proxy: &str) -> Result<(), Failure> {
     if !matches!(proxy, "env" | "none" | "") && proxy_authority(proxy).is_none() {
-        return Err(Failure::new(
-            ErrorCode::Usage,
-            msg!("error-usage-wrong_proxy", value = proxy),
-        )
-        .hint(msg!("hint-usage-wrong_proxy")));
+        return Err(
+            failure!("error-usage-wrong_proxy", value = proxy).hint(msg!("hint-usage-wrong_proxy"))
+        );
     }
     Ok(())
 }
@@ -138,29 +131,20 @@ pub fn with_proxy(loaded: &LoadedConfig, proxy: Option<&str>) -> Result<LoadedCo
 /// Accepts an e-mail address that an entry can hold.
 pub fn check_contact(contact: &str) -> Result<(), Failure> {
     if contact.is_empty() {
-        return Err(Failure::new(
-            ErrorCode::MissingInput,
-            msg!("error-missing_input-flag", flag = "--contact"),
-        )
-        .hint(msg!("hint-missing_input-flag", flag = "--contact")));
+        return Err(failure!("error-missing_input-flag", flag = "--contact")
+            .hint(msg!("hint-missing_input-flag", flag = "--contact")));
     }
     if let Some((mailbox, domain)) = contact.split_once('@')
         && !domain.is_ascii()
         && let Some(ascii) = ascii_domain(domain)
     {
-        return Err(Failure::new(
-            ErrorCode::Usage,
-            msg!(
-                "error-usage-contact_umlaut",
-                ascii = format!("{mailbox}@{ascii}")
-            ),
+        return Err(failure!(
+            "error-usage-contact_umlaut",
+            ascii = format!("{mailbox}@{ascii}")
         ));
     }
     if !is_email(contact) {
-        return Err(Failure::new(
-            ErrorCode::Usage,
-            msg!("error-usage-contact", value = contact),
-        ));
+        return Err(failure!("error-usage-contact", value = contact));
     }
     Ok(())
 }

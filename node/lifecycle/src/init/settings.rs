@@ -3,8 +3,7 @@
 use std::io::ErrorKind;
 use std::os::unix::fs::PermissionsExt;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_home::config::CONFIG_BYTES_MAX;
 use kreisnetz_home::{Home, PLAIN_MODE, io_failure, read_text, replace};
 use toml_edit::{Array, DocumentMut, Item, Value, table};
@@ -72,12 +71,9 @@ fn read(home: &Home) -> Result<Option<DocumentMut>, Failure> {
         Err(error) => return Err(io_failure(&path, &error)),
     };
     let invalid = |error: toml_edit::TomlError| {
-        Failure::new(
-            ErrorCode::ConfigInvalid,
-            msg!(
-                "error-config_invalid-reason",
-                reason = format!("{}: {error}", path.display())
-            ),
+        failure!(
+            "error-config_invalid-reason",
+            reason = format!("{}: {error}", path.display())
         )
     };
     text.parse().map(Some).map_err(invalid)

@@ -5,6 +5,7 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
+use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::i18n::Language;
 use tempfile::TempDir;
 

@@ -6,7 +6,7 @@
 use std::fs;
 
 use kreisnetz_api::Warning;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_catalog::Chain;
 use kreisnetz_home::reader;
@@ -141,11 +141,8 @@ impl Installation<'_> {
             Ok(_) => Ok(()),
             Err(PublishError::Storage(fault)) => Err(storage_failure(&fault)),
             Err(PublishError::Read(error)) => Err(read_failure(error)),
-            Err(error) => Err(Failure::new(
-                ErrorCode::ExpectationFailed,
-                msg!("error-expectation_failed-recover", why = %error),
-            )
-            .hint(msg!("hint-expectation_failed-recover"))),
+            Err(error) => Err(failure!("error-expectation_failed-recover", why = %error)
+                .hint(msg!("hint-expectation_failed-recover"))),
         }
     }
 }

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use kreisnetz_address::Contact;
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_bundle::Bundle;
 use kreisnetz_catalog::{Chain, Head, Leaf};
@@ -286,21 +286,15 @@ impl SourceFile {
         };
 
         update.map(Catalog::from).ok_or_else(|| {
-            Failure::new(
-                ErrorCode::NotFound,
-                msg!("error-not_found-not_in_file", %file, name = %identity.name()),
-            )
-            .hint(msg!("hint-not_found-not_in_file"))
+            failure!("error-not_found-not_in_file", %file, name = %identity.name())
+                .hint(msg!("hint-not_found-not_in_file"))
         })
     }
 }
 
 fn unreadable(path: &Path, error: &dyn std::fmt::Display) -> Failure {
-    Failure::new(
-        ErrorCode::ImportInvalid,
-        msg!("error-import_invalid-source_file", file = path.display(), why = %error),
-    )
-    .hint(msg!("hint-import_invalid-backup"))
+    failure!("error-import_invalid-source_file", file = path.display(), why = %error)
+        .hint(msg!("hint-import_invalid-backup"))
 }
 
 /// Returns the charter to use for the recovery.
@@ -328,12 +322,9 @@ pub(super) fn charter(
     let founded = known.iter().find(|chain| charter_file::is_founded(chain));
     let fallback = founded.or(known.first());
     let Some(mut chain) = given.transpose()?.or_else(|| fallback.cloned()) else {
-        return Err(Failure::new(
-            ErrorCode::MissingInput,
-            msg!("error-missing_input-flag", flag = "--network"),
-        )
-        .hint(msg!("hint-missing_input-charter"))
-        .with_cause(Cause::NothingToRecover));
+        return Err(failure!("error-missing_input-flag", flag = "--network")
+            .hint(msg!("hint-missing_input-charter"))
+            .with_cause(Cause::NothingToRecover));
     };
 
     let others = known.iter().chain(&from_file);

@@ -8,7 +8,7 @@ use futures::StreamExt;
 use futures::stream::FuturesUnordered;
 use ipnet::IpNet;
 use kreisnetz_address::{Contact, Refusal};
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_catalog::{
     Chain, Charter, Head, Leaf, LeafTree, Rank, Ranked, Since, parse_head, verify_head,
@@ -357,8 +357,7 @@ pub(super) fn unreachable(
     if let Some(address) = private_address
         && !has_catalog
     {
-        return Failure::new(ErrorCode::Timeout, msg!("error-timeout-private", %address))
-            .hint(msg!("hint-timeout-private"));
+        return failure!("error-timeout-private", %address).hint(msg!("hint-timeout-private"));
     }
 
     let hint = if has_catalog {
@@ -366,9 +365,5 @@ pub(super) fn unreachable(
     } else {
         msg!("hint-timeout-unreachable")
     };
-    Failure::new(
-        ErrorCode::Timeout,
-        msg!("error-timeout-unreachable", asked = queried),
-    )
-    .hint(hint)
+    failure!("error-timeout-unreachable", asked = queried).hint(hint)
 }

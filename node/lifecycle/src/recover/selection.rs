@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{
     LeafChange, OfferChange, Problem, ProblemLevel, RecentChange, RecoveredEntry, UntrustedText,
@@ -250,7 +250,7 @@ impl<'a> Selection<'a> {
             return self.require_bytes();
         }
 
-        let failure = Failure::new(ErrorCode::MissingInput, msg!("error-missing_input-vouches"));
+        let failure = failure!("error-missing_input-vouches");
         Err(failure
             .hint(msg!("hint-missing_input-vouches"))
             .with_problems(problems))
@@ -451,11 +451,8 @@ impl<'a> Selection<'a> {
         revision
             .and_then(|revision| revision.check(CatalogLimits::MAX))
             .map_err(|error| {
-                Failure::new(
-                    ErrorCode::Usage,
-                    msg!("error-usage-reason", reason = %error),
-                )
-                .hint(msg!("hint-usage-recover_limit"))
+                failure!("error-usage-reason", reason = %error)
+                    .hint(msg!("hint-usage-recover_limit"))
             })
     }
 
@@ -510,13 +507,12 @@ impl<'a> Selection<'a> {
         if absent.is_empty() {
             return Ok(());
         }
-        let message = msg!(
+        Err(failure!(
             "error-import_invalid-absent_entries",
             missing = %absent.len(),
             slugs = absent[..absent.len().min(REPORTED_SLUGS_MAX)].join(", ")
-        );
-        Err(Failure::new(ErrorCode::ImportInvalid, message)
-            .hint(msg!("hint-import_invalid-absent_entries")))
+        )
+        .hint(msg!("hint-import_invalid-absent_entries")))
     }
 
     /// Returns the slugs that match `pattern`.
@@ -556,11 +552,9 @@ impl<'a> Selection<'a> {
         }
 
         if slugs.is_empty() {
-            return Err(Failure::new(
-                ErrorCode::NotFound,
-                msg!("error-not_found-pattern", pattern),
-            )
-            .hint(msg!("hint-not_found-pattern")));
+            return Err(
+                failure!("error-not_found-pattern", pattern).hint(msg!("hint-not_found-pattern"))
+            );
         }
 
         slugs.retain(|slug| slug.as_str() != NODE_SLUG);

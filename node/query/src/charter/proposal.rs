@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kreisnetz_address::Contact;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Message, Value, msg};
 use kreisnetz_api::{CharterProposal, Problem, ProblemLevel};
 use kreisnetz_catalog::admission::Policy;
@@ -95,12 +95,9 @@ fn undecided_lapses(names: &NameResolver<'_>, lapsing: &[PublisherId]) -> Failur
         );
         Problem::new(ProblemLevel::Warning, &name, message)
     });
-    Failure::new(
-        ErrorCode::MissingInput,
-        msg!("error-missing_input-lapsing", count = lapsing.len()),
-    )
-    .hint(msg!("hint-missing_input-lapsing"))
-    .with_problems(problems.collect())
+    failure!("error-missing_input-lapsing", count = lapsing.len())
+        .hint(msg!("hint-missing_input-lapsing"))
+        .with_problems(problems.collect())
 }
 
 struct TermsBuilder<'a> {

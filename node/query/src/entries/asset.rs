@@ -1,7 +1,7 @@
 //! Resolves a reference to an asset's files.
 
 use kreisnetz_api::FileOrigin;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_blobs::{FileSet, ManifestSummary, read_manifest};
 use kreisnetz_entries::EntryKey;
@@ -39,11 +39,8 @@ impl QueryView {
             manifest = held.manifest();
         }
         if key.publisher != self.own_id() && !found.status.is_readable() {
-            return Err(Failure::new(
-                ErrorCode::EncodingInvalid,
-                msg!("error-encoding_invalid-entry_files", ref = %name),
-            )
-            .hint(msg!("hint-encoding_invalid-entry_files", ref = %name)));
+            return Err(failure!("error-encoding_invalid-entry_files", ref = %name)
+                .hint(msg!("hint-encoding_invalid-entry_files", ref = %name)));
         }
 
         if let Some(manifest) = manifest

@@ -1,7 +1,7 @@
 //! Serves signed and hashed data verbatim, for independent verification.
 
 use kreisnetz_api::endpoint::Cbor;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{EntryBytesRequest, HeadRequest, InceptionRequest, LeavesRequest};
 use kreisnetz_catalog::Leaf;
@@ -32,18 +32,13 @@ impl Query for InceptionRequest {
 
 impl Query for EntryBytesRequest {
     fn run(&self, context: &Context<'_>) -> Result<Cbor, Failure> {
-        let digest = self.digest.parse().map_err(|_| {
-            Failure::new(
-                ErrorCode::NotFound,
-                msg!("error-not_found-route", route = %self.digest),
-            )
-        })?;
+        let digest = self
+            .digest
+            .parse()
+            .map_err(|_| failure!("error-not_found-route", route = %self.digest))?;
         let bytes = context.catalogs.entry_bytes(&digest)?;
         if !context.catalogs.is_visible(&bytes)? {
-            return Err(Failure::new(
-                ErrorCode::NotFound,
-                msg!("error-not_found-ref", ref = %digest),
-            ));
+            return Err(failure!("error-not_found-ref", ref = %digest));
         }
         Ok(Cbor(bytes))
     }
@@ -54,11 +49,8 @@ impl QueryView {
     pub fn head_bytes(&self, county: &str) -> Result<Vec<u8>, Failure> {
         let known = self.publisher(county)?;
         let head = known.head.as_ref().ok_or_else(|| {
-            Failure::new(
-                ErrorCode::NotFound,
-                msg!("error-not_found-county", county = %known.slug()),
-            )
-            .hint(msg!("hint-not_found-county"))
+            failure!("error-not_found-county", county = %known.slug())
+                .hint(msg!("hint-not_found-county"))
         })?;
         Ok(head.bytes().to_vec())
     }
@@ -99,11 +91,6 @@ impl QueryView {
     /// Returns the raw bytes of the entry with this digest.
     pub fn entry_bytes(&self, digest: &Digest) -> Result<Vec<u8>, Failure> {
         let bytes = self.db.entry(digest).map_err(read_failure)?;
-        bytes.ok_or_else(|| {
-            Failure::new(
-                ErrorCode::NotFound,
-                msg!("error-not_found-ref", ref = %digest),
-            )
-        })
+        bytes.ok_or_else(|| failure!("error-not_found-ref", ref = %digest))
     }
 }

@@ -1,6 +1,6 @@
 //! Diffs the adopted or downloaded version of an entry against the current one.
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Difference, ReleaseInfo, Update};
 use kreisnetz_entries::EntryKey;
@@ -27,10 +27,9 @@ impl QueryView {
         lang: &str,
     ) -> Result<(Vec<Difference>, Update), Failure> {
         let (signed_as, held) = self.compared_release(found)?;
-        let before = self.recorded_entry(signed_as, held)?.ok_or_else(|| {
-            let message = msg!("error-not_found-adopted_version", ref = found.reference());
-            Failure::new(ErrorCode::NotFound, message)
-        })?;
+        let before = self
+            .recorded_entry(signed_as, held)?
+            .ok_or_else(|| failure!("error-not_found-adopted_version", ref = found.reference()))?;
 
         let files = held.manifest();
         let earlier_files = if files == found.to_local().manifest() {

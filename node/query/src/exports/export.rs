@@ -1,7 +1,6 @@
 //! Selects the catalogs to export in a bundle.
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::{ExportRequest, SkippedPublisher};
 use kreisnetz_identity::PublisherId;
 
@@ -41,10 +40,7 @@ impl QueryView {
             .into_iter()
             .partition(|(_, known)| known.head.is_some());
         if available.is_empty() {
-            return Err(Failure::new(
-                ErrorCode::NotFound,
-                msg!("error-not_found-catalogs"),
-            ));
+            return Err(failure!("error-not_found-catalogs"));
         }
 
         let skip = |(_, known): &(PublisherId, &KnownPublisher)| SkippedPublisher {

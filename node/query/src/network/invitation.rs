@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use kreisnetz_address::{Contact, Invitation};
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResult, InvitationData, InvitationRequest};
 use kreisnetz_entries::EntryKey;
@@ -44,8 +44,7 @@ impl QueryView {
             }
         });
         let invitation = Invitation::new(charter, nodes).ok_or_else(|| {
-            Failure::new(ErrorCode::NotFound, msg!("error-not_found-invitation"))
-                .hint(msg!("hint-not_found-invitation"))
+            failure!("error-not_found-invitation").hint(msg!("hint-not_found-invitation"))
         })?;
 
         Ok(InvitationData {

@@ -1,7 +1,6 @@
 //! The `peers` query: the peers known to a running node.
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::failure;
 use kreisnetz_api::{ApiResult, PeersData, PeersRequest, SilentMember, moment_of};
 use kreisnetz_replica::derived::last_contact;
 
@@ -16,10 +15,7 @@ impl Query for PeersRequest {
     fn run(&self, context: &Context<'_>) -> ApiResult<PeersData> {
         let Some(node) = context.node else {
             let socket = context.home.socket.display();
-            return Err(Failure::new(
-                ErrorCode::NodeNotRunning,
-                msg!("error-node_not_running-socket", %socket),
-            ));
+            return Err(failure!("error-node_not_running-socket", %socket));
         };
         let items = node.peers()?;
         let silent = context

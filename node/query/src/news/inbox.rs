@@ -7,7 +7,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::{Language, SuggestedCommand, msg};
 use kreisnetz_api::{
     ApiResponse, ApiResult, InboxData, InboxEvent, InboxItem, InboxKind, InboxRef, InboxRequest,
@@ -78,10 +78,7 @@ impl QueryView {
         items.extend(self.requests(self.pending().data.items));
 
         if id != ALL && !items.iter().any(|item| item.id == id) {
-            return Err(Failure::new(
-                ErrorCode::NotFound,
-                msg!("error-not_found-message", message = %id),
-            ));
+            return Err(failure!("error-not_found-message", message = %id));
         }
 
         let mut ids = Vec::new();

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{
     InboxEvent, InboxItem, InboxKind, Moment, ReleaseLabel, UNKNOWN_VERSION, moment_of,
@@ -172,11 +172,8 @@ impl QueryView {
         let Parts { name, version, .. } = Reference::split(text);
         let mut found = self.local_releases_named(name);
         if found.is_empty() {
-            return Err(Failure::new(
-                ErrorCode::NotFound,
-                msg!("error-not_found-local_release", ref = %name),
-            )
-            .hint(msg!("hint-not_found-local_release")));
+            return Err(failure!("error-not_found-local_release", ref = %name)
+                .hint(msg!("hint-not_found-local_release")));
         }
 
         let entry = Reference::qualified(name);
@@ -215,14 +212,12 @@ impl QueryView {
             found.retain(|(_, held)| held.digest() == Some(manifest));
         }
         if found.is_empty() {
-            return Err(Failure::new(
-                ErrorCode::NotFound,
-                msg!("error-not_found-held_version", ref = %text),
-            )
-            .hint(msg!(
-                "hint-not_found-held_version",
-                versions = recorded.join(", ")
-            )));
+            return Err(
+                failure!("error-not_found-held_version", ref = %text).hint(msg!(
+                    "hint-not_found-held_version",
+                    versions = recorded.join(", ")
+                )),
+            );
         }
         Ok(found)
     }

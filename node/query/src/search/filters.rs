@@ -7,7 +7,7 @@ use jiff::civil::Date;
 use kreisnetz_api::SearchRequest;
 use kreisnetz_api::choice::with_nearest;
 use kreisnetz_api::facets::{FACETS, FAMILIES, Facet};
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::search_limits::FILTER_VALUES_MAX;
 use kreisnetz_entries::EntryKey;
@@ -267,10 +267,7 @@ pub(crate) fn require_one_of<'a>(
 }
 
 pub(crate) fn invalid_value(flag: &str, value: &str, allowed: &str) -> Failure {
-    Failure::new(
-        ErrorCode::Usage,
-        msg!("error-usage-values", flag, value, allowed),
-    )
+    failure!("error-usage-values", flag, value, allowed)
 }
 
 /// Parses a date or an age such as `7d`.
@@ -309,6 +306,7 @@ fn parse_age(text: &str) -> Option<Span> {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use jiff::civil::date;
+    use kreisnetz_api::failure::ErrorCode;
 
     use super::*;
 

@@ -1,6 +1,6 @@
 //! Looks words up in the search index. No other query waits for it.
 
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_replica::derived::Row;
@@ -76,7 +76,7 @@ fn search_failure(error: &SearchError) -> Failure {
             limit = QUERY_WORDS_MAX
         )),
         SearchError::Unreadable(_) => {
-            Failure::new(ErrorCode::NodeBusy, msg!("error-node_busy-index"))
+            failure!("error-node_busy-index")
         }
     }
 }

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use kreisnetz_api::FactValue::{Adoptions, Bool, Counties, Decimal, Json, Number, Term};
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{
     AdoptionCounts, ApiResponse, ApiResult, CompareData, CompareKey, CompareRequest, CompareRow,
@@ -48,11 +48,10 @@ impl QueryView {
     /// Also any error of [`show`](Self::show).
     pub fn compare(&self, request: &CompareRequest) -> Result<ApiResponse<CompareData>, Failure> {
         if !ENTRY_COUNT.contains(&request.references.len()) {
-            return Err(Failure::new(
-                ErrorCode::Usage,
-                msg!("error-usage-compare_number", number = %request.references.len()),
-            )
-            .hint(msg!("hint-usage-compare_number")));
+            return Err(
+                failure!("error-usage-compare_number", number = %request.references.len())
+                    .hint(msg!("hint-usage-compare_number")),
+            );
         }
 
         let found = self.distinct_solutions(&request.references)?;

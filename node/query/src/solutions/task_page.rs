@@ -3,9 +3,8 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
     Adopter, ApiResult, PriceRange, TaskCount, TaskData, TaskRequest, TaskSection, TaskSectionKind,
     TaskSolution, TasksData, TasksRequest, UntrustedText,
@@ -222,12 +221,8 @@ impl QueryView {
 
     /// Returns the page of a task.
     pub fn task(&self, request: &TaskRequest) -> Result<TaskData, Failure> {
-        let task = task::by_label(&request.task).ok_or_else(|| {
-            Failure::new(
-                ErrorCode::NotFound,
-                msg!("error-not_found-task", task = %request.task),
-            )
-        })?;
+        let task = task::by_label(&request.task)
+            .ok_or_else(|| failure!("error-not_found-task", task = %request.task))?;
         let lang = request.lang.map(Language::tag).unwrap_or("en");
         let county = self.compared_county(request.like.as_deref())?;
         let limits = if request.all {

@@ -6,8 +6,7 @@ use std::io::{self, Read, Write};
 use std::time::Duration;
 
 use bytes::{Buf, Bytes};
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::{Cause, Failure, failure};
 use tokio::runtime::Handle;
 use tokio::sync::mpsc;
 use tokio::time::timeout;
@@ -119,13 +118,11 @@ impl Write for ChunkWriter {
 }
 
 fn timed_out() -> Failure {
-    Failure::new(
-        ErrorCode::Timeout,
-        msg!("error-timeout-seconds", seconds = %IDLE_TIMEOUT.as_secs()),
+    failure!("error-timeout-seconds", seconds = %IDLE_TIMEOUT.as_secs()).with_cause(
+        Cause::NoResponse {
+            seconds: IDLE_TIMEOUT.as_secs(),
+        },
     )
-    .with_cause(Cause::NoResponse {
-        seconds: IDLE_TIMEOUT.as_secs(),
-    })
 }
 
 /// Converts an I/O error to a `Failure`, unwrapping it if it already contains one.
@@ -139,6 +136,7 @@ pub fn into_failure(error: io::Error, context: &str) -> Failure {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
+    use kreisnetz_api::failure::ErrorCode;
     use kreisnetz_home::blocking::spawn_blocking;
 
     use super::*;

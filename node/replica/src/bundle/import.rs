@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 use std::io::{self, Read};
 use std::sync::Arc;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{BundleIntegrity, ImportData};
 use kreisnetz_bundle::{
@@ -102,11 +102,10 @@ impl<'a> Importer<'a> {
         if reader.network() != store.network() {
             let bundle = reader.network();
             let expected = store.network();
-            return Err(Failure::new(
-                ErrorCode::NetworkMismatch,
-                msg!("error-network_mismatch-bundle", %bundle, %expected),
-            )
-            .hint(msg!("hint-network_mismatch-bundle")));
+            return Err(
+                failure!("error-network_mismatch-bundle", %bundle, %expected)
+                    .hint(msg!("hint-network_mismatch-bundle")),
+            );
         }
         Ok(reader)
     }
@@ -483,16 +482,11 @@ fn entries_of(delta: &Delta, slugs: &BTreeSet<&Slug>) -> Vec<Vec<u8>> {
 /// Explains why a bundle cannot be opened.
 pub fn open_failure(error: OpenError) -> Failure {
     match error {
-        OpenError::NotABundle => Failure::new(
-            ErrorCode::ImportInvalid,
-            msg!("error-import_invalid-bundle"),
-        )
-        .hint(msg!("hint-import_invalid-bundle")),
-        OpenError::OtherVersion => Failure::new(
-            ErrorCode::ImportInvalid,
-            msg!("error-import_invalid-bundle_version"),
-        )
-        .hint(msg!("hint-import_invalid-bundle_version")),
+        OpenError::NotABundle => {
+            failure!("error-import_invalid-bundle").hint(msg!("hint-import_invalid-bundle"))
+        }
+        OpenError::OtherVersion => failure!("error-import_invalid-bundle_version")
+            .hint(msg!("hint-import_invalid-bundle_version")),
         OpenError::Source(error) => chunks::into_failure(error, "reading the bundle"),
     }
 }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use kreisnetz_api::Publisher;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_catalog::admission::Register;
 use kreisnetz_catalog::{Admission, Chain, Membership};
@@ -88,21 +88,12 @@ impl MembershipView {
     /// Returns the error for a publisher that is blocked or not a member.
     pub fn admission_failure(&self, id: &PublisherId, slug: &str) -> Failure {
         if self.charter.blocked.contains(id) {
-            Failure::new(
-                ErrorCode::Blocked,
-                msg!("error-blocked-charter", publisher = slug),
-            )
+            failure!("error-blocked-charter", publisher = slug)
         } else if self.is_blocked(id) {
-            Failure::new(
-                ErrorCode::Blocked,
-                msg!("error-blocked-publisher", publisher = slug),
-            )
-            .hint(msg!("hint-blocked-policy", publisher = slug))
+            failure!("error-blocked-publisher", publisher = slug)
+                .hint(msg!("hint-blocked-policy", publisher = slug))
         } else {
-            Failure::new(
-                ErrorCode::NotAdmitted,
-                msg!("error-not_admitted-publisher", publisher = slug),
-            )
+            failure!("error-not_admitted-publisher", publisher = slug)
         }
     }
 

@@ -4,8 +4,7 @@ use std::io::Read;
 use std::path::Path;
 use std::sync::Arc;
 
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::{Cause, Failure, failure};
 use kreisnetz_blobs::{Blob, BlobStore, FileSet, ImportError, Purpose, open_beneath};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::ManifestSummary;
@@ -128,9 +127,6 @@ impl OwnFiles {
 }
 
 fn changed(slug: &Slug, file: &ManifestFile, why: &dyn std::fmt::Display) -> Failure {
-    Failure::new(
-        ErrorCode::DraftInvalid,
-        msg!("error-draft_invalid-file", path = format!("{slug}/{}", file.path()), %why),
-    )
-    .with_cause(Cause::LocalFile)
+    failure!("error-draft_invalid-file", path = format!("{slug}/{}", file.path()), %why)
+        .with_cause(Cause::LocalFile)
 }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_blobs::FileSet;
 use kreisnetz_catalog::{BLOCKED_REASON, Content, Head, Leaf};
@@ -256,9 +256,9 @@ impl Snapshot {
         }
         let name = self.name(key);
         let failure = if key.is_covered_by(&self.membership.charter.blocked_entries) {
-            Failure::new(ErrorCode::Blocked, msg!("error-blocked-entry", ref = name))
+            failure!("error-blocked-entry", ref = name)
         } else {
-            Failure::new(ErrorCode::Blocked, msg!("error-blocked-hidden", ref = name))
+            failure!("error-blocked-hidden", ref = name)
                 .hint(msg!("hint-blocked-hidden", ref = name))
         };
         failure.with_cause(Cause::BlockedEntry)

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, Failure, failure};
 use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_api::{HeldRelease, OfferChange, ReleaseLabel};
 use kreisnetz_catalog::Leaf;
@@ -47,13 +47,10 @@ impl KnownReleases {
                         detail = label(release).name()
                     )
                 });
-                Err(Failure::new(
-                    ErrorCode::Ambiguous,
-                    msg!(
-                        "error-ambiguous-candidates",
-                        name = format!("{asset}@{name}"),
-                        candidates = Value::list(candidates)
-                    ),
+                Err(failure!(
+                    "error-ambiguous-candidates",
+                    name = format!("{asset}@{name}"),
+                    candidates = Value::list(candidates)
                 )
                 .hint(msg!("hint-not_found-version", ref = asset)))
             }
@@ -61,8 +58,7 @@ impl KnownReleases {
     }
 
     pub fn not_found(&self, name: &str) -> Failure {
-        let message = msg!("error-not_found-version", ref = self.asset, version = name);
-        Failure::new(ErrorCode::NotFound, message)
+        failure!("error-not_found-version", ref = self.asset, version = name)
             .hint(msg!("hint-not_found-version", ref = self.asset))
     }
 
@@ -304,11 +300,8 @@ impl Snapshot {
     /// Returns the failure for a request that names no version of an asset whose releases are all set aside.
     pub fn nothing_on_offer(&self, asset: &EntryKey) -> Failure {
         let name = self.name(asset);
-        Failure::new(
-            ErrorCode::NotFound,
-            msg!("error-not_found-offer", ref = name),
-        )
-        .hint(msg!("hint-not_found-version", ref = name))
+        failure!("error-not_found-offer", ref = name)
+            .hint(msg!("hint-not_found-version", ref = name))
     }
 
     /// Returns why the release of `wanted` must not be taken: an objection to it, or an open
@@ -344,34 +337,25 @@ impl Snapshot {
                     Some(_) => format!("{}@{}", name(), self.label(entry_key, wanted)?.pin()),
                     None => name().to_string(),
                 };
-                Failure::new(ErrorCode::Recalled, msg!("error-recalled-ref", ref = name))
+                failure!("error-recalled-ref", ref = name)
                     .hint(msg!("hint-recalled-release", ref = name))
             }
-            Some(Objection::Erasure) => Failure::new(
-                ErrorCode::Withdrawn,
-                msg!("error-withdrawn-copy", ref = name()),
-            )
-            .hint(msg!("hint-withdrawn-copy")),
+            Some(Objection::Erasure) => {
+                failure!("error-withdrawn-copy", ref = name()).hint(msg!("hint-withdrawn-copy"))
+            }
             Some(Objection::EntryBlock | Objection::PublisherBlock | Objection::Hidden) => {
-                Failure::new(ErrorCode::Blocked, msg!("error-blocked-copy", ref = name()))
+                failure!("error-blocked-copy", ref = name())
                     .hint(msg!("hint-blocked-copy"))
                     .with_cause(Cause::BlockedEntry)
             }
-            Some(Objection::Lapse) => Failure::new(
-                ErrorCode::NotAdmitted,
-                msg!("error-not_admitted-copy", ref = name()),
-            )
-            .hint(msg!("hint-blocked-copy")),
-            Some(Objection::Unlisted { .. }) => Failure::new(
-                ErrorCode::Withdrawn,
-                msg!("error-withdrawn-release", ref = name()),
-            )
-            .hint(msg!("hint-withdrawn-copy")),
-            None if is_warned => Failure::new(
-                ErrorCode::Recalled,
-                msg!("error-recalled-unresolved", ref = name()),
-            )
-            .hint(msg!("hint-recalled-unresolved", ref = name())),
+            Some(Objection::Lapse) => {
+                failure!("error-not_admitted-copy", ref = name()).hint(msg!("hint-blocked-copy"))
+            }
+            Some(Objection::Unlisted { .. }) => {
+                failure!("error-withdrawn-release", ref = name()).hint(msg!("hint-withdrawn-copy"))
+            }
+            None if is_warned => failure!("error-recalled-unresolved", ref = name())
+                .hint(msg!("hint-recalled-unresolved", ref = name())),
             None => return Ok(None),
         };
         Ok(Some(refusal))

@@ -1,7 +1,7 @@
 //! Finds the entry or the publisher that a user has named.
 
 use kreisnetz_api::UntrustedText;
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::reference::Reference;
@@ -173,27 +173,19 @@ impl Snapshot {
         if matches!(state, EntryState::Withdrawn { .. })
             && let Some(text) = self.recall_reason(key)?
         {
-            let message = msg!("error-withdrawn-recall", ref = name, text);
-            return Err(Failure::new(ErrorCode::Withdrawn, message));
+            return Err(failure!("error-withdrawn-recall", ref = name, text));
         }
 
         Err(match state {
             EntryState::Live(live) => return Ok(*live),
-            EntryState::Withdrawn { reason } | EntryState::Erased { reason } => Failure::new(
-                ErrorCode::Withdrawn,
-                msg!("error-withdrawn-reason", ref = name, %reason),
-            ),
-            EntryState::Unblocked => Failure::new(
-                ErrorCode::Withdrawn,
-                msg!("error-withdrawn-unblocked", ref = name),
-            ),
+            EntryState::Withdrawn { reason } | EntryState::Erased { reason } => {
+                failure!("error-withdrawn-reason", ref = name, %reason)
+            }
+            EntryState::Unblocked => failure!("error-withdrawn-unblocked", ref = name),
             EntryState::Blocked => self.block_failure(key),
             EntryState::NotMember => self.admission_failure(&key.publisher),
             EntryState::Missing => self.missing_failure(resolved),
-            EntryState::Damaged => Failure::new(
-                ErrorCode::StoreDamaged,
-                msg!("error-store_damaged-ref", ref = name),
-            ),
+            EntryState::Damaged => failure!("error-store_damaged-ref", ref = name),
         })
     }
 
@@ -328,10 +320,7 @@ impl Snapshot {
                 )
                 .with_suggestions(names)
             }
-            ResolveError::NotOwn => Failure::new(
-                ErrorCode::Usage,
-                msg!("error-usage-foreign_entry", ref = text),
-            ),
+            ResolveError::NotOwn => failure!("error-usage-foreign_entry", ref = text),
             ResolveError::Read(error) => read_failure(error),
         }
     }
@@ -358,27 +347,18 @@ impl Snapshot {
 pub fn naming_failure(name: &str, error: NamingError) -> Failure {
     match error {
         NamingError::NoIdentity => needs_identity(),
-        NamingError::Unknown { nearest } => Failure::new(
-            ErrorCode::NotFound,
-            msg!("error-not_found-county", county = name),
-        )
-        .hint(match nearest {
-            Some(nearest) => msg!("hint-not_found-nearest", %nearest),
-            None => msg!("hint-not_found-county"),
-        })
-        .with_cause(Cause::UnknownPublisher),
-        NamingError::NoCatalog { slug } => Failure::new(
-            ErrorCode::NotFound,
-            msg!("error-not_found-no_catalog", county = %slug),
-        )
-        .hint(msg!("hint-not_found-no_catalog")),
-        NamingError::Ambiguous { slugs } => Failure::new(
-            ErrorCode::Ambiguous,
-            msg!(
-                "error-ambiguous-candidates",
-                name,
-                candidates = Value::list(slugs)
-            ),
+        NamingError::Unknown { nearest } => failure!("error-not_found-county", county = name)
+            .hint(match nearest {
+                Some(nearest) => msg!("hint-not_found-nearest", %nearest),
+                None => msg!("hint-not_found-county"),
+            })
+            .with_cause(Cause::UnknownPublisher),
+        NamingError::NoCatalog { slug } => failure!("error-not_found-no_catalog", county = %slug)
+            .hint(msg!("hint-not_found-no_catalog")),
+        NamingError::Ambiguous { slugs } => failure!(
+            "error-ambiguous-candidates",
+            name,
+            candidates = Value::list(slugs)
         ),
     }
 }

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_catalog::VerifiedUpdate;
 use kreisnetz_catalog::admission::VOUCHES_MAX;
@@ -280,11 +280,8 @@ impl Storage {
     fn prepare_rewrite(&mut self) -> Result<(), Failure> {
         // The file at the store's path is no longer ours and must not be overwritten.
         if let Some(lost) = self.files.lost().first() {
-            return Err(Failure::new(
-                ErrorCode::StoreDamaged,
-                msg!("error-store_damaged-lost", path = lost.display()),
-            )
-            .hint(msg!("hint-store_damaged-lost")));
+            return Err(failure!("error-store_damaged-lost", path = lost.display())
+                .hint(msg!("hint-store_damaged-lost")));
         }
         delete_store_leftovers(&self.erasure.home)?;
         cache::delete(&self.erasure.home)?;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use kreisnetz_api::Resolution;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::{Conflict, Delta, Head, Leaf, Position};
@@ -199,7 +199,7 @@ impl StorageHandle {
         self.run_with_reply(|storage, reply| {
             let bytes = parts.iter().map(ImportPart::entry_bytes).sum();
             if !storage.disk_space.fits_members(bytes) {
-                let failure = Failure::new(ErrorCode::DiskFull, msg!("error-disk_full-others"));
+                let failure = failure!("error-disk_full-others");
                 return respond(reply, Err(failure));
             }
             respond_or_stop(storage.import(parts), reply)

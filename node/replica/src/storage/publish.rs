@@ -2,7 +2,7 @@
 
 use std::ops::ControlFlow;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_catalog::{Change, Head, Position, Rank, Ranked};
 use kreisnetz_identity::Verified;
@@ -35,17 +35,14 @@ pub struct PublishedHead {
 /// Returns the error for a catalog that changed since the caller read it.
 fn unexpected_head(expected: Option<Position>, actual: Option<Position>) -> Failure {
     let seq = |position: Option<Position>| position.map_or(0, |position| position.seq);
-    Failure::new(
-        ErrorCode::ExpectationFailed,
-        msg!("error-expectation_failed-expected", expected = %seq(expected), actual = %seq(actual)),
-    )
+    failure!("error-expectation_failed-expected", expected = %seq(expected), actual = %seq(actual))
 }
 
 pub(super) fn failure(error: PublishError) -> Failure {
     match error {
         PublishError::Storage(fault) => store::storage_failure(&fault),
         PublishError::Blocked(slug) => {
-            Failure::new(ErrorCode::Blocked, msg!("error-blocked-entry", ref = %slug))
+            failure!("error-blocked-entry", ref = %slug)
         }
         PublishError::DelegationChanged { .. } => Failure::from(ErrorCode::Moved),
         PublishError::Revision(error) => store::revision_failure(error),
@@ -86,11 +83,8 @@ impl Storage {
             ));
         }
         if let Some(lost) = self.files.lost().first() {
-            return Err(Failure::new(
-                ErrorCode::StoreDamaged,
-                msg!("error-store_damaged-lost", path = lost.display()),
-            )
-            .hint(msg!("hint-store_damaged-lost")));
+            return Err(failure!("error-store_damaged-lost", path = lost.display())
+                .hint(msg!("hint-store_damaged-lost")));
         }
         Ok(())
     }

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_api::{ApiResponse, ExportData, ExportRequest, terminal};
 use kreisnetz_home::blocking::spawn_blocking;
@@ -28,11 +28,9 @@ pub(super) async fn run(
 ) -> Result<u8, Failure> {
     let dry_run = session.global.dry_run;
     if !dry_run && !session.global.yes && file.exists() {
-        return Err(Failure::new(
-            ErrorCode::Exists,
-            msg!("error-exists-path", path = file.display()),
-        )
-        .hint(msg!("hint-exists-yes")));
+        return Err(
+            failure!("error-exists-path", path = file.display()).hint(msg!("hint-exists-yes"))
+        );
     }
 
     let export: Export = open(session).await?.export(&request).await?;

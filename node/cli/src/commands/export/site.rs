@@ -8,7 +8,7 @@ use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
 use std::os::unix::fs::{DirBuilderExt, PermissionsExt};
 use std::path::{Path, PathBuf};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Value, msg, shell_quote};
 use kreisnetz_api::{AnswerSource, ApiResponse, SITE_OMITTED, SITE_RECORD, SiteData, SiteRequest};
 use kreisnetz_blobs::create_beneath;
@@ -161,8 +161,7 @@ fn unpack(archive: impl Read, staging: &Path) -> io::Result<Unpacked> {
         site.paths.insert(path);
     }
     Err(io::Error::other(
-        Failure::new(ErrorCode::StoreDamaged, msg!("error-store_damaged-export"))
-            .hint(msg!("hint-store_damaged-export")),
+        failure!("error-store_damaged-export").hint(msg!("hint-store_damaged-export")),
     ))
 }
 
@@ -181,11 +180,7 @@ fn install(
     let mut added = paths.difference(&earlier).map(|path| folder.join(path));
     if let Some(foreign) = added.find(|path| path.symlink_metadata().is_ok()) {
         return Err(io::Error::other(
-            Failure::new(
-                ErrorCode::Exists,
-                msg!("error-exists-path", path = foreign.display()),
-            )
-            .hint(msg!("hint-exists-site")),
+            failure!("error-exists-path", path = foreign.display()).hint(msg!("hint-exists-site")),
         ));
     }
 
@@ -239,8 +234,7 @@ fn reject_links(folder: &Path, path: &Path) -> io::Result<()> {
         reached.push(component);
         if reached.is_symlink() {
             let failure =
-                Failure::new(ErrorCode::Exists, msg!("error-exists-path", path = reached))
-                    .hint(msg!("hint-exists-site_link"));
+                failure!("error-exists-path", path = reached).hint(msg!("hint-exists-site_link"));
             return Err(io::Error::other(failure));
         }
     }

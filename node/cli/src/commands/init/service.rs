@@ -5,7 +5,7 @@
 
 use std::process::Command;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_home::Home;
 
@@ -45,6 +45,6 @@ fn systemctl(verb: &str, unit: &str) -> Result<(), Failure> {
         Ok(output) => String::from_utf8_lossy(&output.stderr).into_owned(),
         Err(error) => error.to_string(),
     };
-    let message = msg!("error-not_ready-systemctl", verb, unit, why);
-    Err(Failure::new(ErrorCode::NotReady, message).hint(msg!("hint-not_ready-systemctl", unit)))
+    Err(failure!("error-not_ready-systemctl", verb, unit, why)
+        .hint(msg!("hint-not_ready-systemctl", unit)))
 }

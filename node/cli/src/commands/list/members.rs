@@ -1,6 +1,6 @@
 //! `list counties` and `list neighbours`.
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::search_limits::FACET_VALUES_MAX;
 use kreisnetz_api::{Admission, ApiResponse, Document, FacetValue, OverviewRequest, Publisher};
@@ -53,11 +53,7 @@ pub(super) async fn neighbours(
     let (mut response, own) = members(session, &query, "neighbours").await?;
     let centre = if name.is_empty() {
         own.ok_or_else(|| {
-            Failure::new(
-                ErrorCode::MissingInput,
-                msg!("error-missing_input-neighbours"),
-            )
-            .hint(msg!("hint-missing_input-neighbours"))
+            failure!("error-missing_input-neighbours").hint(msg!("hint-missing_input-neighbours"))
         })?
     } else {
         county::find_by_prefix(name).map_err(|error| unknown_county(name, error))?
@@ -130,16 +126,12 @@ fn county_of(publisher: &Publisher) -> Option<&'static County> {
 
 fn unknown_county(name: &str, error: CountyError) -> Failure {
     match error {
-        CountyError::Ambiguous { slugs } => Failure::new(
-            ErrorCode::Ambiguous,
-            msg!("error-ambiguous-candidates", %name, candidates = slugs.join(", ")),
-        ),
+        CountyError::Ambiguous { slugs } => {
+            failure!("error-ambiguous-candidates", %name, candidates = slugs.join(", "))
+        }
         CountyError::NotFound { nearest } => {
-            let failure = Failure::new(
-                ErrorCode::NotFound,
-                msg!("error-not_found-county", county = name),
-            )
-            .hint(msg!("hint-not_found-county"));
+            let failure = failure!("error-not_found-county", county = name)
+                .hint(msg!("hint-not_found-county"));
             match nearest {
                 Some(nearest) => failure.hint(msg!("hint-not_found-nearest", nearest)),
                 None => failure,

@@ -1,6 +1,6 @@
 //! `list tasks`, `list others` and `show TASK`.
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{ApiResponse, TaskCount, TaskData, TaskRequest, TasksData, TasksRequest};
 use kreisnetz_entries::task::by_id;
@@ -103,8 +103,7 @@ pub(super) async fn of_others(
     };
     let mut response = open(session).await?.call(&request).await?;
     let intro = task::comparison(session.screen.language, &response.data).ok_or_else(|| {
-        Failure::new(ErrorCode::MissingInput, msg!("error-missing_input-like"))
-            .hint(msg!("hint-missing_input-like"))
+        failure!("error-missing_input-like").hint(msg!("hint-missing_input-like"))
     })?;
 
     response.data.items = response.data.of_others().into_iter().cloned().collect();
@@ -129,10 +128,7 @@ pub(super) async fn of_others(
 
 fn reject_filters(query: &Query, view: &str) -> Result<(), Failure> {
     if has_filters(query) {
-        return Err(Failure::new(
-            ErrorCode::Usage,
-            msg!("error-usage-list_filter", value = %view),
-        ));
+        return Err(failure!("error-usage-list_filter", value = %view));
     }
     Ok(())
 }

@@ -1,7 +1,7 @@
 //! The confirmations that `--yes` does not give: for suspected secrets, a repeated version or release,
 //! an incomplete tree, and a lower version as the latest.
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Problem, ProblemKind, ProblemLevel, PublishData, terminal};
 
@@ -17,12 +17,9 @@ pub(super) fn ask_incomplete(session: &mut Session<'_>, input: &Input) -> Result
         return Ok(());
     }
     if !session.is_interactive() {
-        return Err(Failure::new(
-            ErrorCode::MissingInput,
-            msg!("error-missing_input-incomplete"),
-        )
-        .hint(msg!("hint-missing_input-incomplete"))
-        .with_problems(gaps));
+        return Err(failure!("error-missing_input-incomplete")
+            .hint(msg!("hint-missing_input-incomplete"))
+            .with_problems(gaps));
     }
     let statement: String = gaps
         .iter()

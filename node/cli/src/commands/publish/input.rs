@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
     ApiResult, DraftRequest, DraftText, Problem, ProblemLevel, PublishData, PublishRequest,
@@ -127,11 +127,10 @@ impl Input {
         for draft in &drafts {
             // The user has named only the folder, and a link could lead to any private draft.
             if session.as_user(draft, || draft.is_symlink()) {
-                return Err(Failure::new(
-                    ErrorCode::ImportInvalid,
-                    msg!("error-import_invalid-document_link", file = draft.display()),
-                )
-                .hint(msg!("hint-import_invalid-document_link")));
+                return Err(
+                    failure!("error-import_invalid-document_link", file = draft.display())
+                        .hint(msg!("hint-import_invalid-document_link")),
+                );
             }
             self.add_toml(session, draft, true)?;
         }

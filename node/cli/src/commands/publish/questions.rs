@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{
     AssetDraftsRequest, Day, DraftRequest, DraftText, FetchData, FetchProgress, FetchRequest,
@@ -88,8 +88,7 @@ impl Answers {
         let is_title_shared = count > 1 && (self.title.is_some() || self.replace.is_some());
         if is_unused || is_title_shared {
             return Err(
-                Failure::new(ErrorCode::Usage, msg!("error-usage-document_flags"))
-                    .hint(msg!("hint-usage-document_flags")),
+                failure!("error-usage-document_flags").hint(msg!("hint-usage-document_flags"))
             );
         }
         Ok(())
@@ -180,11 +179,8 @@ fn confirm_spreadsheets(session: &mut Session<'_>, share: &Share) -> Result<(), 
         return Ok(());
     };
     if !session.is_interactive() {
-        return Err(Failure::new(
-            ErrorCode::MissingInput,
-            msg!("error-missing_input-spreadsheet", %names),
-        )
-        .hint(msg!("hint-missing_input-spreadsheet")));
+        return Err(failure!("error-missing_input-spreadsheet", %names)
+            .hint(msg!("hint-missing_input-spreadsheet")));
     }
     session.explain(msg!("publish-spreadsheet", names = terminal::line(&names)));
     session.confirm(msg!("publish-spreadsheet-go-on"))
@@ -761,11 +757,9 @@ impl<'a> Interview<'a> {
         if !self.missing.is_empty() {
             // A value that was skipped in a `publiccode.yml` may be why an answer is missing.
             self.missing.append(&mut self.problems);
-            return Err(
-                Failure::new(ErrorCode::MissingInput, msg!("error-missing_input-answers"))
-                    .hint(msg!("hint-missing_input-answers"))
-                    .with_problems(self.missing),
-            );
+            return Err(failure!("error-missing_input-answers")
+                .hint(msg!("hint-missing_input-answers"))
+                .with_problems(self.missing));
         }
         let fields = self.fields.clone();
         Ok(Description {
@@ -832,11 +826,7 @@ fn by_slug<'a>(assets: &'a [DraftText], slug: &str) -> Result<&'a DraftText, Fai
         .iter()
         .find(|asset| asset.slug.as_deref() == Some(slug));
     found.ok_or_else(|| {
-        Failure::new(
-            ErrorCode::NotFound,
-            msg!("error-not_found-own_asset", value = %slug),
-        )
-        .hint(msg!("hint-not_found-own_asset"))
+        failure!("error-not_found-own_asset", value = %slug).hint(msg!("hint-not_found-own_asset"))
     })
 }
 
@@ -910,10 +900,7 @@ fn check_answer(field: &str, answer: &str) -> Result<(), Failure> {
     match issues.iter().find(|issue| issue.level() == Level::Error) {
         Some(issue) if answer != NO_TEXT => {
             let why = Problem::from_violation(field, issue).message;
-            Err(
-                Failure::new(ErrorCode::Usage, msg!("error-usage-invalid_answer", why))
-                    .hint(msg!("hint-usage-invalid_answer")),
-            )
+            Err(failure!("error-usage-invalid_answer", why).hint(msg!("hint-usage-invalid_answer")))
         }
         _ => Ok(()),
     }
@@ -983,11 +970,8 @@ fn ask_task(
             .map(|task| choice(task.id()))
             .collect();
         if choices.is_empty() {
-            return Err(Failure::new(
-                ErrorCode::NotFound,
-                msg!("error-not_found-task_words", %words),
-            )
-            .hint(msg!("hint-not_found-task_words")));
+            return Err(failure!("error-not_found-task_words", %words)
+                .hint(msg!("hint-not_found-task_words")));
         }
         choices.push(choice(task::OTHER));
         Ok(choices)
@@ -1058,8 +1042,7 @@ fn parse_licence(name: &str) -> Result<String, Failure> {
         return Ok(NO_LICENCE.to_owned());
     }
     licence::canonical(name).map_err(|_| {
-        Failure::new(ErrorCode::Usage, msg!("error-usage-licence", value = %name))
-            .hint(msg!("hint-usage-licence"))
+        failure!("error-usage-licence", value = %name).hint(msg!("hint-usage-licence"))
     })
 }
 
@@ -1071,11 +1054,8 @@ fn parse_date(answer: &str, today: Day) -> Result<Option<String>, Failure> {
     let date = lenient::date(answer)
         .filter(|date| *date <= today.date())
         .ok_or_else(|| {
-            Failure::new(
-                ErrorCode::Usage,
-                msg!("error-usage-document_date", value = %answer),
-            )
-            .hint(msg!("hint-usage-document_date"))
+            failure!("error-usage-document_date", value = %answer)
+                .hint(msg!("hint-usage-document_date"))
         })?;
     Ok(Some(date.to_string()))
 }

@@ -5,7 +5,7 @@ use std::fs::File;
 use std::io::{self, Read, Seek, Write};
 use std::path::Path;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_api::{AnswerSource, ApiResponse, FetchData, FetchRequest, FileRequest, Warning};
 use kreisnetz_entries::path::SafePath;
@@ -31,20 +31,15 @@ pub(super) async fn run(
     path: &str,
 ) -> Result<u8, Failure> {
     let Some(target) = args.output.as_deref() else {
-        return Err(Failure::new(
-            ErrorCode::MissingInput,
-            msg!("error-missing_input-flag", flag = "-o"),
-        )
-        .hint(msg!("hint-missing_input-flag", flag = "-o")));
+        return Err(failure!("error-missing_input-flag", flag = "-o")
+            .hint(msg!("hint-missing_input-flag", flag = "-o")));
     };
     let dry_run = session.global.dry_run;
     let to_stdout = target == Path::new(DASH);
     if !dry_run && !to_stdout && !session.global.yes && target.exists() {
-        return Err(Failure::new(
-            ErrorCode::Exists,
-            msg!("error-exists-path", path = target.display()),
-        )
-        .hint(msg!("hint-exists-yes")));
+        return Err(
+            failure!("error-exists-path", path = target.display()).hint(msg!("hint-exists-yes"))
+        );
     }
 
     let reference = session.reference(&args.reference)?;
@@ -61,10 +56,7 @@ pub(super) async fn run(
     let mut fetched = fetch(session, &client, &request).await?;
     let Some(sha256) = fetched.files.first().map(|file| file.sha256.clone()) else {
         let reference = format!("{}/{path}", fetched.reference);
-        return Err(Failure::new(
-            ErrorCode::NotFound,
-            msg!("error-not_found-ref", ref = %reference),
-        ));
+        return Err(failure!("error-not_found-ref", ref = %reference));
     };
 
     let warnings = warnings(&fetched);
@@ -173,9 +165,9 @@ fn copy_verified(
     if hex::encode(hasher.finalize()) == sha256 {
         Ok(())
     } else {
-        Err(Failure::new(
-            ErrorCode::HashMismatch,
-            msg!("error-hash_mismatch-path", path = display_path.display()),
+        Err(failure!(
+            "error-hash_mismatch-path",
+            path = display_path.display()
         ))
     }
 }

@@ -2,7 +2,7 @@
 
 use std::io::Read;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, FetchRequest, FileRequest, Readme, ShowData};
 use kreisnetz_entries::encoding::decode_lossy;
@@ -102,11 +102,8 @@ async fn load(
     let listed = fetch(session, &client, &request).await?.files;
     let found = asset_files::readme(&listed).filter(|file| file.size_bytes <= BYTES_MAX);
     let Some(file) = found.cloned() else {
-        return Err(Failure::new(
-            ErrorCode::NotFound,
-            msg!("error-not_found-no_readme", ref = %reference),
-        )
-        .hint(msg!("hint-not_found-no_readme", ref = %reference)));
+        return Err(failure!("error-not_found-no_readme", ref = %reference)
+            .hint(msg!("hint-not_found-no_readme", ref = %reference)));
     };
 
     let path = file.path.as_untrusted().to_owned();

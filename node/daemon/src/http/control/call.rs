@@ -5,8 +5,7 @@ use axum::extract::{FromRequestParts, RawPathParams, Request};
 use axum::http::{HeaderMap, Uri};
 use http_body_util::{BodyExt, LengthLimitError, Limited};
 use kreisnetz_api::endpoint::{self, Endpoint};
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_query::Requester;
 
 use crate::http::reply::Reply;
@@ -56,10 +55,9 @@ impl Call {
     ) -> Result<Self, Failure> {
         let (mut parts, body) = request.into_parts();
         let Ok(parameters) = RawPathParams::from_request_parts(&mut parts, &()).await else {
-            return Err(Failure::new(
-                ErrorCode::Usage,
-                msg!("error-usage-query_value", field = "path", value = %parts.uri.path()),
-            ));
+            return Err(
+                failure!("error-usage-query_value", field = "path", value = %parts.uri.path()),
+            );
         };
 
         let (json, stream) = match expected {
@@ -100,14 +98,10 @@ impl Call {
 async fn read_body(body: Body, limit: usize) -> Result<Bytes, Failure> {
     match Limited::new(body, limit).collect().await {
         Ok(body) => Ok(body.to_bytes()),
-        Err(error) if error.is::<LengthLimitError>() => Err(Failure::new(
-            ErrorCode::TooLarge,
-            msg!("error-too_large-limit", %limit),
-        )),
-        Err(error) => Err(Failure::new(
-            ErrorCode::Usage,
-            msg!("error-usage-body", what = %error),
-        )),
+        Err(error) if error.is::<LengthLimitError>() => {
+            Err(failure!("error-too_large-limit", %limit))
+        }
+        Err(error) => Err(failure!("error-usage-body", what = %error)),
     }
 }
 

@@ -8,8 +8,7 @@ use axum::http::{HeaderValue, Method, StatusCode, Uri, header};
 use axum::routing::{MethodFilter, on};
 use futures::future::BoxFuture;
 use kreisnetz_api::endpoint::{self, Endpoint, Route, Visit, kind};
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::{AliveRequest, ExportRequest, OpenApiRequest, openapi};
 use kreisnetz_query::Query;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
@@ -159,12 +158,9 @@ async fn read_only_export(node: Node, call: Call) -> Result<Reply, Failure> {
 }
 
 async fn unknown_route(method: Method, uri: Uri) -> Reply {
-    reply::error(&Failure::new(
-        ErrorCode::NotFound,
-        msg!(
-            "error-not_found-route",
-            route = format!("{method} {}", uri.path())
-        ),
+    reply::error(&failure!(
+        "error-not_found-route",
+        route = format!("{method} {}", uri.path())
     ))
 }
 

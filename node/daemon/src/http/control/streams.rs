@@ -6,8 +6,7 @@ use axum::body::Body;
 use axum::http::{HeaderName, HeaderValue, StatusCode};
 use futures::{StreamExt, stream};
 use kreisnetz_api::endpoint::kind::{Operation, Stream};
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::{
     ApiResult, ContentRequest, ExportRequest, FetchData, FetchLine, FetchProgress, FetchRequest,
     FileRequest, ImportRequest, ManifestRequest, SiteRequest,
@@ -104,10 +103,7 @@ async fn forward_bundle(body: Body, chunks: mpsc::Sender<Chunk>) {
     while let Some(chunk) = body.next().await {
         size += chunk.as_ref().map_or(0, |chunk| chunk.len() as u64);
         let chunk = if size > BUNDLE_BYTES_MAX {
-            Err(Failure::new(
-                ErrorCode::TooLarge,
-                msg!("error-too_large-limit", limit = %BUNDLE_BYTES_MAX),
-            ))
+            Err(failure!("error-too_large-limit", limit = %BUNDLE_BYTES_MAX))
         } else {
             chunk.map_err(|error| Failure::internal(format!("receiving the bundle: {error}")))
         };

@@ -3,8 +3,7 @@
 use std::net::IpAddr;
 
 use axum::http::StatusCode;
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::failure;
 
 use crate::http::reply::{self, Reply};
 
@@ -52,10 +51,7 @@ impl Hosts {
 
 /// Returns a 421 Misdirected Request response.
 pub(crate) fn misdirected(host: &str) -> Reply {
-    let mut response = reply::error(&Failure::new(
-        ErrorCode::NotFound,
-        msg!("error-not_found-host", host),
-    ));
+    let mut response = reply::error(&failure!("error-not_found-host", host));
     *response.status_mut() = StatusCode::MISDIRECTED_REQUEST;
     response
 }
