@@ -329,7 +329,7 @@ impl PlanSources {
     }
 
     fn own(&self) -> PublisherId {
-        self.store_view.membership().own
+        self.store_view.snapshot().own_id()
     }
 
     fn query(&self) -> QueryView {

@@ -214,10 +214,11 @@ impl TestNode {
 
     /// Searches the catalogs of members only, like a real query.
     fn search(&self, text: &str) -> Vec<String> {
-        let membership = self.store_view.membership();
+        let membership = self.store_view.snapshot().membership;
         let allowed = self
             .store_view
-            .derived()
+            .snapshot()
+            .derived
             .publishers
             .keys()
             .filter(|id| membership.is_member_or_own(id))
@@ -233,7 +234,7 @@ impl TestNode {
         let matches = index.search(&query).unwrap().matches;
 
         let mut hits = Vec::new();
-        for (id, known) in &self.store_view.derived().publishers {
+        for (id, known) in &self.store_view.snapshot().derived.publishers {
             for leaf in self.store_view.db.leaves(id).unwrap() {
                 let found = matches.get(&DocumentId::new(id.as_bytes(), leaf.slug().as_str()));
                 if found.is_some_and(|found| found.tier >= Tier::Hit) {
@@ -861,7 +862,14 @@ async fn rejects_catalog_with_missing_entries() {
         .await
         .unwrap();
     assert!(matches!(outcome, StoreOutcome::BadCatalog));
-    assert!(coesfeld.store_view.derived().head(&view.own_id()).is_none());
+    assert!(
+        coesfeld
+            .store_view
+            .snapshot()
+            .derived
+            .head(&view.own_id())
+            .is_none()
+    );
 }
 
 /// Returns two nodes. The first has published a bus service and replicated it to the second.

@@ -52,7 +52,10 @@ impl<N: Announce> Authoring<N> {
             own: snapshot.own_publisher()?,
             charter_check_digits: snapshot.membership.charter.check_digits().to_string(),
             given: Some(issued),
-            items: vouch_items(&self.sources.store_view.derived(), &snapshot.membership),
+            items: vouch_items(
+                &self.sources.store_view.snapshot().derived,
+                &snapshot.membership,
+            ),
         }))
     }
 }

@@ -143,7 +143,7 @@ impl Node {
 
     /// Whether no other member can have a newer version of our catalog, as far as we can know.
     pub(crate) fn is_caught_up(&self) -> bool {
-        self.net.is_caught_up() || self.store_view.membership().is_alone()
+        self.net.is_caught_up() || self.store_view.snapshot().membership.is_alone()
     }
 
     /// Wraps `data` in a response envelope.
@@ -242,7 +242,7 @@ impl Node {
 
     /// Verifies and stores a publisher's hex-encoded inception.
     async fn add_identity(&self, inception: &str) -> Result<(), Failure> {
-        let network = self.store_view.membership().charter.network();
+        let network = self.store_view.snapshot().membership.charter.network();
         let bytes = hex::decode(inception).unwrap_or_default();
         let identity = kreisnetz_identity::Identity::verify(&bytes, network).map_err(|_| {
             failure!("error-import_invalid-application")
@@ -262,7 +262,7 @@ impl Node {
             return;
         };
         let mut changed = self.store_view.changes();
-        let is_known = || self.store_view.derived().publisher(&id).is_some();
+        let is_known = || self.store_view.snapshot().derived.publisher(&id).is_some();
         if is_known() {
             return;
         }
@@ -278,8 +278,7 @@ impl Node {
     }
 
     pub(crate) fn own_head(&self) -> Option<Verified<Head>> {
-        let own = self.store_view.membership().own;
-        self.store_view.derived().head(&own).cloned()
+        self.store_view.snapshot().own_head().cloned()
     }
 
     /// Re-signs our unchanged catalog and returns the new sequence number. `based_on` is the

@@ -12,6 +12,7 @@ use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_query::{Offer, PermittedAsset, describe_file};
+use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::files::{AssetFiles, NamedAsset, checksum_mismatch, write_failure};
 use tokio::sync::watch;
 
@@ -236,8 +237,11 @@ impl Assets {
     }
 
     pub fn describe_holders(&self, holders: &BTreeSet<PublisherId>) -> Vec<Publisher> {
-        let derived = self.store_view.derived();
-        let membership = self.store_view.membership();
+        let Snapshot {
+            derived,
+            membership,
+            ..
+        } = self.store_view.snapshot();
         holders
             .iter()
             .filter_map(|id| Some(membership.publisher(derived.publisher(id)?)))

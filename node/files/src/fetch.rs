@@ -164,7 +164,7 @@ impl Assets {
         progress: &watch::Sender<FetchProgress>,
     ) -> Result<FetchOutcome, Failure> {
         // Own files with a stamp count as unsigned, and would outlast an erasure.
-        let cause = if asset.entry_key.publisher == self.store_view.membership().own {
+        let cause = if asset.entry_key.publisher == self.store_view.snapshot().own_id() {
             FetchCause::Keep(Purpose::Own)
         } else {
             FetchCause::Request
@@ -216,7 +216,8 @@ impl Assets {
     fn only_at_publisher(&self, asset: &AssetFiles) -> Failure {
         let publisher = self
             .store_view
-            .derived()
+            .snapshot()
+            .derived
             .slug_of(&asset.entry_key.publisher);
         failure!("error-no_holder-past", publisher = publisher.as_str()).hint(msg!(
             "hint-no_holder-past",
@@ -254,7 +255,7 @@ impl Assets {
 
     /// Returns how much longer the files of a publisher's latest change may need to reach a keeper.
     fn spread_time_left(&self, publisher: &PublisherId) -> Duration {
-        let derived = self.store_view.derived();
+        let derived = self.store_view.snapshot().derived;
         let known = derived.publisher(publisher);
         let Some(signed) = known.and_then(KnownPublisher::last_signed) else {
             return Duration::ZERO;
@@ -461,7 +462,11 @@ impl Assets {
             let peer = holder.contact.peer();
             let error = download.receive_from(&mut stream).await?.err();
             if error == Some(PeerError::Corrupt) {
-                let county = self.store_view.derived().slug_of(&holder.publisher);
+                let county = self
+                    .store_view
+                    .snapshot()
+                    .derived
+                    .slug_of(&holder.publisher);
                 tracing::warn!(event = "files_rejected", %county, %peer, "holder sent a corrupt chunk group");
                 senders.corrupt.insert(peer);
             }
@@ -478,7 +483,7 @@ impl Assets {
     }
 
     async fn wait_blocked(&self, publisher: &PublisherId) {
-        while !self.store_view.membership().is_blocked(publisher) {
+        while !self.store_view.snapshot().membership.is_blocked(publisher) {
             sleep(BLOCKED_INTERVAL).await;
         }
     }

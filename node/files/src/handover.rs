@@ -174,7 +174,7 @@ impl Assets {
     }
 
     fn read_uploads(&self) -> Result<Uploads, Failure> {
-        let own = self.store_view.membership().own;
+        let own = self.store_view.snapshot().own_id();
         let all = self
             .assets_of(&own)
             .ok_or_else(|| Failure::internal("the own assets could not be read"))?;

@@ -13,6 +13,7 @@ use kreisnetz_api::i18n::msg;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_net::handle::Link;
+use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::files::AssetFiles;
 use tokio::sync::watch;
 use tokio::time::sleep;
@@ -160,7 +161,7 @@ impl<'a> Search<'a> {
     }
 
     fn names(&self, members: impl Iterator<Item = PublisherId>) -> Vec<String> {
-        let derived = self.assets.store_view.derived();
+        let derived = self.assets.store_view.snapshot().derived;
         let mut seen = BTreeSet::new();
         let mut distinct = members.filter(|member| seen.insert(*member));
         let named = distinct.by_ref().take(NAMED_MAX);
@@ -207,7 +208,7 @@ impl Assets {
             .map(|report| (report.peer, report))
             .collect();
         let mut nodes = self.nodes();
-        nodes.remove(&self.store_view.membership().own);
+        nodes.remove(&self.store_view.snapshot().own_id());
 
         let mut reachable: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for (publisher, nodes) in nodes {
@@ -241,8 +242,11 @@ impl Assets {
     }
 
     fn adopters(&self, asset: &AssetFiles) -> Vec<PublisherId> {
-        let derived = self.store_view.derived();
-        let membership = self.store_view.membership();
+        let Snapshot {
+            derived,
+            membership,
+            ..
+        } = self.store_view.snapshot();
         let live = derived
             .adoptions_of(&asset.entry_key)
             .into_iter()

@@ -121,7 +121,7 @@ async fn run_rounds(assets: &Assets, turns: mpsc::Sender<Due>) {
         };
         let mut memberships = assets.store_view.changes();
         let membership = memberships.borrow_and_update().membership.clone();
-        let catalogs = stored_catalogs(&assets.store_view.derived());
+        let catalogs = stored_catalogs(&assets.store_view.snapshot().derived);
 
         let start = Instant::now();
         let planned = assets.plan_round(round_number.is_multiple_of(GC_EVERY_ROUNDS));
@@ -288,7 +288,7 @@ impl Assets {
 
     /// Groups assets by their publisher, and omits those of unknown publishers.
     fn by_publisher(&self, missing: &[(AssetFiles, Purpose)]) -> Due {
-        let derived = self.store_view.derived();
+        let derived = self.store_view.snapshot().derived;
         let mut groups = Due::new();
         for item in missing {
             let (asset, _) = item;

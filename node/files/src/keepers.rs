@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use kreisnetz_catalog::{Keeper, keepers};
 use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::address_book::MemberNode;
 use kreisnetz_replica::files::AssetFiles;
 
@@ -56,13 +57,21 @@ impl Assets {
     /// a keeper of most sets, so it postpones new duties. It keeps the copies that it has.
     pub(super) fn is_ranking_incomplete(&self) -> bool {
         self.started.elapsed() < WARM_UP
-            && self.store_view.membership().register.lacks_many_founders()
+            && self
+                .store_view
+                .snapshot()
+                .membership
+                .register
+                .lacks_many_founders()
     }
 
     /// Returns the members that are willing to keep copies, and are not silent.
     pub(super) fn candidates(&self) -> Vec<Keeper> {
-        let derived = self.store_view.derived();
-        let membership = self.store_view.membership();
+        let Snapshot {
+            derived,
+            membership,
+            ..
+        } = self.store_view.snapshot();
         let mut nodes = self.nodes();
         let now = self.clock.now();
         let is_warming_up = self.started.elapsed() < WARM_UP;
@@ -92,8 +101,9 @@ impl Assets {
 
     /// Returns the nodes of each member. The charter supplies what a trustee's entry does not say.
     pub(super) fn nodes(&self) -> BTreeMap<PublisherId, Vec<MemberNode>> {
+        let snapshot = self.store_view.snapshot();
         let mut nodes = self.book.member_nodes();
-        for (publisher, contact) in &self.book.trustee_nodes(&self.store_view.membership()) {
+        for (publisher, contact) in &self.book.trustee_nodes(&snapshot) {
             let publisher_nodes = nodes.entry(*publisher).or_default();
             match publisher_nodes
                 .iter_mut()
@@ -106,7 +116,7 @@ impl Assets {
                 None => publisher_nodes.push(MemberNode {
                     contact: contact.clone(),
                     // A founder passes files on before it has published anything.
-                    keeps_copies: self.store_view.derived().head(publisher).is_none(),
+                    keeps_copies: snapshot.derived.head(publisher).is_none(),
                 }),
             }
         }

@@ -25,6 +25,7 @@ use kreisnetz_protocol::{Offence, Reason};
 use kreisnetz_query::{
     GALLERY_FILE, Gallery, MANIFEST_FILE, Picture, PictureSource, QueryView, README_FILE,
 };
+use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::files::{AssetFiles, write_failure};
 use kreisnetz_replica::storage::throttle;
 use tokio::sync::{Mutex, watch};
@@ -191,7 +192,7 @@ impl Keeper {
         let _ = pages.wait_for(|serves_pages| *serves_pages).await.map(drop);
 
         loop {
-            let own = self.assets.store_view.membership().own;
+            let own = self.assets.store_view.snapshot().own_id();
             let next = self.state.lock().await.take_next(own, is_own);
             match next {
                 Ok(source) => self.keep(source, is_own).await,
@@ -309,8 +310,11 @@ impl State {
 
     /// Rereads the catalogs that have changed, and deletes the folders that no entry needs.
     fn scan(&mut self, assets: &Assets, serves_pages: bool) {
-        let derived = assets.store_view.derived();
-        let membership = assets.store_view.membership();
+        let Snapshot {
+            derived,
+            membership,
+            ..
+        } = assets.store_view.snapshot();
         let view = assets.view();
         let now = Instant::now();
         let folder = view.pictures_folder();

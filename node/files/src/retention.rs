@@ -38,8 +38,8 @@ use kreisnetz_identity::{Digest, PublisherId, Timestamp};
 use kreisnetz_query::FilesStatus;
 use kreisnetz_replica::derived::Derived;
 use kreisnetz_replica::files::{AssetFiles, Demand, file_sets};
-use kreisnetz_replica::load_revision;
 use kreisnetz_replica::storage::throttle;
+use kreisnetz_replica::{Snapshot, load_revision};
 use tokio::time::{Instant, sleep};
 
 use super::Assets;
@@ -210,7 +210,7 @@ impl Assets {
     }
 
     fn hide(&self) {
-        let membership = self.store_view.membership();
+        let membership = self.store_view.snapshot().membership;
         for (id, Kept { set, retention, .. }) in self.store.kept() {
             let is_erased = retention.is_erased || self.is_erased(&set);
             if is_erased || membership.blocks_catalog(&set.publisher) {
@@ -242,7 +242,11 @@ impl Assets {
             if next.is_none() {
                 is_gc_due = true;
                 // The name of an erased entry may be the reason for its erasure.
-                let county = self.store_view.derived().slug_of(&kept.set.publisher);
+                let county = self
+                    .store_view
+                    .snapshot()
+                    .derived
+                    .slug_of(&kept.set.publisher);
                 tracing::info!(event = "files_dropped", %county, set = %id, "dropped files that are no longer needed");
             }
             self.set_retention(id, kept.retention, next);
@@ -333,11 +337,11 @@ impl Assets {
     }
 
     fn facts(&self, known: &AssetCache, kept: &BTreeMap<Digest, Kept>) -> Result<Facts, Failure> {
-        let derived = self.store_view.derived();
-        let own = self.store_view.membership().own;
+        let snapshot = self.store_view.snapshot();
+        let own = snapshot.own_id();
         // A foreign head is stored together with its alarm, so the alarm is read after the catalogs.
         let trusted = self.trusted_sets(own)?;
-        let adoptions = self.own_adoptions(&derived, own, kept);
+        let adoptions = self.own_adoptions(&snapshot.derived, own, kept);
 
         let mut ranks = self.ranks.lock().unwrap_or_else(PoisonError::into_inner);
         ranks.set_candidates(self.candidates());
@@ -453,7 +457,7 @@ impl Assets {
 
     fn standing(&self, id: &Digest, kept: &Kept, facts: &Facts) -> Standing {
         let Kept { set, retention, .. } = kept;
-        let membership = self.store_view.membership();
+        let membership = self.store_view.snapshot().membership;
         let listing = facts.listed.get(id).copied();
         let now = self.clock.now();
 
@@ -535,7 +539,7 @@ impl Assets {
             return standing.retired_purpose(kept.retention.purpose);
         }
 
-        let derived = self.store_view.derived();
+        let derived = self.store_view.snapshot().derived;
         let known = derived.publisher(&kept.set.publisher);
         Some(Purpose::Spare {
             is_publisher_silent: known.is_some_and(|known| known.is_silent(standing.now)),
@@ -633,8 +637,11 @@ impl Assets {
 
     /// Updates `known` with the assets of the publishers whose catalog has changed.
     fn refresh_cache(&self, known: &mut AssetCache) {
-        let derived = self.store_view.derived();
-        let membership = self.store_view.membership();
+        let Snapshot {
+            derived,
+            membership,
+            ..
+        } = self.store_view.snapshot();
         known
             .retain(|id, _| derived.publishers.contains_key(id) && membership.is_member_or_own(id));
 
@@ -677,9 +684,10 @@ impl Assets {
 
     /// Returns a publisher's file sets. Skips invalid entries unless they are our own.
     pub(super) fn assets_of(&self, publisher: &PublisherId) -> Option<Vec<(AssetFiles, Demand)>> {
-        let db = &self.store_view.db;
-        let writer = self.store_view.derived().publisher(publisher)?.writer();
-        let is_own = *publisher == self.store_view.membership().own;
+        let snapshot = self.store_view.snapshot();
+        let db = &snapshot.db;
+        let writer = snapshot.derived.publisher(publisher)?.writer();
+        let is_own = *publisher == snapshot.own_id();
         let leaves = db.leaves(publisher).ok()?;
 
         let with_releases: BTreeSet<Slug> = leaves

@@ -12,7 +12,8 @@ use kreisnetz_identity::{Digest, FIRST_EPOCH, PublisherId, Timestamp};
 use kreisnetz_protocol::NodeOwners;
 use kreisnetz_store::ReadError;
 
-use crate::derived::{MembershipView, in_use};
+use crate::Snapshot;
+use crate::derived::in_use;
 use crate::storage::StoreView;
 
 /// Slug of the entry in which a publisher lists its nodes.
@@ -59,8 +60,12 @@ impl AddressBook {
     /// Returns the trustees' nodes from the charter.
     ///
     /// Skips trustees that have replaced their keys, because the old keys may be stolen.
-    pub fn trustee_nodes(&self, membership: &MembershipView) -> Vec<(PublisherId, Contact)> {
-        let derived = self.store_view.derived();
+    pub fn trustee_nodes(&self, snapshot: &Snapshot) -> Vec<(PublisherId, Contact)> {
+        let Snapshot {
+            derived,
+            membership,
+            ..
+        } = snapshot;
         let has_recovered = |id| {
             derived
                 .head(&id)
@@ -86,7 +91,7 @@ impl AddressBook {
 
     /// Returns the nodes of each member.
     pub fn member_nodes(&self) -> BTreeMap<PublisherId, Vec<MemberNode>> {
-        self.refresh(&self.store_view.membership())
+        self.refresh(&self.store_view.snapshot())
             .iter()
             .map(|(id, cached)| (*id, cached.nodes.clone()))
             .collect()
@@ -94,7 +99,7 @@ impl AddressBook {
 
     /// Returns the contacts from all members' `node` entries.
     pub fn contacts(&self) -> Vec<Contact> {
-        self.refresh(&self.store_view.membership())
+        self.refresh(&self.store_view.snapshot())
             .values()
             .flat_map(CachedNodes::contacts)
             .cloned()
@@ -102,43 +107,51 @@ impl AddressBook {
     }
 
     /// Maps each peer to the member that runs it.
-    pub fn owners(&self, membership: &MembershipView) -> NodeOwners<PeerId> {
-        let cache = self.refresh(membership);
+    pub fn owners(&self, snapshot: &Snapshot) -> NodeOwners<PeerId> {
+        let cache = self.refresh(snapshot);
         let named = cache
             .iter()
             .flat_map(|(id, cached)| cached.contacts().map(|contact| (contact.peer(), *id)));
-        let trustees = self.trustee_nodes(membership).into_iter();
+        let trustees = self.trustee_nodes(snapshot).into_iter();
         let trustees = trustees.map(|(id, contact)| (contact.peer(), id));
         trustees.chain(named).collect()
     }
 
     /// Returns the members that own any of `peers`, excluding ourselves.
     pub fn members(&self, peers: &BTreeSet<PeerId>) -> Vec<PublisherId> {
-        let membership = self.store_view.membership();
-        let owners = self.owners(&membership);
+        let snapshot = self.store_view.snapshot();
+        let owners = self.owners(&snapshot);
         peers
             .iter()
-            .filter_map(|peer| owners.of(peer).find(|id| **id != membership.own).copied())
+            .filter_map(|peer| {
+                owners
+                    .of(peer)
+                    .find(|id| **id != snapshot.own_id())
+                    .copied()
+            })
             .collect()
     }
 
     /// Returns the publishers whose entries this county uses, each with its nodes.
     ///
     /// We always sync with these nodes directly, so that other peers cannot withhold a recall.
-    pub(crate) fn providers(&self) -> BTreeMap<PublisherId, BTreeSet<PeerId>> {
-        let derived = self.store_view.derived();
-        let membership = self.store_view.membership();
+    pub(crate) fn providers(&self, snapshot: &Snapshot) -> BTreeMap<PublisherId, BTreeSet<PeerId>> {
+        let Snapshot {
+            derived,
+            membership,
+            ..
+        } = snapshot;
         let used = derived
             .adoptions_by(membership.own)
             .map(|(entry_key, _)| entry_key);
-        let used = used.filter(|entry_key| in_use(&derived, membership.own, entry_key).is_some());
+        let used = used.filter(|entry_key| in_use(derived, membership.own, entry_key).is_some());
         let providers: BTreeSet<PublisherId> =
             used.map(|EntryKey { publisher, .. }| *publisher).collect();
         if providers.is_empty() {
             return BTreeMap::new();
         }
 
-        let cache = self.refresh(&membership);
+        let cache = self.refresh(snapshot);
         let nodes_of =
             |id: PublisherId| Some((id, cache.get(&id)?.contacts().map(Contact::peer).collect()));
         providers.into_iter().filter_map(nodes_of).collect()
@@ -146,24 +159,26 @@ impl AddressBook {
 
     /// Returns the nodes of publishers that have been inactive for a long time.
     pub fn silent_peers(&self, now: Timestamp) -> BTreeSet<PeerId> {
-        let derived = self.store_view.derived();
+        let snapshot = self.store_view.snapshot();
         let is_silent = |id: &PublisherId| {
-            derived
+            snapshot
+                .derived
                 .publisher(id)
                 .is_some_and(|known| known.is_silent(now))
         };
-        let cache = self.refresh(&self.store_view.membership());
+        let cache = self.refresh(&snapshot);
         let silent = cache.iter().filter(|(id, _)| is_silent(id));
         silent
             .flat_map(|(_, cached)| cached.contacts().map(Contact::peer))
             .collect()
     }
 
-    fn refresh(
-        &self,
-        membership: &MembershipView,
-    ) -> MutexGuard<'_, BTreeMap<PublisherId, CachedNodes>> {
-        let derived = self.store_view.derived();
+    fn refresh(&self, snapshot: &Snapshot) -> MutexGuard<'_, BTreeMap<PublisherId, CachedNodes>> {
+        let Snapshot {
+            derived,
+            membership,
+            ..
+        } = snapshot;
         // Poisoning is harmless, since cache entries are replaced in one step.
         let mut cache = self.cache.lock().unwrap_or_else(PoisonError::into_inner);
         let charter = &membership.charter;

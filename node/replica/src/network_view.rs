@@ -9,14 +9,19 @@ use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_protocol::{Knowledge, View};
 use kreisnetz_store::{ReadError, StoreReader};
 
+use crate::Snapshot;
 use crate::address_book::AddressBook;
 use crate::derived::{Derived, MembershipView};
 
 /// Reads what the node holds now. Blocking.
 pub fn read(book: &AddressBook) -> View<PeerId> {
     let store_view = book.store_view();
-    let derived = store_view.derived();
-    let membership = store_view.membership();
+    let snapshot = store_view.snapshot();
+    let Snapshot {
+        derived,
+        membership,
+        ..
+    } = &snapshot;
 
     let publishers = || derived.publishers.values();
     let identities = publishers().map(|known| Arc::clone(&known.identity));
@@ -29,7 +34,7 @@ pub fn read(book: &AddressBook) -> View<PeerId> {
         Vec::new()
     });
 
-    let missing = missing_entries(&store_view.db, &derived, &membership);
+    let missing = missing_entries(&store_view.db, derived, membership);
     let missing_entries = missing.unwrap_or_else(|error| {
         tracing::error!(event = "integrity_failed", %error, "the omitted entries could not be read");
         BTreeMap::new()
@@ -39,13 +44,13 @@ pub fn read(book: &AddressBook) -> View<PeerId> {
         knowledge: Knowledge::new(network, identities, heads, conflicts),
         charter: Some(Arc::clone(&membership.charter)),
         admission: Arc::new(membership.admission.clone()),
-        owners: book.owners(&membership),
+        owners: book.owners(&snapshot),
         wanted_identities: membership
             .register
             .wanted_identities()
             .into_iter()
             .collect(),
-        followed: book.providers(),
+        followed: book.providers(&snapshot),
         losers,
         missing_entries,
         is_intake_open: true,

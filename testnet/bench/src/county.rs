@@ -180,7 +180,7 @@ impl County {
     pub(crate) fn publish(&self, changes: Vec<Change>) -> anyhow::Result<PublishedHead> {
         let based_on = self
             .shelf
-            .derived()
+            .snapshot().derived
             .head(&self.publisher)
             .map(|head| head.rank());
         self.runtime.block_on(async {
@@ -234,7 +234,7 @@ impl County {
             let index = self.shelf.index();
             index.catch_up();
             let matches = index.search(&query)?.matches;
-            let derived = self.shelf.derived();
+            let derived = self.shelf.snapshot().derived;
             let mut rows = derived.model.rows();
             Ok(rows.any(|row| {
                 let found = matches.get(&row.document);

@@ -1114,7 +1114,7 @@ impl History {
     }
 
     fn is_in_sync(&self) -> bool {
-        let derived = self.user.store_view.derived();
+        let derived = self.user.store_view.snapshot().derived;
         let head = derived.head(&self.asset.publisher);
         self.is_connected() && head.is_some_and(|head| head.digest() == self.catalog.head.digest())
     }

@@ -70,7 +70,7 @@ fn catalogs(node: &TestNode) -> QueryView {
 
 /// Stores a new identity with the AGS `ags`. An empty code creates a partner.
 async fn add_identity(node: &TestNode, ags: &str, name: &str) -> PublisherId {
-    let network = node.store_view.membership().charter.network();
+    let network = node.store_view.snapshot().membership.charter.network();
     let key = Entropy::system().unwrap().secret_key();
     let identity = kreisnetz_testkit::identity(network, ags, name, &key);
     let id = identity.publisher();

@@ -28,7 +28,7 @@ const CONTACT_SECONDS: u64 = 60 * 60;
 
 pub(super) fn run(node: Node) -> impl Future<Output = ()> {
     // Read before the network task starts, so that no catalog is missed.
-    let stored = node.store_view.derived();
+    let stored = node.store_view.snapshot().derived;
     async move {
         tokio::join!(
             log_members(&node),
@@ -82,7 +82,7 @@ async fn log_presence(
         .map(|report| report.peer);
     let down = node.book.members(&down.collect());
 
-    let derived = node.store_view.derived();
+    let derived = node.store_view.snapshot().derived;
     for member in connected {
         // A member's name arrives only after its first connection.
         if derived.publisher(member).is_some() && logged.insert(*member) {
@@ -118,13 +118,13 @@ async fn log_catalogs(node: &Node, mut before: Arc<Derived>) {
         let mut now = Arc::clone(&before);
         for _ in 0..SYNC_INTERVALS_MAX {
             sleep(node.timing.poll_interval).await;
-            let previous = std::mem::replace(&mut now, node.store_view.derived());
+            let previous = std::mem::replace(&mut now, node.store_view.snapshot().derived);
             if count(&now) <= count(&previous) {
                 break;
             }
         }
         if !Arc::ptr_eq(&before, &now) {
-            log_changes(node.store_view.membership().own, &before, &now);
+            log_changes(node.store_view.snapshot().own_id(), &before, &now);
         }
         before = now;
     }
@@ -167,7 +167,7 @@ async fn log_offences(node: &Node) {
     let name = |id: Option<PublisherId>, otherwise: &str| {
         id.map_or_else(
             || otherwise.to_owned(),
-            |id| node.store_view.derived().slug_of(&id),
+            |id| node.store_view.snapshot().derived.slug_of(&id),
         )
     };
     let owner = |peer: PeerId| name(node.book.members(&[peer].into()).pop(), "guest");

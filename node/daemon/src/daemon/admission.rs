@@ -65,7 +65,14 @@ impl LocalPolicy {
 /// Recomputes the membership after each change, until `stop` is cancelled.
 pub(super) async fn run(node: Node, stop: CancellationToken) {
     let mut due = node.store_view.admission_changes();
-    let mut local = LocalPolicy::new(node.store_view.membership().register.policy().clone());
+    let mut local = LocalPolicy::new(
+        node.store_view
+            .snapshot()
+            .membership
+            .register
+            .policy()
+            .clone(),
+    );
 
     loop {
         let trigger = tokio::select! {

@@ -83,7 +83,7 @@ impl OwnAddresses {
     /// and keeps no copies, and must not change that.
     pub(super) fn keep_published(&self, store_view: &StoreView) {
         let db = &store_view.db;
-        let own = store_view.membership().own;
+        let own = store_view.snapshot().own_id();
         let published = || {
             let leaf = db.leaf(&own, &NODE_SLUG.parse().ok()?).ok()??;
             load_revision(db, &leaf.entry()?.0).ok()?

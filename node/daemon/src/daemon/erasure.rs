@@ -15,7 +15,7 @@ pub(super) async fn run(node: Node) {
     let mut forks = store_view.fork_changes();
     let mut wake_at = Instant::now();
     loop {
-        let membership = store_view.membership();
+        let membership = store_view.snapshot().membership;
         let has_fork_change = forks.borrow_and_update().has_changed();
 
         // Waking the indexer forces a commit, which is too expensive for every new member.

@@ -68,7 +68,7 @@ impl IsolationMonitor {
     /// Returns a random sample of other members' dialable nodes.
     async fn sample_peers(&self) -> Vec<PeerReport> {
         let mut peers = self.node.net.peers().await.unwrap_or_default();
-        let owners = self.node.book.owners(&self.node.store_view.membership());
+        let owners = self.node.book.owners(&self.node.store_view.snapshot());
         let own = self.identity.publisher();
         peers.retain(|peer| {
             let mut addresses = peer.addresses.iter();

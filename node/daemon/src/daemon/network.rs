@@ -45,7 +45,7 @@ pub(super) fn driver_settings(
 ) -> Result<DriverSettings, Failure> {
     let store_view = book.store_view();
     let mut entropy = Entropy::system().map_err(Failure::internal)?;
-    let membership = store_view.membership();
+    let membership = store_view.snapshot().membership;
     let network = membership.charter.network();
 
     let key = match delegation {

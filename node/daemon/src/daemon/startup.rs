@@ -140,7 +140,7 @@ impl Startup {
         tracing::info!(
             event = "started",
             publisher = own.map(tracing::field::display),
-            network = store_view.membership().charter.name,
+            network = store_view.snapshot().membership.charter.name,
             "node started"
         );
 

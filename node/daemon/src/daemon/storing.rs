@@ -236,13 +236,14 @@ impl CatalogServer {
     /// Returns the cached identity, which was verified on receipt.
     fn identity(&self, publisher: &PublisherId) -> Option<Arc<Identity>> {
         self.store_view
-            .derived()
+            .snapshot()
+            .derived
             .publisher(publisher)
             .map(|known| Arc::clone(&known.identity))
     }
 
     fn delta(&self, identity: &Identity, since: Since) -> Result<Option<StoredDelta>, ReadError> {
-        let derived = self.store_view.derived();
+        let derived = self.store_view.snapshot().derived;
         let known_head = derived.head(&identity.publisher());
         self.store_view
             .db

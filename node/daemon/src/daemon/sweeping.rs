@@ -17,7 +17,7 @@ pub(super) async fn run(node: Node) {
     let mut caught_up = None;
     let mut changed = Instant::now();
     loop {
-        let membership = store_view.membership();
+        let membership = store_view.snapshot().membership;
         if net.is_caught_up() {
             caught_up.get_or_insert_with(Instant::now);
         }

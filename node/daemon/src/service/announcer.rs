@@ -84,8 +84,7 @@ impl Announce for Announcer {
     }
 
     fn holder_count(&self) -> usize {
-        let own = self.store_view.membership().own;
-        let Some(latest) = self.store_view.derived().head(&own).map(Ranked::rank) else {
+        let Some(latest) = self.store_view.snapshot().own_rank() else {
             return 0;
         };
         let holders = self.holders.lock();

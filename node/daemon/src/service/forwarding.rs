@@ -89,7 +89,9 @@ impl Node {
         let read = spawn_blocking(move || {
             let view = network_view::read(&book);
             let contacts = Contacts {
-                trustees: AddressBook::charter_contacts(&book.store_view().membership().charter),
+                trustees: AddressBook::charter_contacts(
+                    &book.store_view().snapshot().membership.charter,
+                ),
                 members: book.contacts(),
             };
             (view, contacts)

@@ -37,7 +37,7 @@ impl Handler for HandoverRequest {
             node.sign_automatic_heads().await?;
         }
         let head = match node.own_head() {
-            Some(head) if !node.store_view.membership().is_alone() => head,
+            Some(head) if !node.store_view.snapshot().membership.is_alone() => head,
             _ => return Ok(node.respond(HandoverData::default())),
         };
 
@@ -56,7 +56,7 @@ impl Handler for HandoverRequest {
         }
         let assets = node.assets.hand_over(&mut handover.uploads).await?;
 
-        let membership = node.store_view.membership();
+        let membership = node.store_view.snapshot().membership;
         let status = node.net.status().await.map_err(stopping)?;
         Ok(node.respond(HandoverData {
             seq: head.seq,

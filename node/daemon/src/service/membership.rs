@@ -81,7 +81,8 @@ async fn lapsing_members(
     let lapsing = spawn_blocking(move || {
         let (policy, _) = policy::plan(&path, &key, decision)?;
         let change = |register: &mut Register| register.set_policy(policy);
-        Ok::<_, Failure>(view.membership().lapsing(&view.derived(), change))
+        let snapshot = view.snapshot();
+        Ok::<_, Failure>(snapshot.membership.lapsing(&snapshot.derived, change))
     });
     lapsing.await.map_err(Failure::internal)?
 }

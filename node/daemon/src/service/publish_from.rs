@@ -34,7 +34,7 @@ pub(super) async fn run(
         .map(|(key, _)| (key.slug.asset(), key.asset()))
         .collect();
     let sets = file_sets(
-        node.store_view.membership().own,
+        node.store_view.snapshot().own_id(),
         planned.into_iter().map(|(_, copy)| copy),
     );
     for (files, demand) in sets

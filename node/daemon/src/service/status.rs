@@ -29,7 +29,7 @@ impl RunningNode for NodeState {
         let peers = Handle::current()
             .block_on(self.net.peers())
             .map_err(stopping)?;
-        let owners = self.book.owners(&self.store_view.membership());
+        let owners = self.book.owners(&self.store_view.snapshot());
         let mut failed = self.supervisor.failed();
         if !self.settings.control_socket().exists() {
             // The socket file was deleted and cannot be recreated.
@@ -89,7 +89,7 @@ impl RunningNode for NodeState {
 impl NodeState {
     fn lost_files(&self) -> Vec<String> {
         let mut needed = Vec::new();
-        if !self.store_view.membership().is_reader() {
+        if !self.store_view.snapshot().membership.is_reader() {
             needed.extend([self.home.signing_key_in_use(), self.home.transport_key()]);
         }
         needed.extend([self.home.charter(), self.home.blobs()]);
@@ -146,12 +146,13 @@ fn connectivity(
 
 /// Maps peer ids to their publishers.
 fn owners(store_view: &StoreView, book: &AddressBook) -> BTreeMap<String, Publisher> {
-    let derived = store_view.derived();
-    let membership = store_view.membership();
-    let owners = book.owners(&membership);
+    let snapshot = store_view.snapshot();
+    let owners = book.owners(&snapshot);
     let owner_of = |peer| {
         let id = owners.of(peer).next()?;
-        let publisher = membership.publisher(derived.publisher(id)?);
+        let publisher = snapshot
+            .membership
+            .publisher(snapshot.derived.publisher(id)?);
         Some((PeerId::to_string(peer), publisher))
     };
     owners.peers().filter_map(owner_of).collect()

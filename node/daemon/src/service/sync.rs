@@ -22,6 +22,7 @@ use kreisnetz_net::dial_failure::DialFailure;
 use kreisnetz_net::handle::{NetworkHandle, NetworkStatus, NetworkStopped, SyncReport};
 use kreisnetz_net::limits::BUSY_RETRY_WITHIN;
 use kreisnetz_protocol::{PeerOffer, SyncCommand, SyncStatus};
+use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::derived::{Derived, MembershipView};
 use tokio::sync::OwnedMutexGuard;
 use tokio::time::{Instant, sleep};
@@ -201,7 +202,7 @@ impl Node {
     /// received since startup.
     pub(crate) fn mark_embedded(&self) {
         *self.progress() = Progress {
-            baseline: ranks(&self.store_view.derived()),
+            baseline: ranks(&self.store_view.snapshot().derived),
             has_preset_baseline: true,
             is_embedded: true,
             ..Progress::default()
@@ -262,7 +263,7 @@ impl Node {
 
     /// Fetches the newer catalogs that peers offer, and waits until they are stored.
     async fn fetch_offered(&self) -> Result<Tally, Failure> {
-        let mut timers = Timers::start(self.store_view.derived());
+        let mut timers = Timers::start(self.store_view.snapshot().derived);
         let mut command = Some(SyncCommand::Start);
         let mut complete_since = None;
         // The derived state that admission last ran on.
@@ -272,8 +273,11 @@ impl Node {
             let report = self.net.sync(command.take()).await.map_err(stopping)?;
             let status = &report.status;
             // Read these after the report, so that they include everything that it counts as stored.
-            let derived = self.store_view.derived();
-            let membership = self.store_view.membership();
+            let Snapshot {
+                derived,
+                membership,
+                ..
+            } = self.store_view.snapshot();
             let tally = tally_offers(status, &derived, &membership);
             self.set_progress(status.peers.len(), tally.missing.len());
             timers.observe(status, &derived);
@@ -348,14 +352,14 @@ impl Node {
     /// Whether some catalogs are stored while others are undelivered. A stalled sync then succeeds
     /// with a warning.
     fn has_partial_result(&self, tally: &Tally) -> bool {
-        !tally.missing.is_empty() && !ranks(&self.store_view.derived()).is_empty()
+        !tally.missing.is_empty() && !ranks(&self.store_view.snapshot().derived).is_empty()
     }
 
     async fn sync_data(&self) -> Result<SyncData, Failure> {
         let entries = self.read(|view| Ok(view.listed_entries())).await?;
-        let membership = self.store_view.membership();
-        let mut held = ranks(&self.store_view.derived());
-        held.retain(|id, _| membership.is_member_or_own(id));
+        let snapshot = self.store_view.snapshot();
+        let mut held = ranks(&snapshot.derived);
+        held.retain(|id, _| snapshot.membership.is_member_or_own(id));
         let progress = self.progress();
         let updated = held
             .iter()
@@ -373,7 +377,7 @@ impl Node {
     fn reset_progress(&self) -> bool {
         let mut progress = self.progress();
         if !std::mem::take(&mut progress.has_preset_baseline) {
-            progress.baseline = ranks(&self.store_view.derived());
+            progress.baseline = ranks(&self.store_view.snapshot().derived);
         }
         progress.peers = 0;
         progress.missing = 0;

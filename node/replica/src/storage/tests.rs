@@ -84,8 +84,9 @@ impl Node {
 
     fn head(&self) -> Option<Verified<Head>> {
         self.view
-            .derived()
-            .head(&self.view.membership().own)
+            .snapshot()
+            .derived
+            .head(&self.view.snapshot().own_id())
             .cloned()
     }
 
@@ -240,7 +241,7 @@ async fn future_timestamp_is_clamped_to_arrival_time() {
         Ok(StoreOutcome::Stored(_))
     ));
     let restarted = crate::derived::update::derive(&node.view.db).unwrap();
-    for derived in [&*node.view.derived(), &restarted] {
+    for derived in [&*node.view.snapshot().derived, &restarted] {
         let known = derived.publisher(&coesfeld.signer.publisher()).unwrap();
         assert_eq!(known.updated_at(1, None), NOW);
         assert_eq!(
@@ -282,7 +283,8 @@ async fn records_conflict_when_another_publisher_forks() {
         .unwrap();
     assert!(
         node.view
-            .derived()
+            .snapshot()
+            .derived
             .publisher(&publisher)
             .unwrap()
             .conflict

@@ -9,7 +9,7 @@ use tokio::sync::watch;
 
 use super::OpenFiles;
 use crate::Snapshot;
-use crate::derived::{Derived, MembershipView};
+use crate::derived::MembershipView;
 use crate::index::IndexView;
 
 /// Read access to the store and everything derived from it; cheap to clone.
@@ -36,17 +36,9 @@ impl StoreView {
         self.index.borrow().clone()
     }
 
+    /// Returns the current snapshot. Take it once for each decision, so that its parts fit together.
     pub fn snapshot(&self) -> Snapshot {
         self.snapshots.borrow().clone()
-    }
-
-    /// Returns the current derived state.
-    pub fn derived(&self) -> Arc<Derived> {
-        self.snapshots.borrow().derived.clone()
-    }
-
-    pub fn membership(&self) -> Arc<MembershipView> {
-        self.snapshots.borrow().membership.clone()
     }
 
     /// Waits until the membership has been computed again since `seen`.

@@ -82,7 +82,7 @@ fn import_admits_by_vouches_in_the_bundle() {
         assert_eq!((data.catalogs.stored, data.catalogs.refused), (2, 1));
         assert_eq!(data.refused[0].reason, "not_admitted");
     }
-    let derived = node.view.derived();
+    let derived = node.view.snapshot().derived;
     assert!(derived.head(&partner.publisher()).is_some());
     assert!(derived.publisher(&stranger.publisher()).is_none());
 }

@@ -121,11 +121,18 @@ async fn blocked_publisher_is_unloaded_and_takes_no_heads() {
 
     let policy = Policy::default().blocking([id(COESFELD), id(UELZEN)]);
     node.storage.admit(policy).await.unwrap();
-    assert!(node.view.derived().former.keys().eq(&[id(COESFELD)]));
+    assert!(
+        node.view
+            .snapshot()
+            .derived
+            .former
+            .keys()
+            .eq(&[id(COESFELD)])
+    );
     assert!(!node.put(catalog.clone()).await);
     assert_eq!(node.storage.sweep(true).await.unwrap(), []);
     node.storage.admit(Policy::default()).await.unwrap();
-    assert!(node.view.derived().former.is_empty());
+    assert!(node.view.snapshot().derived.former.is_empty());
     assert!(node.put(catalog).await);
 }
 
@@ -249,7 +256,7 @@ async fn limited_number_of_readmitted_catalogs_stays_loaded() {
     for policy in [blocking.clone(), Policy::default(), blocking] {
         node.storage.admit(policy).await.unwrap();
     }
-    assert_eq!(node.view.derived().former.len(), 2);
+    assert_eq!(node.view.snapshot().derived.former.len(), 2);
 }
 
 fn live_slugs(node: &Running, machine: &County) -> Vec<String> {
