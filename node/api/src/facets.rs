@@ -12,6 +12,7 @@ use kreisnetz_entries::{lenient, text::slugify};
 
 use crate::choice;
 use crate::failure::Failure;
+use crate::i18n::Language;
 
 /// Licence families accepted by filters.
 pub const FAMILIES: [Family; 5] = [
@@ -191,12 +192,14 @@ impl Facet {
         }
     }
 
-    /// Returns the label of `value`, if it has one. The label is German if `language` is `de`, and
-    /// English otherwise.
-    pub fn label(&self, language: &str, value: &str) -> Option<&'static str> {
+    /// Returns the label of `value`, if it has one.
+    pub fn label(&self, language: Language, value: &str) -> Option<&'static str> {
         match &self.values {
-            Kinds if value == OTHER_KINDS && language == "de" => Some("Sonstiges"),
-            Kinds => value.parse::<Kind>().ok().map(|kind| kind.label(language)),
+            Kinds if value == OTHER_KINDS && language == Language::German => Some("Sonstiges"),
+            Kinds => value
+                .parse::<Kind>()
+                .ok()
+                .map(|kind| kind.label(language.tag())),
             Laender => county::all()
                 .iter()
                 .find(|county| county.ags().land() == value)
@@ -204,8 +207,8 @@ impl Facet {
             Terms(vocabularies) => vocabularies
                 .iter()
                 .find_map(|terms| terms.term(value))
-                .map(|term| term.label(language)),
-            Tasks => task::by_id(value).map(|task| task.term.label(language)),
+                .map(|term| term.label(language.tag())),
+            Tasks => task::by_id(value).map(|task| task.term.label(language.tag())),
             Families | Open => None,
         }
     }
@@ -266,9 +269,9 @@ mod tests {
     fn facet_labels_may_contain_commas() {
         for facet in FACETS.iter() {
             for value in facet.values() {
-                for label in ["de", "en"]
-                    .iter()
-                    .filter_map(|tag| facet.label(tag, value))
+                for label in Language::ALL
+                    .into_iter()
+                    .filter_map(|language| facet.label(language, value))
                 {
                     let split: Vec<String> = label.split(',').map(str::to_owned).collect();
                     let expected: Vec<_> = facet

@@ -242,8 +242,8 @@ pub struct SearchRequest {
     /// Reference of the last hit of the previous page. The hits begin after it, which reaches the
     /// end of a list of any length.
     pub after: Option<String>,
-    /// Language for titles, `de` or `en`.
-    pub lang: Option<Language>,
+    /// Language for titles, `de` or `en` (the default).
+    pub lang: Language,
     /// The facets to count, for a page that does not show all of them.
     #[serde(skip)]
     pub counted_facets: Option<&'static [&'static str]>,
@@ -257,8 +257,8 @@ pub struct ShowRequest {
     pub reference: String,
     /// Whether to include the changes since the version that this county adopted.
     pub diff: bool,
-    /// Language for titles, `de` or `en`.
-    pub lang: Option<Language>,
+    /// Language for titles, `de` or `en` (the default).
+    pub lang: Language,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
@@ -271,8 +271,8 @@ pub struct CompareRequest {
     pub references: Vec<String>,
     /// Whether to return only the rows in which the entries differ.
     pub only_diff: bool,
-    /// Language for titles, `de` or `en`.
-    pub lang: Option<Language>,
+    /// Language for titles, `de` or `en` (the default).
+    pub lang: Language,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
@@ -286,8 +286,8 @@ pub struct TaskRequest {
     /// The county to compare with, which need not be a member. Defaults to our own.
     #[schemars(transform = like("uelzen"))]
     pub like: Option<String>,
-    /// Language for titles, `de` or `en`.
-    pub lang: Option<Language>,
+    /// Language for titles, `de` or `en` (the default).
+    pub lang: Language,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
@@ -309,22 +309,22 @@ pub struct CountyRequest {
     /// Number of its own entries to skip.
     #[schemars(range(max = 10_000))]
     pub offset: u64,
-    /// Language for titles, `de` or `en`.
-    pub lang: Option<Language>,
+    /// Language for titles, `de` or `en` (the default).
+    pub lang: Language,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct OverviewRequest {
-    /// Language for titles, `de` or `en`.
-    pub lang: Option<Language>,
+    /// Language for titles, `de` or `en` (the default).
+    pub lang: Language,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct InboxRequest {
-    /// Language for titles, `de` or `en`.
-    pub lang: Option<Language>,
+    /// Language for titles, `de` or `en` (the default).
+    pub lang: Language,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
@@ -333,8 +333,8 @@ pub struct ReadRequest {
     /// Id of the message, or `all`.
     #[schemars(transform = like("all"))]
     pub id: String,
-    /// Language for titles, `de` or `en`.
-    pub lang: Option<Language>,
+    /// Language for titles, `de` or `en` (the default).
+    pub lang: Language,
     pub dry_run: bool,
 }
 
@@ -362,6 +362,8 @@ pub struct AdoptionsRequest {
     /// Only adoptions at this stage.
     #[schemars(transform = one_of(vocabulary::STAGE.values()))]
     pub stage: Option<String>,
+    /// Language for titles, `de` or `en` (the default).
+    pub lang: Language,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
@@ -372,8 +374,8 @@ pub struct AdoptersRequest {
     pub reference: String,
     /// Whether ended adoptions are included.
     pub all: bool,
-    /// Language for the adopters' texts, `de` (the default) or `en`.
-    pub lang: Option<Language>,
+    /// Language for the adopters' texts, `de` or `en` (the default).
+    pub lang: Language,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
@@ -688,7 +690,7 @@ pub struct AdoptRequest {
     /// nothing is signed.
     pub shown: Option<String>,
     /// Language of entry text in the response.
-    pub lang: Option<Language>,
+    pub lang: Language,
     pub dry_run: bool,
 }
 

@@ -31,9 +31,6 @@ use crate::{Announce, Authoring, PlanSources, draft_text, form_values};
 
 mod product;
 
-/// Default language for showing an asset's requirements.
-const LANGUAGE: &str = "de";
-
 /// What a request adopts.
 pub(crate) struct Selection {
     /// Our published adoption of it.
@@ -166,7 +163,7 @@ impl AdoptionTarget {
         &mut self,
         snapshot: &Snapshot,
         live: &LiveEntry<'_>,
-        language: &str,
+        language: Language,
     ) -> Result<(), Failure> {
         self.discontinued = live.entry.is_discontinued();
         if !self.label.is_known() || !self.local_release.differs_from(&live.to_local()) {
@@ -179,7 +176,7 @@ impl AdoptionTarget {
         let needs = live
             .entry
             .asset()
-            .and_then(|asset| asset.requirements()?.best(language));
+            .and_then(|asset| asset.requirements()?.best(language.tag()));
         self.needs = needs.map(|(_, text)| text.to_owned());
         Ok(())
     }
@@ -631,11 +628,7 @@ fn select_release(
             target
         }
     };
-    target.add_offer(
-        snapshot,
-        &live,
-        request.lang.map(Language::tag).unwrap_or(LANGUAGE),
-    )?;
+    target.add_offer(snapshot, &live, request.lang)?;
     // Correcting an adoption must not depend on files that perhaps nobody keeps any more.
     if !chooses && target.local_release.differs_from(&live.to_local()) {
         target.files = None;

@@ -18,6 +18,7 @@ use std::path::Path;
 use std::thread::JoinHandle;
 
 use kreisnetz_api::failure::ErrorCode;
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{AdoptRequest, DraftText, Operation, PublishRequest, WithdrawRequest};
 use kreisnetz_api::{Problem, PublishData, UndoRequest};
 use kreisnetz_catalog::admission::Policy;
@@ -1097,13 +1098,12 @@ async fn prerequisites_are_shown_in_the_requested_language() {
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
     uelzen.replicate_to(&luechow).await;
     for (lang, needs) in [
-        (Some("en"), "Two vehicles"),
-        (Some("de"), "Zwei Fahrzeuge"),
-        (None, "Zwei Fahrzeuge"),
+        (Language::English, "Two vehicles"),
+        (Language::German, "Zwei Fahrzeuge"),
     ] {
         let plan = adopt(&luechow, "uelzen/leitfaden", |request| {
             request.dry_run = true;
-            request.lang = lang.map(|tag: &str| tag.parse().unwrap());
+            request.lang = lang;
         });
         assert_eq!(plan.await.unwrap().needs, Some(needs.into()), "{lang:?}");
     }

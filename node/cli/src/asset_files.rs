@@ -153,7 +153,7 @@ pub(crate) async fn show_saved(
             None => saved.reference.to_string(),
         },
         diff: false,
-        lang: session.lang(),
+        lang: session.output.language,
     };
     Some(client.call(&request).await.ok()?.data)
 }

@@ -6,7 +6,6 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::Language;
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{ApiResponse, Document};
 use kreisnetz_home::config::{Config, LoadedConfig};
@@ -205,11 +204,6 @@ impl<'a> Session<'a> {
             .filter(|group| !own.exists() && group.exists())
             .unwrap_or(own);
         Client::for_command(read, self.loaded, self.timeout_flag())
-    }
-
-    /// Preferred language tag for titles.
-    pub(super) fn lang(&self) -> Option<Language> {
-        Some(self.output.language)
     }
 
     /// Converts a row number or URL into an entry reference. Other text is unchanged.

@@ -26,7 +26,7 @@ pub(crate) async fn load(
     let request = ShowRequest {
         reference: reference.to_owned(),
         diff: true,
-        lang: session.lang(),
+        lang: session.output.language,
     };
     let mut update = client.call(&request).await.ok()?.data.update?;
     add_files(session, client, reference, &mut update).await;

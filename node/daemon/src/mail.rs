@@ -225,8 +225,8 @@ impl Mailer {
         let mut schedule = self.schedule.clone();
         let is_weekly = config.mail.digest == "weekly";
         let planning = node.read(move |view| {
-            let mut items = view.all_messages(composer.language.tag())?;
-            view.add_details(&mut items, composer.language.tag())?;
+            let mut items = view.all_messages(composer.language)?;
+            view.add_details(&mut items, composer.language)?;
             // `is_synced` is no help here, because it waits only for our own catalog.
             let is_too_early = is_starting && schedule.awaits_catalogs(&items);
             if !is_too_early {

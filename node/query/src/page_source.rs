@@ -97,7 +97,7 @@ impl PageSource for Context<'_> {
     }
 
     fn add_details(&self, items: &mut [InboxItem], language: Language) -> Result<(), Failure> {
-        self.catalogs.add_details(items, language.tag())
+        self.catalogs.add_details(items, language)
     }
 
     fn compare(&self, request: &CompareRequest) -> ApiResult<CompareData> {
@@ -114,7 +114,7 @@ impl PageSource for Context<'_> {
     }
 
     fn start(&self, language: Language) -> Result<StartData, Failure> {
-        self.catalogs.start(language.tag())
+        self.catalogs.start(language)
     }
 
     fn gallery(&self, publisher: &str, slug: &str) -> Gallery {
@@ -138,6 +138,6 @@ impl QueryView {
         if found.reference() != reference {
             return None;
         }
-        Some(self.title(&found, language.tag()))
+        Some(self.title(&found, language))
     }
 }

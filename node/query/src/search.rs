@@ -48,7 +48,7 @@ const RELATED_MAX: usize = 5;
 /// How the hits of a search are described.
 #[derive(Clone, Copy, Default)]
 struct Style<'a> {
-    lang: Option<&'a str>,
+    lang: Language,
     words: Option<&'a WordMatches<'a>>,
 }
 
@@ -96,7 +96,7 @@ impl QueryView {
         }
 
         let style = Style {
-            lang: request.lang.map(Language::tag),
+            lang: request.lang,
             words: words.as_ref(),
         };
 
@@ -198,7 +198,7 @@ impl QueryView {
         let ranked = Ranker::new(self, Order::Relevance, false).rank(&candidates);
         let page: Vec<_> = ranked.into_iter().skip(offset).take(limit).collect();
         let style = Style {
-            lang: request.lang.map(Language::tag),
+            lang: request.lang,
             ..Style::default()
         };
         Ok(Offers {
@@ -213,14 +213,14 @@ impl QueryView {
         &'a self,
         rows: impl Iterator<Item = &'a Row>,
         limit: usize,
-        lang: &str,
+        lang: Language,
     ) -> Result<Vec<SearchHit>, Failure> {
         let candidates = self.candidates(rows);
         let mut ranked = Ranker::new(self, Order::Relevance, false).rank(&candidates);
         ranked.truncate(limit);
 
         let style = Style {
-            lang: Some(lang),
+            lang,
             ..Style::default()
         };
         self.hits(&ranked, 1, style)
@@ -269,7 +269,7 @@ impl QueryView {
                 score: one.score(),
                 snippet: snippet.as_ref().map(|snippet| snippet.text.as_str().into()),
                 marks: snippet.map(|snippet| snippet.matches).unwrap_or_default(),
-                ..self.list_row(&found, rank, style.lang.unwrap_or("en"))?
+                ..self.list_row(&found, rank, style.lang)?
             });
         }
         Ok(hits)
@@ -280,7 +280,7 @@ impl QueryView {
         &self,
         found: &LiveEntry<'_>,
         rank: u64,
-        lang: &str,
+        lang: Language,
     ) -> Result<SearchHit, Failure> {
         let mut programme = None;
         if found.entry.kind() == Some(Kind::Programme)
@@ -293,7 +293,7 @@ impl QueryView {
             });
         }
         Ok(SearchHit {
-            entry: self.item(found, Some(lang)),
+            entry: self.item(found, lang),
             usage: self.usage(found, lang)?,
             programme,
             rank,

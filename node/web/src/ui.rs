@@ -65,9 +65,7 @@ impl<'a> Ui<'a> {
             .or(settings.language)
             .unwrap_or_else(|| negotiate_language(&request.accept_language));
 
-        let overview = source.overview(&OverviewRequest {
-            lang: Some(language),
-        })?;
+        let overview = source.overview(&OverviewRequest { lang: language })?;
         Ok(Self {
             source,
             settings,
@@ -279,11 +277,6 @@ impl<'a> Ui<'a> {
             .find(|member| member.slug == slug)
     }
 
-    /// Returns the `lang` value for API requests.
-    pub(crate) fn lang(&self) -> Option<Language> {
-        Some(self.language)
-    }
-
     /// Returns a search request that covers all searchable entry kinds. A use is found through what it uses.
     pub(crate) fn search_request(&self, limit: u64) -> SearchRequest {
         let kinds = schema::names(|schema| {
@@ -296,7 +289,7 @@ impl<'a> Ui<'a> {
                 .map(str::to_owned)
                 .collect(),
             limit: Some(limit),
-            lang: self.lang(),
+            lang: self.language,
             ..SearchRequest::default()
         }
     }
@@ -315,7 +308,7 @@ impl<'a> Ui<'a> {
         ShowRequest {
             reference: reference.to_owned(),
             diff: false,
-            lang: self.lang(),
+            lang: self.language,
         }
     }
 

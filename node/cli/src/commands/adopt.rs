@@ -252,7 +252,7 @@ fn build_request(session: &mut Session<'_>, args: AdoptArgs) -> Result<AdoptRequ
         despite_recall: args.despite_recall,
         no_files,
         shown: None,
-        lang: session.lang(),
+        lang: session.output.language,
         dry_run: session.global.dry_run,
     })
 }

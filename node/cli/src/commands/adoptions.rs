@@ -26,6 +26,7 @@ pub(super) struct AdoptionsArgs {
 
 pub(super) async fn run(session: &mut Session<'_>, args: AdoptionsArgs) -> Result<u8, Failure> {
     let request = AdoptionsRequest {
+        lang: session.output.language,
         newer: args.newer,
         stage: args.stage,
     };

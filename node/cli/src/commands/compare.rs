@@ -79,7 +79,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: CompareArgs) -> Result<
     let request = CompareRequest {
         references,
         only_diff: args.only_diff,
-        lang: session.lang(),
+        lang: session.output.language,
     };
     let result = open(session).await?.call(&request).await;
     let response = result.map_err(|failure| match failure.code() {

@@ -33,7 +33,7 @@ enum InboxAction {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: InboxArgs) -> Result<u8, Failure> {
-    let lang = session.lang();
+    let lang = session.output.language;
     let dry_run = session.global.dry_run;
     let response = match args.action {
         None => open(session).await?.call(&InboxRequest { lang }).await?,

@@ -124,7 +124,7 @@ pub(super) fn request(session: &Session<'_>, args: Query) -> SearchRequest {
         limit: args.limit,
         offset: args.offset.unwrap_or(0),
         after: None,
-        lang: session.lang(),
+        lang: session.output.language,
         counted_facets: None,
     }
 }

@@ -108,7 +108,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
     let request = ShowRequest {
         reference,
         diff: args.diff,
-        lang: session.lang(),
+        lang: session.output.language,
     };
     let backend = open(session).await?;
     let name = &request.reference;

@@ -65,7 +65,7 @@ fn comparison_fits_on_one_screen() {
     let request = CompareRequest {
         references: vec!["uelzen/kuubu".into(), "uelzen/hilfe".into()],
         only_diff: false,
-        lang: None,
+        lang: Language::default(),
     };
     let response = world().view(9).compare(&request).unwrap();
     let mut screen = screen(Language::German);

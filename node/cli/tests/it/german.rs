@@ -21,7 +21,7 @@ fn german_output_contains_no_internal_codes() {
         home: &home,
         node: None,
     };
-    let lang = Some(Language::German);
+    let lang = Language::German;
     let screen = Screen {
         width: 400,
         ..wide_screen(demo::DAYS)

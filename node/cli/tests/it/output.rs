@@ -26,7 +26,7 @@ pub(crate) fn wide_screen(days: u64) -> Screen {
 pub(crate) fn shown(world: &World, days: u64, reference: &str) -> ApiResponse<ShowData> {
     let request = ShowRequest {
         reference: reference.to_owned(),
-        lang: Some(Language::German),
+        lang: Language::German,
         ..ShowRequest::default()
     };
     world.view(days).show(&request).unwrap()

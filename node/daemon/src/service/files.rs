@@ -5,6 +5,7 @@ use std::fs::File;
 
 use kreisnetz_api::endpoint::Cbor;
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
     ApiResult, ContentRequest, FetchData, FetchProgress, FetchRequest, FileRequest,
     ManifestRequest, ResolveData, ResolveRequest,
@@ -51,7 +52,9 @@ impl Handler for ResolveRequest {
 impl Node {
     /// Returns the ids of the messages that carry an open warning.
     async fn unresolved_messages(&self) -> Result<BTreeSet<String>, Failure> {
-        let items = self.read(|view| view.all_messages("en")).await?;
+        let items = self
+            .read(|view| view.all_messages(Language::default()))
+            .await?;
         let open = items.into_iter().filter(|item| item.unresolved.is_some());
         Ok(open.map(|item| item.id).collect())
     }

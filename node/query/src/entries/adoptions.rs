@@ -1,6 +1,7 @@
 //! The `adoptions` query: the entries this county has adopted, and upstream changes to them.
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
     Admission, AdoptionItem, AdoptionsData, AdoptionsRequest, ApiResponse, ApiResult, Day,
     ProviderState, Publisher, PublisherKind, UntrustedText, choice, moment_of,
@@ -15,9 +16,6 @@ use kreisnetz_replica::derived::{Adoption, LocalRelease};
 
 use crate::solutions::item::best_text;
 use crate::{Context, Query, QueryView};
-
-/// Preferred language for adoption notes.
-const LANGUAGE: &str = "de";
 
 impl QueryView {
     /// Lists this county's adoptions, sorted by reference.
@@ -38,7 +36,7 @@ impl QueryView {
 
         let mut items = Vec::new();
         for (entry_key, adoption) in self.derived.adoptions_by(own) {
-            let item = self.adoption_item(entry_key, adoption)?;
+            let item = self.adoption_item(entry_key, adoption, request.lang)?;
             let matches_stage = stage.is_none_or(|stage| stage == item.stage.value());
             if matches_stage && (item.newer || !request.newer) {
                 items.push(item);
@@ -81,6 +79,7 @@ impl QueryView {
         &self,
         entry_key: &EntryKey,
         adoption: &Adoption,
+        lang: Language,
     ) -> Result<AdoptionItem, Failure> {
         let live = self.live_entry(entry_key)?;
         let upstream = if adoption.names_product() {
@@ -115,16 +114,14 @@ impl QueryView {
         let publisher = self.upstream_publisher(shown);
         let (title, maker) = match (own_entry.and_then(|entry| entry.product()), upstream) {
             (Some(product), _) => (product.name.into(), product.vendor.map(Into::into)),
-            (None, Some(upstream)) => {
-                (self.title(upstream, LANGUAGE), Some(publisher.name.clone()))
-            }
+            (None, Some(upstream)) => (self.title(upstream, lang), Some(publisher.name.clone())),
             (None, None) => (reference.as_str().into(), None),
         };
         let tasks = own_entry.into_iter().flat_map(|entry| entry.tasks());
         let operating_model = view.as_ref().and_then(AdoptionView::operating_model);
 
-        let mut notices = self.notices(entry_key, adoption, LANGUAGE)?;
-        self.add_warnings(&mut notices, |warned| warned == entry_key, LANGUAGE)?;
+        let mut notices = self.notices(entry_key, adoption, lang)?;
+        self.add_warnings(&mut notices, |warned| warned == entry_key, lang)?;
 
         Ok(AdoptionItem {
             reference,
@@ -141,14 +138,14 @@ impl QueryView {
             notices,
             version,
             latest_version: latest_version.map(UntrustedText::from),
-            note: own_entry.and_then(|entry| best_text(entry.description(), LANGUAGE)),
+            note: own_entry.and_then(|entry| best_text(entry.description(), lang)),
             product: own_entry.and_then(|entry| Some(entry.product()?.name.into())),
             provider: view
                 .as_ref()
                 .and_then(AdoptionView::provider)
                 .map(Into::into),
             costs: own_entry
-                .and_then(|entry| crate::solutions::costs::stated(entry, LANGUAGE))
+                .and_then(|entry| crate::solutions::costs::stated(entry, lang))
                 .unwrap_or_default(),
             effort_days: view.as_ref().and_then(AdoptionView::effort_days),
             held_bytes: 0,

@@ -1,7 +1,7 @@
 //! Diffs the adopted or downloaded version of an entry against the current one.
 
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{Difference, ReleaseInfo, Update};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::Entry;
@@ -24,7 +24,7 @@ impl QueryView {
     pub(crate) fn difference(
         &self,
         found: &LiveEntry<'_>,
-        lang: &str,
+        lang: Language,
     ) -> Result<(Vec<Difference>, Update), Failure> {
         let (signed_as, held) = self.compared_release(found)?;
         let before = self

@@ -6,7 +6,7 @@ use std::cmp::Reverse;
 
 use jiff::ToSpan;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::SuggestedCommand;
+use kreisnetz_api::i18n::{Language, SuggestedCommand};
 use kreisnetz_api::{
     AllClear, Day, InboxEvent, InboxItem, InboxKind, Moment, RecallInfo, UntrustedText, moment_of,
 };
@@ -57,7 +57,7 @@ impl QueryView {
     pub(crate) fn recalls(
         &self,
         found: &LiveEntry<'_>,
-        lang: &str,
+        lang: Language,
     ) -> Result<(Vec<RecallInfo>, Vec<RecallInfo>), Failure> {
         let entry_key = found.key();
         let mut relevant = Vec::new();
@@ -112,7 +112,7 @@ impl QueryView {
         &self,
         entry_key: &EntryKey,
         slug: &Slug,
-        lang: &str,
+        lang: Language,
     ) -> Result<Option<(RecallInfo, Moment)>, Failure> {
         // A blocked publisher's recalls are not loaded, but one of them may explain an open warning.
         let mut loaded = self.derived.recalls_of(entry_key, &self.membership);
@@ -134,7 +134,7 @@ impl QueryView {
         }
 
         let at = moment_of(known.updated_at(leaf.rev(), Some(&entry)));
-        let best = |text: Option<LangMap<'_>>| Some(UntrustedText::from(text?.best(lang)?.1));
+        let best = |text: Option<LangMap<'_>>| Some(UntrustedText::from(text?.best(lang.tag())?.1));
         let Some(reason) = best(view.reason()) else {
             return Ok(None);
         };
@@ -157,7 +157,7 @@ impl QueryView {
     }
 
     /// Returns the messages about the recalls of what this county has adopted or builds on.
-    pub(crate) fn recall_messages(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
+    pub(crate) fn recall_messages(&self, lang: Language) -> Result<Vec<InboxItem>, Failure> {
         let derived = &self.derived;
         let own = self.membership.own;
         let mut items = Vec::new();
@@ -202,7 +202,7 @@ impl QueryView {
         entry_key: &EntryKey,
         adoption: &Adoption,
         about: &EntryKey,
-        lang: &str,
+        lang: Language,
     ) -> Result<Vec<InboxItem>, Failure> {
         let shown = self.shown_release(entry_key)?;
         let shown = shown.map(|listed| listed.release.id());
@@ -232,7 +232,7 @@ impl QueryView {
         entry_key: &EntryKey,
         releases: &[Option<ReleaseId>],
         about: &EntryKey,
-        lang: &str,
+        lang: Language,
     ) -> Result<Vec<InboxItem>, Failure> {
         if entry_key.publisher == self.membership.own {
             return Ok(Vec::new());
@@ -264,7 +264,7 @@ impl QueryView {
         entry_key: &EntryKey,
         slug: &Slug,
         since: Moment,
-        lang: &str,
+        lang: Language,
     ) -> Result<InboxItem, Failure> {
         let (recall, at) = self.read_recall(entry_key, slug, lang)?.unzip();
         let name = self.name(entry_key);

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::SuggestedCommand;
+use kreisnetz_api::i18n::{Language, SuggestedCommand};
 use kreisnetz_api::{InboxEvent, InboxItem, ReleaseInfo, ReleaseState, UntrustedText, moment_of};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::Entry;
@@ -47,7 +47,7 @@ struct Change {
 
 impl Change {
     /// Announces the release that `live` offers to a county that has `held`.
-    fn new_version(live: &LiveEntry<'_>, held: Option<&LocalRelease>, lang: &str) -> Self {
+    fn new_version(live: &LiveEntry<'_>, held: Option<&LocalRelease>, lang: Language) -> Self {
         let offer = live.to_local();
         // An offer is announced once, unless the county has moved past it and has to go back.
         let later = held.filter(|held| !held.precedes(&offer));
@@ -71,7 +71,7 @@ impl Change {
 
 impl QueryView {
     /// Announces the releases on offer that follow one that was only downloaded.
-    pub(crate) fn download_messages(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
+    pub(crate) fn download_messages(&self, lang: Language) -> Result<Vec<InboxItem>, Failure> {
         let derived = &self.derived;
         let mut by_entry: BTreeMap<EntryKey, Vec<&LocalRelease>> = BTreeMap::new();
         for (entry_key, local) in derived.local_releases.iter() {
@@ -140,7 +140,7 @@ impl QueryView {
     pub(crate) fn release_list(
         &self,
         found: &LiveEntry<'_>,
-        lang: &str,
+        lang: Language,
     ) -> Result<Vec<ReleaseInfo>, Failure> {
         let key = found.key();
         let known = self.known_releases(&key)?;
@@ -214,7 +214,7 @@ impl QueryView {
         &self,
         live: &LiveEntry<'_>,
         adoption: &Adoption,
-        lang: &str,
+        lang: Language,
     ) -> Result<Option<InboxItem>, Failure> {
         let Some(Change { event, key }) = self.change_since_adoption(live, adoption, lang)? else {
             return Ok(None);
@@ -250,7 +250,7 @@ impl QueryView {
         &self,
         live: &LiveEntry<'_>,
         adoption: &Adoption,
-        lang: &str,
+        lang: Language,
     ) -> Result<Option<Change>, Failure> {
         let entry = &live.entry;
         let held = self.derived.local_releases.adopted(adoption);
@@ -288,7 +288,7 @@ impl QueryView {
 }
 
 /// Returns release notes as their changelog has them.
-fn best_notes(notes: Option<LangMap<'_>>, lang: &str) -> Option<UntrustedText> {
+fn best_notes(notes: Option<LangMap<'_>>, lang: Language) -> Option<UntrustedText> {
     best_text(notes, lang).map(|notes| unescape_markup(notes.as_untrusted()).into())
 }
 

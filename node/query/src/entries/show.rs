@@ -14,7 +14,7 @@ use kreisnetz_replica::derived::{KnownPublisher, in_use};
 use kreisnetz_replica::{LiveEntry, Resolved, Scope};
 
 use crate::entries::gate::Requester;
-use crate::solutions::item::best_text;
+use crate::solutions::item::{accompanying, best_text};
 use crate::solutions::similar::relative_size;
 use crate::sources::running_node::describe_file;
 use crate::{Context, Query, QueryView};
@@ -60,14 +60,13 @@ impl QueryView {
         found: &LiveEntry<'_>,
         request: &ShowRequest,
     ) -> Result<ShowData, Failure> {
-        let entry = self.item(found, request.lang.map(Language::tag));
-        let lang = entry.lang.clone();
-        let usage = self.usage(found, &lang)?;
-        let user_lang = request.lang.map(Language::tag).unwrap_or(&lang);
-        let (recalls, other_recalls) = self.recalls(found, user_lang)?;
+        let entry = self.item(found, request.lang);
+        let lang = accompanying(&entry.lang, request.lang);
+        let usage = self.usage(found, lang)?;
+        let (recalls, other_recalls) = self.recalls(found, request.lang)?;
         let mut data = ShowData {
             entry,
-            description: best_text(found.entry.description(), &lang),
+            description: best_text(found.entry.description(), lang),
             // Who may read it depends on the caller.
             readme: None,
             body: found
@@ -76,7 +75,7 @@ impl QueryView {
                 .map(|body| self.body(body))
                 .unwrap_or_default(),
             contact: usage.contact,
-            links: links(found, &lang),
+            links: links(found, lang),
             // The manifest is fetched separately. Without the manifest, only the file count and
             // total size are known.
             files: Vec::new(),
@@ -84,18 +83,18 @@ impl QueryView {
             adopters_list: Vec::new(),
             ended_list: Vec::new(),
             costs: usage.costs,
-            tasks_list: self.task_infos(found, &lang)?,
+            tasks_list: self.task_infos(found, lang)?,
             related_list: Vec::new(),
             reports_list: Vec::new(),
             similar_list: Vec::new(),
             size: None,
             recalls,
             other_recalls,
-            unresolved: self.unresolved_about(&found.key(), user_lang)?,
+            unresolved: self.unresolved_about(&found.key(), request.lang)?,
             own_use: self.own_use(found)?,
             diff: None,
             update: None,
-            releases: self.release_list(found, user_lang)?,
+            releases: self.release_list(found, request.lang)?,
             pinned: None,
             signed: signing_head(found),
             trust: trust_chain(self, found),
@@ -103,11 +102,11 @@ impl QueryView {
         };
 
         if let Some(solution) = self.solution_of(found) {
-            let users = self.describe_users(solution.users(), &lang)?.into_iter();
+            let users = self.describe_users(solution.users(), lang)?.into_iter();
             (data.ended_list, data.adopters_list) =
                 users.partition(|user| user.stage == Stage::Ended);
-            data.reports_list = self.reports(&solution, &lang)?;
-            data.related_list = self.related(&solution, &lang)?;
+            data.reports_list = self.reports(&solution, lang)?;
+            data.related_list = self.related(&solution, lang)?;
         }
 
         if found.entry.kind() == Some(Kind::County) {
@@ -115,7 +114,7 @@ impl QueryView {
             data.size = self.size_compared_to_own(found.known);
         }
         if request.diff {
-            let (fields, update) = self.difference(found, &lang)?;
+            let (fields, update) = self.difference(found, lang)?;
             data.diff = Some(fields);
             data.update = Some(update);
         }
@@ -218,11 +217,11 @@ impl Context<'_> {
     }
 }
 
-fn links(found: &LiveEntry<'_>, lang: &str) -> Vec<Link> {
+fn links(found: &LiveEntry<'_>, lang: Language) -> Vec<Link> {
     let link = |link: kreisnetz_entries::entry::Link<'_>| {
         let label = link
             .label()
-            .and_then(|label| label.best(lang))
+            .and_then(|label| label.best(lang.tag()))
             .map(|(_, text)| UntrustedText::from(text));
         Some(Link {
             rel: link.rel()?.to_owned(),

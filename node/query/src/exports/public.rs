@@ -306,7 +306,7 @@ impl PageSource for PublicView {
     }
 
     fn start(&self, language: Language) -> Result<StartData, Failure> {
-        self.view.start(language.tag())
+        self.view.start(language)
     }
 
     fn gallery(&self, publisher: &str, slug: &str) -> Gallery {

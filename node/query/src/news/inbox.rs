@@ -40,7 +40,7 @@ const ALL: &str = "all";
 impl QueryView {
     /// Lists unread messages and open warnings.
     pub fn inbox(&self, request: &InboxRequest) -> Result<ApiResponse<InboxData>, Failure> {
-        let lang = request.lang.map(Language::tag).unwrap_or("en");
+        let lang = request.lang;
         let (mut items, read_count) = self.messages(lang)?;
         let is_full = items.len() == ITEMS_MAX;
         let unread = items.iter().filter(|item| !item.read).count() as u64;
@@ -62,7 +62,7 @@ impl QueryView {
 
     /// Returns the number of unread messages.
     pub(crate) fn unread(&self) -> Result<u64, Failure> {
-        let (items, _) = self.messages("en")?;
+        let (items, _) = self.messages(Language::default())?;
         Ok(items.iter().filter(|item| !item.read).count() as u64)
     }
 
@@ -73,7 +73,7 @@ impl QueryView {
     ///
     /// `not_found` for an unknown id.
     pub fn read_ids_after(&self, id: &str) -> Result<Vec<String>, Failure> {
-        let mut items = self.all_messages("en")?;
+        let mut items = self.all_messages(Language::default())?;
         let read = self.stored_read_ids()?;
         items.extend(self.requests(self.pending().data.items));
 
@@ -97,7 +97,7 @@ impl QueryView {
     }
 
     /// Returns the messages to show, sorted by urgency, and the number of messages marked as read.
-    pub(crate) fn messages(&self, lang: &str) -> Result<(Vec<InboxItem>, u64), Failure> {
+    pub(crate) fn messages(&self, lang: Language) -> Result<(Vec<InboxItem>, u64), Failure> {
         let all = self.all_messages(lang)?;
         let read_count = all.iter().filter(|item| item.read).count() as u64;
         let mut items = fair_share::messages(all);
@@ -116,7 +116,7 @@ impl QueryView {
     }
 
     /// Returns all messages, read and unread, sorted by urgency.
-    pub fn all_messages(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
+    pub fn all_messages(&self, lang: Language) -> Result<Vec<InboxItem>, Failure> {
         let mut items = self.download_messages(lang)?;
         for (entry_key, adoption) in self.derived.adoptions_by(self.membership.own) {
             if adoption.stage != Stage::Ended && entry_key.publisher != self.membership.own {
@@ -158,7 +158,7 @@ impl QueryView {
     }
 
     /// Adds what is too expensive to look up for every page: `about_title`, `contact` and `charter`.
-    pub fn add_details(&self, items: &mut [InboxItem], lang: &str) -> Result<(), Failure> {
+    pub fn add_details(&self, items: &mut [InboxItem], lang: Language) -> Result<(), Failure> {
         let find = |name: &str| self.find(&self.resolve_text(name, Scope::Exact)?);
         for item in items {
             let about = item
@@ -197,7 +197,7 @@ impl QueryView {
         &self,
         entry_key: &EntryKey,
         adoption: &Adoption,
-        lang: &str,
+        lang: Language,
     ) -> Result<Option<InboxItem>, Failure> {
         let EntryKey { publisher, slug } = entry_key;
         let Some(leaf) = self.db.leaf(publisher, slug).map_err(read_failure)? else {
@@ -243,7 +243,7 @@ impl QueryView {
     fn add_own_entry_messages(
         &self,
         own: &KnownPublisher,
-        lang: &str,
+        lang: Language,
         items: &mut Vec<InboxItem>,
     ) -> Result<(), Failure> {
         let id = own.identity.publisher();
@@ -329,7 +329,7 @@ impl QueryView {
         adoption: &Adoption,
         leaf: &Leaf,
         name: &EntryName,
-        lang: &str,
+        lang: Language,
     ) -> Result<Option<InboxItem>, Failure> {
         let Some(live) =
             self.live_entry(&EntryKey::new(adoption.adopter, adoption.slug.clone()))?
@@ -384,7 +384,11 @@ impl QueryView {
     }
 
     /// Adds messages about the reports, offers and variants that refer to what we publish or use.
-    fn add_referrer_messages(&self, lang: &str, items: &mut Vec<InboxItem>) -> Result<(), Failure> {
+    fn add_referrer_messages(
+        &self,
+        lang: Language,
+        items: &mut Vec<InboxItem>,
+    ) -> Result<(), Failure> {
         let own = self.membership.own;
         let used = self
             .derived
@@ -417,7 +421,7 @@ impl QueryView {
         &self,
         referrer: &Row,
         entry_key: &EntryKey,
-        lang: &str,
+        lang: Language,
     ) -> Result<Option<InboxItem>, Failure> {
         let Some(found) = self.live_entry(&referrer.entry_key)? else {
             return Ok(None);
@@ -453,7 +457,7 @@ impl QueryView {
         what: InboxEvent,
         found: &LiveEntry<'_>,
         about: &EntryName,
-        lang: &str,
+        lang: Language,
     ) -> InboxItem {
         let name = found.reference();
         let key = match what {

@@ -5,7 +5,7 @@ use jiff::ToSpan;
 use jiff::civil::Date;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::{CheckId, Checks};
-use kreisnetz_api::i18n::{Argument, SuggestedCommand, Value, msg};
+use kreisnetz_api::i18n::{Argument, Language, SuggestedCommand, Value, msg};
 use kreisnetz_api::{
     BlockSource, InboxEvent, InboxItem, Moment, UntrustedText, midnight, moment_of,
 };
@@ -46,7 +46,7 @@ impl QueryView {
         &self,
         entry_key: &EntryKey,
         adoption: &Adoption,
-        lang: &str,
+        lang: Language,
     ) -> Result<Vec<InboxItem>, Failure> {
         if adoption.stage == Stage::Ended || entry_key.publisher == self.membership.own {
             return Ok(Vec::new());
@@ -84,7 +84,7 @@ impl QueryView {
     fn succession_notice(
         &self,
         used: &LiveAdoption<'_>,
-        lang: &str,
+        lang: Language,
     ) -> Result<Option<InboxItem>, Failure> {
         let Some(target) = self.successor(used.entry_key)? else {
             return Ok(None);
@@ -110,7 +110,7 @@ impl QueryView {
     fn support_notices(
         &self,
         used: &LiveAdoption<'_>,
-        lang: &str,
+        lang: Language,
     ) -> Result<Vec<InboxItem>, Failure> {
         let losses = self.support_losses(&used.live, used.changed)?;
         let to_notice = |loss: SupportLoss| {
@@ -124,7 +124,7 @@ impl QueryView {
     }
 
     /// Returns the notice that the entry has moved to a new identity.
-    fn move_notice(&self, used: &LiveAdoption<'_>, lang: &str) -> InboxItem {
+    fn move_notice(&self, used: &LiveAdoption<'_>, lang: Language) -> InboxItem {
         InboxItem {
             // Without `--update`, `adopt` moves the adoption to the new entry only if the
             // version is unchanged.
@@ -141,7 +141,7 @@ impl QueryView {
         used: &LiveAdoption<'_>,
         at: Moment,
         key: &str,
-        lang: &str,
+        lang: Language,
     ) -> InboxItem {
         let live = &used.live;
         // Include the publisher id so that each identity change produces a new message.
@@ -378,7 +378,7 @@ impl QueryView {
         let mut mailboxes = Vec::new();
         for one in counted {
             if let Some(found) = self.live_entry(&one.row.entry_key)?
-                && let Some(contact) = self.contact(&found, "de")?
+                && let Some(contact) = self.contact(&found, Language::German)?
                 && !mailboxes.contains(&contact.email)
             {
                 mailboxes.push(contact.email);
@@ -392,7 +392,7 @@ impl QueryView {
         let read = self.stored_read_ids()?;
         let mut unread = Vec::new();
         for (entry_key, adoption) in self.derived.adoptions_by(self.membership.own) {
-            let mut items = self.notices(entry_key, adoption, "en")?;
+            let mut items = self.notices(entry_key, adoption, Language::default())?;
             items.retain(|item| !read.contains(&item.id));
             unread.extend(items);
         }

@@ -54,7 +54,7 @@ impl QueryView {
 
     /// Returns the open messages that are recent or need a decision. Those about the charter are for
     /// the administrator, not for the staff.
-    fn news(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
+    fn news(&self, lang: Language) -> Result<Vec<InboxItem>, Failure> {
         let (mut news, _) = self.messages(lang)?;
         news.retain(|item| {
             let is_open = !item.read || item.unresolved.is_some();
@@ -100,7 +100,7 @@ impl Query for OverviewRequest {
             catalogs
         };
 
-        let news = view.news(self.lang.map(Language::tag).unwrap_or("en"))?;
+        let news = view.news(self.lang)?;
         let needs_first_entry = own.is_some() && !view.has_content();
         Ok(view.respond(OverviewData {
             own: own.map(|own| view.membership.publisher(own)),

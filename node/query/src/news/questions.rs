@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use kreisnetz_api::InboxEvent;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{SuggestedCommand, msg};
+use kreisnetz_api::i18n::{Language, SuggestedCommand, msg};
 use kreisnetz_api::{InboxItem, moment_of};
 use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::vocabulary::State;
@@ -15,7 +15,6 @@ use kreisnetz_replica::derived::{Key, Row};
 use crate::QueryView;
 use crate::news::inbox::message_id;
 use crate::solutions::fair_share::{Shares, in_turns};
-use crate::solutions::item::text_language;
 
 /// How long a question stays in the shared message.
 const RECENT_SECONDS: u64 = 30 * 24 * 60 * 60;
@@ -43,7 +42,7 @@ impl QueryView {
     pub(crate) fn questions_message(
         &self,
         tasks: &BTreeMap<&'static str, EntryName>,
-        lang: &str,
+        lang: Language,
     ) -> Result<Option<InboxItem>, Failure> {
         let mut rows = self.open_questions();
         rows.retain(|row| {
@@ -71,7 +70,7 @@ impl QueryView {
             named.push("…".to_owned());
         }
 
-        let title = text_language(lang).say(msg!("inbox-questions", count = rows.len()));
+        let title = lang.say(msg!("inbox-questions", count = rows.len()));
         let at = moment_of(self.asked_at(newest).unwrap_or(self.now));
         let event = InboxEvent::Questions {
             text: named.join("; ").into(),

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::{Failure, failure};
-use kreisnetz_api::i18n::{SuggestedCommand, msg};
+use kreisnetz_api::i18n::{Language, SuggestedCommand, msg};
 use kreisnetz_api::{
     InboxEvent, InboxItem, InboxKind, Moment, ReleaseLabel, UNKNOWN_VERSION, moment_of,
 };
@@ -30,7 +30,7 @@ impl QueryView {
     pub(crate) fn unresolved_about(
         &self,
         entry_key: &EntryKey,
-        lang: &str,
+        lang: Language,
     ) -> Result<Vec<InboxItem>, Failure> {
         let mut entry_keys = vec![entry_key.clone()];
         if entry_key.publisher == self.membership.own
@@ -49,7 +49,7 @@ impl QueryView {
         &self,
         items: &mut Vec<InboxItem>,
         is_wanted: impl Fn(&EntryKey) -> bool,
-        lang: &str,
+        lang: Language,
     ) -> Result<(), Failure> {
         for (entry_key, local_release) in self.derived.local_releases.iter() {
             let Some(warning) = &local_release.warning else {
@@ -122,7 +122,7 @@ impl QueryView {
         held: &LocalRelease,
         cause: &Objection,
         since: Moment,
-        lang: &str,
+        lang: Language,
     ) -> Result<InboxItem, Failure> {
         let mut key = String::new();
         let event = match cause {

@@ -1,7 +1,7 @@
 //! Looks words up in the search index. No other query waits for it.
 
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
-use kreisnetz_api::i18n::{Message, msg};
+use kreisnetz_api::i18n::{Language, Message, msg};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_replica::derived::Row;
 use kreisnetz_replica::index::{IndexState, IndexView};
@@ -20,12 +20,10 @@ pub(crate) struct WordMatches<'a> {
 
 impl WordMatches<'_> {
     /// Returns the excerpt of an entry that shows the words, if it has any text.
-    pub(crate) fn snippet(
-        &self,
-        row: &Row,
-        lang: Option<&str>,
-    ) -> Result<Option<Snippet>, Failure> {
-        let snippet = self.index.snippet(row.document, &self.results, lang);
+    pub(crate) fn snippet(&self, row: &Row, lang: Language) -> Result<Option<Snippet>, Failure> {
+        let snippet = self
+            .index
+            .snippet(row.document, &self.results, Some(lang.tag()));
         let snippet = snippet.map_err(|error| search_failure(&error))?;
         Ok(Some(snippet).filter(|snippet| !snippet.text.is_empty()))
     }

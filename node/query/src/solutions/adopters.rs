@@ -21,7 +21,7 @@ impl QueryView {
         &self,
         request: &AdoptersRequest,
     ) -> Result<ApiResponse<AdoptersData>, Failure> {
-        let lang = request.lang.map(Language::tag).unwrap_or("de");
+        let lang = request.lang;
         let resolved = self.resolve_text(&request.reference, Scope::Browse)?;
         let (solution, reference, costs) = match self.state(&resolved)? {
             // The publisher of a withdrawn entry still needs to see its adopters.
@@ -78,7 +78,7 @@ impl QueryView {
     pub(crate) fn describe_users(
         &self,
         mut users: Vec<Use<'_>>,
-        lang: &str,
+        lang: Language,
     ) -> Result<Vec<Adopter>, Failure> {
         users.sort_by_cached_key(|one| (one.precedence(), one.known.slug()));
 
@@ -87,7 +87,7 @@ impl QueryView {
     }
 
     /// Returns `None` if the adoption or the service has just been withdrawn.
-    pub(crate) fn adopter(&self, one: Use<'_>, lang: &str) -> Result<Option<Adopter>, Failure> {
+    pub(crate) fn adopter(&self, one: Use<'_>, lang: Language) -> Result<Option<Adopter>, Failure> {
         let Some(found) = self.live_entry(&one.row.entry_key)? else {
             return Ok(None);
         };

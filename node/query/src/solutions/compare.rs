@@ -17,6 +17,7 @@ use kreisnetz_entries::vocabulary::{ASSET_TYPE, STATE, Stage, Vocabulary};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_replica::{LiveEntry, Scope, Use};
 
+use crate::solutions::item::accompanying;
 use crate::solutions::similar::{distance, profile};
 use crate::{Context, Query, QueryView};
 
@@ -58,12 +59,11 @@ impl QueryView {
         check_comparable(&found)?;
 
         let has_mirror = found.iter().any(|one| one.entry.mirror().is_some());
-        let lang = request.lang.map(Language::tag);
         let mut columns = Vec::with_capacity(found.len());
         let mut items = Vec::with_capacity(found.len());
         for one in &found {
-            let item = self.item(one, lang);
-            let mut cells = self.cells(one, &item)?;
+            let item = self.item(one, request.lang);
+            let mut cells = self.cells(one, &item, accompanying(&item.lang, request.lang))?;
             if has_mirror {
                 let source = item.mirror.as_ref().map(|mirror| mirror.source.clone());
                 cells.push((CompareKey::MirroredFrom, source.map(FactValue::text)));
@@ -96,9 +96,14 @@ impl QueryView {
         Ok(found)
     }
 
-    fn cells(&self, found: &LiveEntry<'_>, item: &kreisnetz_api::Entry) -> Result<Cells, Failure> {
+    fn cells(
+        &self,
+        found: &LiveEntry<'_>,
+        item: &kreisnetz_api::Entry,
+        lang: Language,
+    ) -> Result<Cells, Failure> {
         match compared_kind(found) {
-            Some(Kind::Asset) => self.solution_cells(found, item),
+            Some(Kind::Asset) => self.solution_cells(found, item, lang),
             Some(Kind::County) => self.county_cells(found),
             _ => {
                 let mut cells = vec![(
@@ -112,7 +117,7 @@ impl QueryView {
     }
 
     /// Quotes a few counties on a solution, first those that advise against it.
-    fn experience(&self, found: &LiveEntry<'_>, lang: &str) -> Result<Vec<String>, Failure> {
+    fn experience(&self, found: &LiveEntry<'_>, lang: Language) -> Result<Vec<String>, Failure> {
         let Some(solution) = self.solution_of(found) else {
             return Ok(Vec::new());
         };
@@ -193,9 +198,10 @@ impl QueryView {
         &self,
         found: &LiveEntry<'_>,
         item: &kreisnetz_api::Entry,
+        lang: Language,
     ) -> Result<Cells, Failure> {
         let users = self.users(found);
-        let usage = self.usage(found, &item.lang)?;
+        let usage = self.usage(found, lang)?;
         let like_mine = (!self.is_reader()).then(|| self.count_similar_operators(&users));
 
         let asset = found.entry.asset();
@@ -267,7 +273,7 @@ impl QueryView {
             (CompareKey::LikeMine, like_mine.map(Counties)),
             (
                 CompareKey::Experience,
-                texts(self.experience(found, &item.lang)?.into_iter()),
+                texts(self.experience(found, lang)?.into_iter()),
             ),
             (CompareKey::Year, year),
             (CompareKey::Once, once),

@@ -1,6 +1,7 @@
 //! Finds the contact for an entry.
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{ContactInfo, UntrustedText};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::kind::Kind;
@@ -13,7 +14,7 @@ impl QueryView {
     pub(crate) fn contact(
         &self,
         found: &LiveEntry<'_>,
-        lang: &str,
+        lang: Language,
     ) -> Result<Option<ContactInfo>, Failure> {
         if let Some(contact) = own_contact(found, lang) {
             return Ok(Some(contact));
@@ -31,11 +32,11 @@ impl QueryView {
     }
 }
 
-fn own_contact(found: &LiveEntry<'_>, lang: &str) -> Option<ContactInfo> {
+fn own_contact(found: &LiveEntry<'_>, lang: Language) -> Option<ContactInfo> {
     let contact = found.entry.contact()?;
     Some(ContactInfo {
         reference: found.reference(),
-        role: contact.role()?.best(lang)?.1.into(),
+        role: contact.role()?.best(lang.tag())?.1.into(),
         email: contact.email()?.into(),
         phone: contact.phone().map(UntrustedText::from),
         url: contact.url().map(UntrustedText::from),

@@ -1,5 +1,6 @@
 //! Combines the amounts that users state into a price.
 
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{Costs, Figure, Price, PriceRange};
 use kreisnetz_entries::county::County;
 use kreisnetz_entries::entry::Entry;
@@ -95,7 +96,7 @@ fn distance(county: &'static County, other: &KnownPublisher) -> Option<Distance>
 }
 
 /// Returns the costs that `entry` states.
-pub(crate) fn stated(entry: &Entry, lang: &str) -> Option<Costs> {
+pub(crate) fn stated(entry: &Entry, lang: Language) -> Option<Costs> {
     entry.costs().map(|costs| Costs {
         once_cents: costs.once(),
         year_cents: costs.yearly(),

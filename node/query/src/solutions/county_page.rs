@@ -17,7 +17,7 @@ impl QueryView {
     pub fn county(&self, request: &CountyRequest) -> ApiResult<CountyData> {
         let known = self.any_publisher(&request.county)?;
         let id = known.identity.publisher();
-        let lang = request.lang.map(Language::tag).unwrap_or("en");
+        let lang = request.lang;
         let identity = self.describe_publisher(&PublisherRequest {
             county: request.county.clone(),
         })?;
@@ -38,11 +38,7 @@ impl QueryView {
         Ok(response)
     }
 
-    fn county_profile(
-        &self,
-        id: PublisherId,
-        lang: Option<Language>,
-    ) -> Result<Option<ShowData>, Failure> {
+    fn county_profile(&self, id: PublisherId, lang: Language) -> Result<Option<ShowData>, Failure> {
         let slug = Kind::County.name().parse().map_err(Failure::internal)?;
         let row = self.derived.model.row(&EntryKey::new(id, slug));
         let Some(row) =

@@ -14,48 +14,41 @@ use kreisnetz_replica::{LiveEntry, Solution};
 use crate::QueryView;
 use crate::solutions::availability;
 
-/// Default language for titles.
-const LANGUAGE: &str = "en";
 /// Time after which lists mark an entry as "unchanged for a long time".
 const UNCHANGED_AFTER_SECONDS: u64 = 365 * 24 * 60 * 60;
 
 /// Returns the entry's title, or its slug if the title is missing or blank.
-pub(crate) fn title(entry: &Entry, language: &str) -> UntrustedText {
+pub(crate) fn title(entry: &Entry, language: Language) -> UntrustedText {
     entry
         .title()
-        .and_then(|title| title.best(language))
+        .and_then(|title| title.best(language.tag()))
         .map(|(_, title)| title)
         .filter(|title| !kreisnetz_api::terminal::is_blank(title))
         .unwrap_or(entry.slug().as_str())
         .into()
 }
 
-pub(crate) fn best_text(text: Option<LangMap<'_>>, lang: &str) -> Option<UntrustedText> {
-    Some(text?.best(lang)?.1.into())
+pub(crate) fn best_text(text: Option<LangMap<'_>>, lang: Language) -> Option<UntrustedText> {
+    Some(text?.best(lang.tag())?.1.into())
 }
 
-/// Maps a language tag to the language used for generated text.
-pub(crate) fn text_language(language: &str) -> Language {
-    if language.starts_with("de") {
-        Language::German
-    } else {
-        Language::English
-    }
-}
-
-/// Returns the language in which `entry` is shown to somebody who asks for `requested`.
-fn display_language<'a>(entry: &'a Entry, requested: &str) -> &'a str {
+/// Returns the tag of the language in which `entry` is shown to somebody who reads `requested`.
+fn display_tag(entry: &Entry, requested: Language) -> &str {
     // Titles such as "kuubu" often exist in only one language, so the summary takes precedence.
     let text = entry.summary().or(entry.title());
-    match text.and_then(|text| text.best(requested)) {
-        Some((lang, _)) => lang,
-        None if entry.adoption().is_some() => text_language(requested).tag(),
-        None => LANGUAGE,
+    match text.and_then(|text| text.best(requested.tag())) {
+        Some((tag, _)) => tag,
+        None => requested.tag(),
     }
+}
+
+/// Returns the language for the texts that accompany an entry shown in the language `tag`.
+pub(crate) fn accompanying(tag: &str, requested: Language) -> Language {
+    tag.parse().unwrap_or(requested)
 }
 
 impl QueryView {
-    pub(crate) fn title(&self, found: &LiveEntry<'_>, language: &str) -> UntrustedText {
+    pub(crate) fn title(&self, found: &LiveEntry<'_>, language: Language) -> UntrustedText {
         if found.entry.county().is_some() {
             // Use the publisher's name, since the title of a `county` entry is self-declared and
             // unverified.
@@ -67,13 +60,17 @@ impl QueryView {
             return product.name.into();
         }
         match self.adoption_texts(found, language) {
-            Some((title, _)) => text_language(language).say(title).into(),
+            Some((title, _)) => language.say(title).into(),
             None => title(&found.entry, language),
         }
     }
 
     /// Returns a title and a summary for an adoption, or `None` for other entries.
-    fn adoption_texts(&self, found: &LiveEntry<'_>, language: &str) -> Option<(Message, Message)> {
+    fn adoption_texts(
+        &self,
+        found: &LiveEntry<'_>,
+        language: Language,
+    ) -> Option<(Message, Message)> {
         let adoption = found.entry.adoption()?;
         let key = self.derived.resolve(adoption.about()?);
         let adopted = self.live_entry(&key).ok().flatten();
@@ -106,17 +103,13 @@ impl QueryView {
         Some((msg!("adoption-title", title = name, adopter), summary))
     }
 
-    pub(crate) fn item(
-        &self,
-        found: &LiveEntry<'_>,
-        language: Option<&str>,
-    ) -> kreisnetz_api::Entry {
+    pub(crate) fn item(&self, found: &LiveEntry<'_>, language: Language) -> kreisnetz_api::Entry {
         let entry = &found.entry;
-        let language = language.unwrap_or(LANGUAGE);
-        let lang = display_language(entry, language);
+        let tag = display_tag(entry, language);
+        let lang = accompanying(tag, language);
         let summary = best_text(entry.summary(), lang).or_else(|| {
             let (_, summary) = self.adoption_texts(found, lang)?;
-            Some(text_language(lang).say(summary).into())
+            Some(lang.say(summary).into())
         });
 
         let solution = self.solutions().of_entry(&found.key());
@@ -133,7 +126,7 @@ impl QueryView {
             subtype: self.subtype(found).map(str::to_owned),
             title: self.title(found, lang),
             summary,
-            lang: lang.to_owned(),
+            lang: tag.to_owned(),
             version: entry.content_version().map(UntrustedText::from),
             seq: found.rev(),
             digest: entry.digest().to_string(),

@@ -4,6 +4,7 @@
 
 use kreisnetz_api::Related;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::Language;
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::{AssetType, PAPER_ROLES};
@@ -25,7 +26,7 @@ impl QueryView {
     pub(crate) fn related(
         &self,
         solution: &Solution<'_>,
-        lang: &str,
+        lang: Language,
     ) -> Result<Vec<Related>, Failure> {
         let mut descriptions = solution.descriptions();
         let is_request = descriptions.any(|row| row.kind == Some(Kind::Request));
@@ -77,7 +78,7 @@ impl QueryView {
         Ok(found.filter(|found| !self.is_expired(found) && !found.entry.is_discontinued()))
     }
 
-    fn describe_related(&self, found: &LiveEntry<'_>, lang: &str) -> Related {
+    fn describe_related(&self, found: &LiveEntry<'_>, lang: Language) -> Related {
         let entry = &found.entry;
         let offer = entry.offer();
         let roles = PAPER_ROLES

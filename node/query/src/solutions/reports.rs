@@ -7,6 +7,7 @@
 use std::collections::BTreeMap;
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{ReportInfo, moment_of};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_replica::LiveEntry;
@@ -22,7 +23,7 @@ impl QueryView {
     pub(crate) fn reports(
         &self,
         solution: &Solution<'_>,
-        lang: &str,
+        lang: Language,
     ) -> Result<Vec<ReportInfo>, Failure> {
         let direct = solution.referrers();
         let mut referrers = BTreeMap::new();
@@ -67,7 +68,7 @@ impl QueryView {
         found: &LiveEntry<'_>,
         solution: &Solution<'_>,
         more: u64,
-        lang: &str,
+        lang: Language,
     ) -> Option<ReportInfo> {
         let known = found.known;
         let entry = &found.entry;

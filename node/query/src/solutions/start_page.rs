@@ -7,6 +7,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{Entry, SearchHit};
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::vocabulary::{AssetType, Availability};
@@ -44,7 +45,7 @@ struct Supply {
 
 impl QueryView {
     /// Returns what the start page shows.
-    pub fn start(&self, lang: &str) -> Result<StartData, Failure> {
+    pub fn start(&self, lang: Language) -> Result<StartData, Failure> {
         let shared = self.derived.model.rows().filter(|row| {
             availability::of_row(row).is_some_and(Availability::is_shared)
                 && row.is_ready()
@@ -56,7 +57,7 @@ impl QueryView {
         for row in in_turns(self.open_questions()).take(QUESTIONS_MAX) {
             if let Some(found) = self.live_entry(&row.entry_key)? {
                 let answers = self.related(&self.solutions().of_row(row), lang)?;
-                questions.push((self.item(&found, Some(lang)), answers.len()));
+                questions.push((self.item(&found, lang), answers.len()));
             }
         }
 
@@ -67,7 +68,7 @@ impl QueryView {
         })
     }
 
-    fn featured(&self, mut rows: Vec<&Row>, lang: &str) -> Result<Vec<SearchHit>, Failure> {
+    fn featured(&self, mut rows: Vec<&Row>, lang: Language) -> Result<Vec<SearchHit>, Failure> {
         rows.sort_by_cached_key(|row| {
             let mentions = self.solutions().of_row(row).mentions();
             let is_software = row.asset_type == Some(AssetType::Software);

@@ -223,7 +223,7 @@ impl QueryView {
     pub fn task(&self, request: &TaskRequest) -> Result<TaskData, Failure> {
         let task = task::by_label(&request.task)
             .ok_or_else(|| failure!("error-not_found-task", task = %request.task))?;
-        let lang = request.lang.map(Language::tag).unwrap_or("en");
+        let lang = request.lang;
         let county = self.compared_county(request.like.as_deref())?;
         let limits = if request.all {
             Limits::ALL
@@ -304,7 +304,7 @@ impl QueryView {
         mut ranked: Vec<UsedSolution<'_>>,
         county: Option<&'static County>,
         limits: Limits,
-        lang: &str,
+        lang: Language,
     ) -> Result<Vec<TaskSolution>, Failure> {
         ranked.sort_by_key(|used| Reverse((used.similar, used.users.len())));
         let mut lone = Shares::new(limits.lone);
@@ -361,7 +361,7 @@ impl QueryView {
         used: UsedSolution<'_>,
         county: Option<&'static County>,
         limits: Limits,
-        lang: &str,
+        lang: Language,
     ) -> Result<Option<TaskSolution>, Failure> {
         let Some(found) = self.live_entry(&used.row.entry_key)? else {
             return Ok(None);
@@ -379,7 +379,7 @@ impl QueryView {
 
         Ok(Some(TaskSolution {
             reports,
-            entry: self.item(&found, Some(lang)),
+            entry: self.item(&found, lang),
             used_by: operator_names(&used.solution.users()),
             costs: cost_summary(&found, &priced, county, lang),
             more_users: (used.all_users - users.len() - without_task.len()) as u64,
@@ -393,7 +393,7 @@ impl QueryView {
         mut users: Vec<Use<'_>>,
         county: Option<&'static County>,
         limits: Limits,
-        lang: &str,
+        lang: Language,
     ) -> Result<Vec<Adopter>, Failure> {
         users.sort_by(|a, b| remoteness(county, a.known).total_cmp(&remoteness(county, b.known)));
         let mut described = Vec::new();
@@ -413,7 +413,7 @@ impl QueryView {
         section: &mut TaskSection,
         task: &Task,
         max: usize,
-        lang: &str,
+        lang: Language,
     ) -> Result<(), Failure> {
         let mut shares = Shares::new(1);
         for row in self.solutions().rows_with(&Key::Task(task.id())) {

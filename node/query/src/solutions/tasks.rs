@@ -7,6 +7,7 @@ use std::sync::LazyLock;
 
 use kreisnetz_api::InboxEvent;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{InboxItem, KnownSolution, TaskInfo, UntrustedText};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::EntryName;
@@ -32,7 +33,7 @@ impl QueryView {
     pub(crate) fn task_infos(
         &self,
         found: &LiveEntry<'_>,
-        lang: &str,
+        lang: Language,
     ) -> Result<Vec<TaskInfo>, Failure> {
         let shown = match self.adopted_mirror(&found.key()) {
             Some(mirror) => self.solutions().of_row(mirror),
@@ -46,7 +47,12 @@ impl QueryView {
     }
 
     /// Describes a task of `shown`, and what else there is for it unless it is a general one.
-    fn task_info(&self, id: &str, shown: &Solution<'_>, lang: &str) -> Result<TaskInfo, Failure> {
+    fn task_info(
+        &self,
+        id: &str,
+        shown: &Solution<'_>,
+        lang: Language,
+    ) -> Result<TaskInfo, Failure> {
         let name = |known: &KnownPublisher| UntrustedText::from(known.name().as_ref());
         let mut info = TaskInfo {
             id: id.to_owned(),
@@ -91,7 +97,7 @@ impl QueryView {
     pub(crate) fn most_used<'a>(
         &self,
         solutions: impl Iterator<Item = Solution<'a>>,
-        lang: &str,
+        lang: Language,
     ) -> Result<Vec<KnownSolution>, Failure> {
         let mut ranked = Vec::new();
         for solution in solutions.filter(Solution::is_adoptable) {
@@ -129,7 +135,7 @@ impl QueryView {
     pub(crate) fn task_messages(
         &self,
         tasks: &BTreeMap<&'static str, EntryName>,
-        lang: &str,
+        lang: Language,
     ) -> Result<Vec<InboxItem>, Failure> {
         let mut items = Vec::new();
         for (task, ours) in tasks {

@@ -2,6 +2,7 @@
 
 use jiff::civil::Date;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{CostSummary, UntrustedText, Usage};
 use kreisnetz_entries::county::County;
 use kreisnetz_entries::entry::{AssetView, Entry};
@@ -14,7 +15,7 @@ use crate::QueryView;
 use crate::solutions::costs::{price, stated};
 
 impl QueryView {
-    pub(crate) fn usage(&self, found: &LiveEntry<'_>, lang: &str) -> Result<Usage, Failure> {
+    pub(crate) fn usage(&self, found: &LiveEntry<'_>, lang: Language) -> Result<Usage, Failure> {
         let users = self.users(found);
         Ok(Usage {
             costs: cost_summary(found, &users, self.own_county(), lang),
@@ -31,7 +32,7 @@ pub(crate) fn cost_summary(
     found: &LiveEntry<'_>,
     users: &[Use<'_>],
     compared: Option<&'static County>,
-    lang: &str,
+    lang: Language,
 ) -> CostSummary {
     let mut costs = CostSummary {
         once: price(users, compared, |amounts| amounts.once),

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{UsedSolution, Uses};
 use kreisnetz_entries::vocabulary::{Availability, Stage};
 use kreisnetz_identity::PublisherId;
@@ -69,7 +70,7 @@ impl QueryView {
         &self,
         id: PublisherId,
         uses: &[PublisherUse<'_>],
-        lang: &str,
+        lang: Language,
     ) -> Result<Uses, Failure> {
         let mut ours = BTreeSet::new();
         if id != self.membership.own {

@@ -1,5 +1,6 @@
 //! A publisher must not be able to inflate its own adopter count.
 
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{AdoptersRequest, AdoptionCounts, SearchRequest};
 
 use kreisnetz_testworld::entries::{adoption, forged_adoption, kuubu};
@@ -10,7 +11,7 @@ fn counts(world: &World, days: u64) -> AdoptionCounts {
     let catalogs = world.view(days);
     let list = catalogs
         .adopters(&AdoptersRequest {
-            lang: None,
+            lang: Language::default(),
             reference: format!("{}/kuubu", world.id(UELZEN)),
             all: true,
         })

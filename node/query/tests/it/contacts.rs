@@ -11,7 +11,7 @@ fn show(world: &World, reference: &str) -> ApiResponse<ShowData> {
         .view(3)
         .show(&ShowRequest {
             reference: reference.to_owned(),
-            lang: Some(Language::German),
+            lang: Language::German,
             diff: false,
         })
         .unwrap()

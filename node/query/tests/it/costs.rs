@@ -1,5 +1,6 @@
 //! Costs in responses and pages.
 
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{Price, PriceRange, TaskRequest};
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::tree::Tree;
@@ -109,7 +110,7 @@ fn most_similar_county_is_never_the_compared_one() {
         task: TASK.to_owned(),
         all: false,
         like: Some("Coesfeld".to_owned()),
-        lang: None,
+        lang: Language::default(),
     };
     let solution = world
         .view(9)

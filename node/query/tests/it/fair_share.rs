@@ -69,7 +69,9 @@ fn message_flood_does_not_hide_other_messages() {
     let study = |number: usize| evaluation(&format!("s{number}"), &[&about[number % 3]]);
     world.publish(COESFELD, (0..60).map(study).collect());
     let inbox = |world: &World| {
-        let response = world.view(9).inbox(&InboxRequest { lang: None });
+        let response = world.view(9).inbox(&InboxRequest {
+            lang: Language::default(),
+        });
         let mut items = response.unwrap().data.items;
         items.retain(|item| item.what() == InboxKind::Report);
         items
@@ -114,7 +116,7 @@ fn openly_licensed_dataset_is_shown_as_free() {
     let request = CompareRequest {
         references: references.map(str::to_owned).into(),
         only_diff: false,
-        lang: None,
+        lang: Language::default(),
     };
     let data = world.view(60).compare(&request).unwrap().data;
     let rows = comparison::rows(Language::German, &data);

@@ -22,7 +22,7 @@ fn inbox(world: &World, days: u64) -> Vec<InboxItem> {
     world
         .view(days)
         .inbox(&InboxRequest {
-            lang: Some(Language::German),
+            lang: Language::German,
         })
         .unwrap()
         .data
@@ -36,7 +36,7 @@ fn kinds(world: &World, days: u64) -> Vec<InboxKind> {
 fn diff(world: &World) -> Result<Vec<(String, String, String)>, ErrorCode> {
     let request = ShowRequest {
         reference: "uelzen/kuubu".to_owned(),
-        lang: Some(Language::German),
+        lang: Language::German,
         diff: true,
     };
     let data = world
@@ -275,7 +275,7 @@ fn publisher_is_notified_of_reactions_to_its_entries() {
         .adopters(&AdoptersRequest {
             reference: "kuubu".to_owned(),
             all: false,
-            lang: None,
+            lang: Language::default(),
         })
         .unwrap()
         .data;

@@ -46,7 +46,7 @@ pub(crate) fn show(world: &World, reference: &str) -> ShowData {
 fn show_request(reference: &str) -> ShowRequest {
     ShowRequest {
         reference: reference.to_owned(),
-        lang: Some(Language::German),
+        lang: Language::German,
         ..ShowRequest::default()
     }
 }

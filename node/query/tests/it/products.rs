@@ -14,7 +14,7 @@ use crate::output::{page_in, show};
 fn find(world: &World, words: &str, change: impl FnOnce(&mut SearchRequest)) -> SearchData {
     let mut request = SearchRequest {
         q: words.to_owned(),
-        lang: Some(Language::German),
+        lang: Language::German,
         ..SearchRequest::default()
     };
     change(&mut request);

@@ -22,7 +22,7 @@ fn show(
 ) -> Result<kreisnetz_api::ApiResponse<kreisnetz_api::ShowData>, Failure> {
     catalogs.show(&ShowRequest {
         reference: reference.to_owned(),
-        lang: Some(Language::German),
+        lang: Language::German,
         diff: false,
     })
 }
@@ -32,7 +32,7 @@ fn adopters(catalogs: &QueryView, all: bool) -> kreisnetz_api::AdoptersData {
         .adopters(&AdoptersRequest {
             reference: "uelzen/kuubu".to_owned(),
             all,
-            lang: None,
+            lang: Language::default(),
         })
         .unwrap()
         .data

@@ -35,7 +35,7 @@ fn show(world: &World, reference: &str) -> kreisnetz_api::ApiResult<kreisnetz_ap
     world.view(5).show(&ShowRequest {
         reference: reference.to_owned(),
         diff: false,
-        lang: None,
+        lang: Language::default(),
     })
 }
 

@@ -1,5 +1,6 @@
 //! Providers, offers, papers and notes beside a solution.
 
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{AdoptionsRequest, ShowData, ShowRequest};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_testworld::entries::kuubu;
@@ -11,7 +12,7 @@ use kreisnetz_testworld::world::{COESFELD, LUECHOW, UELZEN, World};
 fn request(reference: &str) -> ShowRequest {
     ShowRequest {
         reference: reference.to_owned(),
-        lang: None,
+        lang: Language::default(),
         diff: false,
     }
 }

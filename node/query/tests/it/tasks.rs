@@ -1,5 +1,6 @@
 //! The page of a task, and what others have.
 
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{TaskRequest, TasksRequest};
 use kreisnetz_catalog::Change;
 use kreisnetz_testworld::entries::{asset, product, product_use, tree, with_envelope};
@@ -56,7 +57,7 @@ fn task(world: &World, like: Option<&str>) -> Vec<String> {
         task: TASK.into(),
         all: false,
         like: like.map(Into::into),
-        lang: None,
+        lang: Language::default(),
     };
     let used = world.view(9).task(&request).unwrap();
     let first_user = |solution: &kreisnetz_api::TaskSolution| {

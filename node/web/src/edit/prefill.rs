@@ -69,7 +69,7 @@ fn own_solutions(ui: &Ui<'_>, reference: &str) -> Option<String> {
             task,
             all: false,
             like: None,
-            lang: Some(Language::German),
+            lang: Language::German,
         };
         let Ok(response) = ui.source.task(&request) else {
             continue;

@@ -194,7 +194,7 @@ fn load_comparison(ui: &Ui<'_>) -> Result<CompareData, Failure> {
     let request = CompareRequest {
         references,
         only_diff: false,
-        lang: ui.lang(),
+        lang: ui.language,
     };
     let mut data = ui.source.compare(&request)?.data;
     data.rows

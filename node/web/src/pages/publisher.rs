@@ -76,7 +76,7 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
         county: name.to_owned(),
         limit: Some(ENTRIES_MAX),
         offset: 0,
-        lang: ui.lang(),
+        lang: ui.language,
     };
     let county = ui.source.county(&request)?.data;
     let data = &county.identity;

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Label, msg, utc_day};
+use kreisnetz_api::i18n::{Label, Language, msg, utc_day};
 use kreisnetz_api::{Entry, InboxKind, SearchHit};
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_wording::text::{capitalize, join_nonempty, line};
@@ -165,9 +165,9 @@ fn fields_of_work(ui: &Ui<'_>, tasks: &[&'static Task]) -> Vec<FieldOfWork> {
 /// Returns words that staff would type for the tasks of `solutions`, so each leads to one of them.
 fn examples(ui: &Ui<'_>, solutions: &[SearchHit]) -> Vec<Link> {
     let link = |task: &'static Task| {
-        let word = match ui.language.tag() {
-            "de" => task.words().next()?,
-            tag => task.term.label(tag),
+        let word = match ui.language {
+            Language::German => task.words().next()?,
+            Language::English => task.term.label(ui.language.tag()),
         };
         Some(Link::new(word, ui.entry_href(task.id())))
     };

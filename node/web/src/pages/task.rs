@@ -93,7 +93,7 @@ pub(crate) fn page(ui: &Ui<'_>, id: &str) -> Result<Response, Failure> {
         like: ui.parameter("like").map(str::to_owned),
         // A static site cannot filter its list for the rest.
         all: ui.is_print_view() || ui.is_static(),
-        lang: ui.lang(),
+        lang: ui.language,
     };
     let data = &ui.source.task(&request)?.data;
     let task = task::by_id(&data.id).ok_or(ErrorCode::NotFound)?;

@@ -63,7 +63,7 @@ pub fn shown(world: &World, reference: &str, diff: bool) -> ApiResponse<ShowData
         .show(&ShowRequest {
             reference: reference.to_owned(),
             diff,
-            lang: Some(Language::German),
+            lang: Language::German,
         })
         .unwrap()
 }

@@ -40,7 +40,7 @@ pub(crate) async fn print(
         county: found.publisher.id,
         limit: window.limit.or(Some(HITS_MAX as u64)),
         offset: window.offset,
-        lang: session.lang(),
+        lang: session.output.language,
     };
     let response = backend.call(&request).await?;
     let page = render(&response.data, all, window, session.screen);

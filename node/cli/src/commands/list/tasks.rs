@@ -31,7 +31,7 @@ pub(crate) async fn show(
         // The rows run through all sections, so none may be shortened.
         all: true,
         like: None,
-        lang: session.lang(),
+        lang: session.output.language,
     };
     let response = backend.call(&request).await?;
 

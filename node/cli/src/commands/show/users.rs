@@ -39,7 +39,7 @@ async fn query(
     let request = AdoptersRequest {
         reference: reference.to_owned(),
         all: true,
-        lang: session.lang(),
+        lang: session.output.language,
     };
     backend.call(&request).await
 }

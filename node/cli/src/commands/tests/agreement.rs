@@ -163,7 +163,7 @@ fn terminal_json_and_page_agree_on_every_county() {
             county: publisher.id,
             limit: Some(1_000),
             offset: 0,
-            lang: Some(Language::German),
+            lang: Language::German,
         };
         let data = through_json(&view.county(&request).unwrap().data);
         let terminal = county::render(&data, true, Window::default(), &screen(300));
@@ -216,7 +216,7 @@ fn terminal_json_and_page_agree_on_the_lists() {
         node: None,
     };
     let plain = SearchRequest {
-        lang: Some(Language::German),
+        lang: Language::German,
         ..SearchRequest::default()
     };
 
@@ -292,7 +292,7 @@ fn request(task: &str) -> TaskRequest {
         task: task.to_owned(),
         all: false,
         like: None,
-        lang: Some(Language::German),
+        lang: Language::German,
     }
 }
 

@@ -189,7 +189,7 @@ fn label(ui: &Ui<'_>, filter: Filter, value: &str) -> String {
             .ok()
             .map(|count| ui.say(msg!("web-proven-by", value = count))),
         _ => Facet::by_name(filter.facet())
-            .and_then(|facet| facet.label(ui.language.tag(), value))
+            .and_then(|facet| facet.label(ui.language, value))
             .map(capitalize),
     };
     known.unwrap_or_else(|| value.to_owned())
