@@ -21,7 +21,7 @@ use crate::{
     AcknowledgeData, AdoptData, AdoptersData, AdoptionsData, ApiResponse, CharterData,
     CharterOperation, CharterRequest, CompareData, FetchLine, HandoverData, ImportData, InboxData,
     OverviewData, PeersData, PendingData, PublishData, PublisherData, ReachData, SearchData,
-    ShowData, StatusData, SyncData, TrustData, VersionData, VouchData,
+    ShowData, StatusData, SyncData, TrustData, VersionData, VouchData, VouchesData,
 };
 
 // A row is `Request => Response, route;`. Its doc comment is the summary in the OpenAPI document.
@@ -55,7 +55,7 @@ endpoints! {
         /// Lists the known peers.
         PeersRequest => ApiResponse<PeersData>, Route::get("/v1/peers");
         /// Lists the publishers that this county vouches for.
-        VouchesRequest => ApiResponse<VouchData>, Route::get("/v1/vouch");
+        VouchesRequest => ApiResponse<VouchesData>, Route::get("/v1/vouch");
         /// Lists the publishers that wait for admission.
         PendingRequest => ApiResponse<PendingData>, Route::get("/v1/pending");
         /// Explains why a publisher is or is not a member.

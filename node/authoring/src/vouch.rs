@@ -22,7 +22,6 @@ use kreisnetz_replica::naming_failure;
 use super::plan::Plan;
 use super::{Announce, Authoring, PlanSources};
 use crate::plan::ChangeSet;
-use kreisnetz_query::vouch_items;
 use kreisnetz_replica::derived::{KnownPublisher, NamingError};
 
 /// Number of hex digits of a publisher's ID to use in a slug.
@@ -51,11 +50,7 @@ impl<N: Announce> Authoring<N> {
             dry_run: request.dry_run,
             own: snapshot.own_publisher()?,
             charter_check_digits: snapshot.membership.charter.check_digits().to_string(),
-            given: Some(issued),
-            items: vouch_items(
-                &self.sources.store_view.snapshot().derived,
-                &snapshot.membership,
-            ),
+            given: issued,
         }))
     }
 }

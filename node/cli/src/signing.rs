@@ -82,7 +82,7 @@ impl Plan for AdoptData {
 
 impl Plan for VouchData {
     fn digest(self) -> String {
-        self.given.map(|given| given.shown).unwrap_or_default()
+        self.given.shown
     }
 }
 

@@ -23,7 +23,6 @@ pub use entries::pictures::{
 };
 pub use exports::public::{Offer, PublicView, PublicViews};
 pub use monitoring::status::{StatusContext, foreign_heads};
-pub use network::admission::vouch_items;
 pub use news::inbox::READ_IDS_KEY;
 pub use solutions::start_page::StartData;
 pub use solutions::tasks::suggest_task;

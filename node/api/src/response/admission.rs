@@ -1,4 +1,4 @@
-//! Membership responses: `kreisnetz.vouch/1`, `kreisnetz.pending/1` and `kreisnetz.trust/1`.
+//! Responses about vouches, pending publishers and local trust rules.
 
 use kreisnetz_entries::reference::EntryName;
 use schemars::JsonSchema;
@@ -8,7 +8,7 @@ use super::Document;
 use crate::Publisher;
 use crate::i18n::SuggestedCommand;
 
-/// Response to the `vouch` command.
+/// The result of vouching for a publisher.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct VouchData {
     pub dry_run: bool,
@@ -16,9 +16,15 @@ pub struct VouchData {
     pub own: Publisher,
     /// Check digits of the charter in force.
     pub charter_check_digits: String,
-    /// The vouch that was just issued, if any.
-    pub given: Option<IssuedVouch>,
-    /// This county's current vouches, sorted by slug.
+    pub given: IssuedVouch,
+}
+
+/// The vouches that this county has given.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct VouchesData {
+    /// The local publisher.
+    pub own: Publisher,
+    /// Sorted by slug.
     pub items: Vec<VouchItem>,
 }
 
@@ -218,7 +224,11 @@ impl Decision {
 }
 
 impl Document for VouchData {
-    const SCHEMA: &'static str = "kreisnetz.vouch/1";
+    const SCHEMA: &'static str = "kreisnetz.vouch/2";
+}
+
+impl Document for VouchesData {
+    const SCHEMA: &'static str = "kreisnetz.vouches/1";
 }
 
 impl Document for PendingData {

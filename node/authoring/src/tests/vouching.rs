@@ -115,7 +115,7 @@ async fn local_block_does_not_allow_a_withdrawal() {
 async fn vouch_for_a_pending_publisher_can_be_withdrawn() {
     let [_trustee, uelzen] = network(["coesfeld", "uelzen"]);
     let pending = add_identity(&uelzen, "03351", "Landkreis Celle").await;
-    let issued = vouch(&uelzen, "03351").await.unwrap().given.unwrap();
+    let issued = vouch(&uelzen, "03351").await.unwrap().given;
     assert!(issued.undo.is_some());
 
     withdraw_vouch(&uelzen, &pending.to_string()).await.unwrap();
@@ -156,13 +156,14 @@ async fn vouch_for_a_new_identity_is_added_beside_the_old_one() {
     );
 
     let done = vouch(uelzen, &new).await.unwrap();
-    let issued = done.given.unwrap();
+    let issued = done.given;
     assert_eq!(
         issued.reference.as_str(),
         format!("uelzen/vouch-08336-{}", &new[..16])
     );
     assert_eq!(issued.held_by.as_ref(), Some(&old));
-    let ids: Vec<_> = done.items.iter().map(|item| item.id.clone()).collect();
+    let listed = catalogs(uelzen).vouches().unwrap().data;
+    let ids: Vec<_> = listed.items.iter().map(|item| item.id.clone()).collect();
     assert_eq!(ids, [old, new]);
 }
 
@@ -232,7 +233,7 @@ async fn endorsement_omits_the_name_of_the_endorsed_organisation() {
     let partner = add_identity(&uelzen, "", "Büro Mustermann").await;
     let issued = vouch(&uelzen, "buero-mustermann").await.unwrap().given;
     let slug = format!("vouch-{}", &partner.to_string()[..16]);
-    assert_eq!(issued.unwrap().reference.as_str(), format!("uelzen/{slug}"));
+    assert_eq!(issued.reference.as_str(), format!("uelzen/{slug}"));
     let entry = own_entry(&uelzen, &slug);
     assert!(!String::from_utf8_lossy(entry.bytes()).contains("ustermann"));
     assert_eq!(
@@ -320,14 +321,14 @@ async fn endorsement_command_validates_its_arguments() {
     let planned = vouch_with(uelzen, "03354", |request| request.dry_run = true)
         .await
         .unwrap();
-    let issued = planned.given.unwrap();
+    let issued = planned.given;
     assert_eq!(issued.check_digits, id(luechow).check_digits().to_string());
-    assert_eq!((uelzen.seq(), planned.items.len()), (0, 0));
+    assert_eq!(uelzen.seq(), 0);
 
-    let issued = vouch(uelzen, "03354").await.unwrap().given.unwrap();
+    let issued = vouch(uelzen, "03354").await.unwrap().given;
     assert_eq!(issued.undo, None, "the only trustee has admitted it");
     let seq = uelzen.seq();
-    let again = vouch(uelzen, "03354").await.unwrap().given.unwrap();
+    let again = vouch(uelzen, "03354").await.unwrap().given;
     assert_eq!((uelzen.seq(), again.undo), (seq, None));
 }
 
@@ -365,7 +366,7 @@ async fn cannot_endorse_a_blocked_publisher() {
 async fn vouch_is_signed_only_as_previewed() {
     let [uelzen, ..] = with_fourth_member().await;
     let planned = vouch_with(&uelzen, "coesfeld", |request| request.dry_run = true).await;
-    let shown = Some(planned.unwrap().given.unwrap().shown);
+    let shown = Some(planned.unwrap().given.shown);
 
     let other = vouch_with(&uelzen, "03354", |request| request.shown.clone_from(&shown)).await;
     assert_eq!(other.unwrap_err().code(), ErrorCode::ExpectationFailed);

@@ -7,8 +7,9 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Message, Value, msg, size, utc_day};
 use kreisnetz_api::{
-    AnswerSource, ApiResponse, BackupData, BackupItem, BackupListData, ExportRequest,
-    PublisherRequest, StatusRequest, terminal,
+    AnswerSource, ApiResponse, BackupContents, BackupCreateData, BackupFilesData, BackupItem,
+    BackupListData, BackupRestoreData, Document, ExportRequest, PublisherRequest, StatusRequest,
+    terminal,
 };
 use kreisnetz_entries::Slug;
 use kreisnetz_home::blocking::spawn_blocking;
@@ -18,6 +19,7 @@ use kreisnetz_lifecycle::backup::{self, Restore, belongs_to, file_name};
 use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
 use kreisnetz_wording::text::format_list;
+use serde::Serialize;
 
 use crate::client::unsafe_file;
 use crate::connect::{Backend, open};
@@ -91,7 +93,11 @@ async fn run(session: &mut Session<'_>, args: BackupArgs) -> Result<u8, Failure>
         Some(BackupAction::Verify { file }) => {
             let file = file.map_or_else(|| latest_backup(session), Ok)?;
             let data = backup::access(session.loaded, &file, || backup::verify(&file))?;
-            print(session, data, render_verified)
+            let code = exit_code(&data.contents);
+            print(session, data, |data, screen| {
+                render_verified(&data.file, &data.contents, screen)
+            })?;
+            Ok(code)
         }
         Some(BackupAction::Restore {
             file,
@@ -100,7 +106,9 @@ async fn run(session: &mut Session<'_>, args: BackupArgs) -> Result<u8, Failure>
         }) => {
             let data =
                 backup::restore_files(&Home::new(session.home()), &file, session.global.dry_run)?;
-            print(session, data, render_files_restored)
+            let code = exit_code(&data.contents);
+            print(session, data, render_files_restored)?;
+            Ok(code)
         }
         Some(BackupAction::Restore { file, replace, .. }) => restore(session, &file, replace),
     }
@@ -108,23 +116,23 @@ async fn run(session: &mut Session<'_>, args: BackupArgs) -> Result<u8, Failure>
 
 fn restore(session: &mut Session<'_>, file: &Path, replace: bool) -> Result<u8, Failure> {
     let restore = Restore::plan(Home::new(session.home()), file, replace)?;
+    let code = exit_code(&restore.preview.contents);
     if session.global.dry_run {
-        return print(session, restore.preview, |response, screen| {
-            render_preview(&response.data, screen) + &message_line(screen, msg!("nothing-written"))
-        });
-    }
-
-    if session.global.yes {
+        print(session, restore.preview, |data, screen| {
+            render_preview(data, screen) + &message_line(screen, msg!("nothing-written"))
+        })?;
+    } else if session.global.yes {
         let data = restore.apply(session.output.now)?;
-        return print(session, data, |response, screen| {
-            render_unsigned(&response.data, screen) + &render_restored(response, screen)
-        });
+        print(session, data, |data, screen| {
+            render_unsigned(data, screen) + &render_restored(data, screen)
+        })?;
+    } else {
+        let preview = render_preview(&restore.preview, session.screen);
+        session.confirm_plan(&preview, msg!("backup-go-on"))?;
+        let data = restore.apply(session.output.now)?;
+        print(session, data, render_restored)?;
     }
-
-    let preview = render_preview(&restore.preview, session.screen);
-    session.confirm_plan(&preview, msg!("backup-go-on"))?;
-    let data = restore.apply(session.output.now)?;
-    print(session, data, render_restored)
+    Ok(code)
 }
 
 async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, Failure> {
@@ -150,14 +158,15 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
     }
 
     if session.global.dry_run {
-        let data = BackupData {
+        let data = BackupCreateData {
             dry_run: true,
             file: target.display().to_string(),
-            publisher: own.id.clone(),
-            slug: slug.to_owned(),
-            ..BackupData::default()
+            contents: None,
+            outside: Vec::new(),
+            removed: Vec::new(),
         };
-        return print(session, data, render_created);
+        print(session, data, render_created)?;
+        return Ok(0);
     }
 
     let export = export_catalog(&backend, &own.id).await?;
@@ -183,16 +192,23 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
     } else {
         None
     };
-    if let Some(reason) = reason_to_keep_all {
-        let response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
-        let response = response.warn(reason);
-        return session
-            .print(&response, render_created)
-            .map(|()| exit_code(&response.data));
+
+    let is_complete = data
+        .contents
+        .as_ref()
+        .is_some_and(BackupContents::is_complete);
+    if reason_to_keep_all.is_none() {
+        data.removed = prune(session, &folder, slug, &data.file, is_complete)?;
     }
 
-    data.removed = prune(session, &folder, &data)?;
-    print(session, data, render_created)
+    let mut response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
+    if let Some(reason) = reason_to_keep_all {
+        response = response.warn(reason);
+    }
+    session.print(&response, |response, screen| {
+        render_created(&response.data, screen)
+    })?;
+    Ok(response.data.contents.as_ref().map_or(0, exit_code))
 }
 
 async fn export_catalog(backend: &Backend, publisher: &str) -> Result<Export, Failure> {
@@ -236,7 +252,9 @@ fn copy_to_file(mut reader: ChunkReader, mut file: File) -> Result<(), Failure> 
 fn prune(
     session: &Session<'_>,
     folder: &Path,
-    created: &BackupData,
+    slug: &str,
+    new_file: &str,
+    is_new_complete: bool,
 ) -> Result<Vec<String>, Failure> {
     let settings = &session.config().backup;
     if settings.dir.as_os_str().is_empty() || session.home().join(&settings.dir) != folder {
@@ -246,19 +264,19 @@ fn prune(
     let is_own = |path: &Path| {
         path.file_name()
             .and_then(|name| name.to_str())
-            .is_some_and(|name| belongs_to(name, &created.slug))
+            .is_some_and(|name| belongs_to(name, slug))
     };
     // Always keep the new backup. Older backups can have later timestamps if the clock was wrong.
-    let others = backup::list(folder)?.into_iter().filter(|backup_file| {
-        backup_file.file != created.file && is_own(Path::new(&backup_file.file))
-    });
+    let others = backup::list(folder)?
+        .into_iter()
+        .filter(|backup_file| backup_file.file != new_file && is_own(Path::new(&backup_file.file)));
 
     let others_kept = usize::try_from(settings.keep.saturating_sub(1)).unwrap_or(usize::MAX);
     let others: Vec<_> = others.collect();
     let is_complete = |other: &&BackupItem| {
-        backup::verify(Path::new(&other.file)).is_ok_and(|data| exit_code(&data) == 0)
+        backup::verify(Path::new(&other.file)).is_ok_and(|data| data.contents.is_complete())
     };
-    let last_complete = if exit_code(created) == 0 {
+    let last_complete = if is_new_complete {
         None
     } else {
         others.iter().find(is_complete)
@@ -321,19 +339,17 @@ fn folder(session: &Session<'_>, explicit: Option<PathBuf>) -> Result<PathBuf, F
     })
 }
 
-fn print(
+fn print<T: Document + Serialize>(
     session: &mut Session<'_>,
-    data: BackupData,
-    text: fn(&ApiResponse<BackupData>, &Screen) -> String,
-) -> Result<u8, Failure> {
+    data: T,
+    render: impl Fn(&T, &Screen) -> String,
+) -> Result<(), Failure> {
     let response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
-    session
-        .print(&response, text)
-        .map(|()| exit_code(&response.data))
+    session.print(&response, |response, screen| render(&response.data, screen))
 }
 
-const fn exit_code(data: &BackupData) -> u8 {
-    if data.lacking_files.is_empty() && data.left_out.is_empty() {
+const fn exit_code(contents: &BackupContents) -> u8 {
+    if contents.is_complete() {
         0
     } else {
         ErrorCode::FilesIncomplete.exit()
@@ -341,49 +357,49 @@ const fn exit_code(data: &BackupData) -> u8 {
 }
 
 /// Renders `message`, and the files that the backup lacks. Only a complete one gets a ✓.
-fn outcome(data: &BackupData, message: Message, screen: &Screen) -> String {
-    let mark = if exit_code(data) == 0 {
+fn outcome(contents: &BackupContents, message: Message, screen: &Screen) -> String {
+    let mark = if contents.is_complete() {
         Mark::Success
     } else {
         Mark::Warning
     };
     let mut text = marked_line(screen, mark, message);
     let listed = |names: &[String]| format_list(screen.language, names.iter().cloned(), NAMES_MAX);
-    if !data.lacking_files.is_empty() {
-        let names = listed(&data.lacking_files);
+    if !contents.lacking_files.is_empty() {
+        let names = listed(&contents.lacking_files);
         text += &marked_line(screen, Mark::Warning, msg!("backup-lacking-files", names));
     }
-    if !data.left_out.is_empty() {
-        let names = listed(&data.left_out);
+    if !contents.left_out.is_empty() {
+        let names = listed(&contents.left_out);
         text += &marked_line(screen, Mark::Warning, msg!("backup-left-out", names));
     }
     text
 }
 
-fn render_files_restored(response: &ApiResponse<BackupData>, screen: &Screen) -> String {
-    if response.data.dry_run {
-        return render_verified(response, screen) + &message_line(screen, msg!("nothing-written"));
-    }
-    let day = creation_day(&response.data, screen);
-    outcome(&response.data, msg!("backup-files-restored", day), screen)
-}
-
-fn render_created(response: &ApiResponse<BackupData>, screen: &Screen) -> String {
-    let data = &response.data;
+fn render_files_restored(data: &BackupFilesData, screen: &Screen) -> String {
     if data.dry_run {
-        return message_line(screen, msg!("backup-would", file = data.file))
+        return render_verified(&data.file, &data.contents, screen)
             + &message_line(screen, msg!("nothing-written"));
     }
+    let day = utc_day(screen.language, data.contents.created);
+    outcome(&data.contents, msg!("backup-files-restored", day), screen)
+}
+
+fn render_created(data: &BackupCreateData, screen: &Screen) -> String {
+    let Some(contents) = &data.contents else {
+        return message_line(screen, msg!("backup-would", file = data.file))
+            + &message_line(screen, msg!("nothing-written"));
+    };
 
     let done = msg!(
         "backup-done",
         file = data.file,
-        size = Value::size(data.bytes),
-        seq = %data.seq,
-        records = data.records,
-        members = data.members
+        size = Value::size(contents.bytes),
+        seq = %contents.seq,
+        records = contents.records,
+        members = contents.members
     );
-    let mut text = outcome(data, done, screen);
+    let mut text = outcome(contents, done, screen);
     text.push_str(&message_line(screen, msg!("backup-without")));
     if !data.outside.is_empty() {
         text.push_str(&marked_line(
@@ -403,39 +419,38 @@ fn render_created(response: &ApiResponse<BackupData>, screen: &Screen) -> String
 }
 
 /// Renders the result of verifying a backup.
-fn render_verified(response: &ApiResponse<BackupData>, screen: &Screen) -> String {
-    let digits = Fact::new(screen, msg!("backup-digits"), &response.data.check_digits);
-    let BackupData {
-        file,
+fn render_verified(file: &str, contents: &BackupContents, screen: &Screen) -> String {
+    let digits = Fact::new(screen, msg!("backup-digits"), &contents.check_digits);
+    let BackupContents {
         slug: county,
         seq,
         records,
         members,
         ..
-    } = &response.data;
-    let day = creation_day(&response.data, screen);
-    let verdict = if exit_code(&response.data) == 0 {
+    } = contents;
+    let day = utc_day(screen.language, contents.created);
+    let verdict = if contents.is_complete() {
         msg!("backup-holds", file, county, day, %seq, records, members)
     } else {
         msg!("backup-incomplete", file, county, day, %seq)
     };
-    outcome(&response.data, verdict, screen) + &facts(screen, &[digits])
+    outcome(contents, verdict, screen) + &facts(screen, &[digits])
 }
 
-fn render_preview(data: &BackupData, screen: &Screen) -> String {
+fn render_preview(data: &BackupRestoreData, screen: &Screen) -> String {
     let plan = msg!(
         "backup-would-restore",
-        county = data.slug,
-        day = creation_day(data, screen),
-        home = data.home.as_deref().unwrap_or_default(),
-        seq = %data.seq,
-        records = data.records
+        county = data.contents.slug,
+        day = utc_day(screen.language, data.contents.created),
+        home = data.home,
+        seq = %data.contents.seq,
+        records = data.contents.records
     );
     message_line(screen, plan) + &render_unsigned(data, screen)
 }
 
 /// Renders the parts of a backup that control the node, but that no signature covers.
-fn render_unsigned(data: &BackupData, screen: &Screen) -> String {
+fn render_unsigned(data: &BackupRestoreData, screen: &Screen) -> String {
     let mut text = marked_line(screen, Mark::Warning, msg!("backup-review"));
     if let Some(digits) = &data.network_check_digits {
         text += &message_line(screen, msg!("backup-charter", digits));
@@ -453,22 +468,25 @@ fn render_unsigned(data: &BackupData, screen: &Screen) -> String {
     text
 }
 
-fn render_restored(response: &ApiResponse<BackupData>, screen: &Screen) -> String {
-    let data = &response.data;
-    let mut details = vec![Fact::new(screen, msg!("backup-digits"), &data.check_digits)];
+fn render_restored(data: &BackupRestoreData, screen: &Screen) -> String {
+    let mut details = vec![Fact::new(
+        screen,
+        msg!("backup-digits"),
+        &data.contents.check_digits,
+    )];
     if let Some(replaced) = &data.replaced {
         details.push(Fact::new(screen, msg!("backup-replaced"), replaced));
     }
 
     let done = msg!(
         "backup-restored",
-        county = data.slug,
-        day = creation_day(data, screen),
-        home = data.home.as_deref().unwrap_or_default(),
-        seq = %data.seq,
-        records = data.records
+        county = data.contents.slug,
+        day = utc_day(screen.language, data.contents.created),
+        home = data.home,
+        seq = %data.contents.seq,
+        records = data.contents.records
     );
-    outcome(data, done, screen)
+    outcome(&data.contents, done, screen)
         + &facts(screen, &details)
         + &next_hint(screen, msg!("backup-restored-next"))
 }
@@ -487,10 +505,4 @@ fn render_list(response: &ApiResponse<BackupListData>, screen: &Screen) -> Strin
         format!("{}\t{bytes}\n", terminal::line(&backup_file.file))
     });
     lines.collect()
-}
-
-fn creation_day(data: &BackupData, screen: &Screen) -> String {
-    data.created
-        .map(|created| utc_day(screen.language, created))
-        .unwrap_or_default()
 }

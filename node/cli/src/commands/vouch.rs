@@ -4,7 +4,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{
     ApiResponse, IssuedVouch, PublishData, VouchData, VouchItem, VouchRequest, VouchValidity,
-    VouchesRequest, WithdrawRequest,
+    VouchesData, VouchesRequest, WithdrawRequest,
 };
 use kreisnetz_wording::labels;
 
@@ -35,7 +35,9 @@ pub(super) async fn run(session: &mut Session<'_>, args: VouchArgs) -> Result<u8
         None => {
             let request = VouchesRequest::default();
             let response = open(session).await?.call(&request).await?;
-            session.print(&response, |response, screen| render(&response.data, screen))?;
+            session.print(&response, |response, screen| {
+                render_list(&response.data, screen)
+            })?;
             Ok(0)
         }
     }
@@ -108,11 +110,9 @@ impl Dialogue<WithdrawRequest> for Withdrawal {
     }
 }
 
-/// Renders a new or planned vouch, or the list of this county's vouches.
+/// Renders a new or planned vouch.
 fn render(data: &VouchData, screen: &Screen) -> String {
-    let Some(given) = &data.given else {
-        return render_list(data, screen);
-    };
+    let given = &data.given;
     if data.dry_run {
         return render_plan(data, screen) + &message_line(screen, msg!("nothing-written"));
     }
@@ -133,9 +133,7 @@ fn render(data: &VouchData, screen: &Screen) -> String {
 
 /// Renders a planned vouch with the check digits to compare.
 fn render_plan(data: &VouchData, screen: &Screen) -> String {
-    let Some(given) = &data.given else {
-        return String::new();
-    };
+    let given = &data.given;
     let mut text = message_line(
         screen,
         msg!("vouch-plan", name = labels::publisher(&given.publisher)),
@@ -161,7 +159,7 @@ fn render_consequences(given: &IssuedVouch, screen: &Screen) -> String {
     }
 }
 
-fn render_list(data: &VouchData, screen: &Screen) -> String {
+fn render_list(data: &VouchesData, screen: &Screen) -> String {
     let columns = vec![
         Column::reference(screen, msg!("column-entry")),
         Column::text(screen, msg!("column-publisher")),

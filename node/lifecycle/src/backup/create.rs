@@ -6,7 +6,7 @@ use std::io::{BufWriter, Seek, Write};
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{BackupData, KeptFiles, Moment};
+use kreisnetz_api::{BackupCreateData, KeptFiles, Moment};
 use kreisnetz_home::Home;
 use kreisnetz_home::identity_file;
 use kreisnetz_identity::PublisherId;
@@ -38,7 +38,7 @@ pub fn create(
     kept: &KeptFiles,
     target: &Path,
     now: Moment,
-) -> Result<BackupData, Failure> {
+) -> Result<BackupCreateData, Failure> {
     let members = list_members(loaded)?;
 
     let home = Home::new(loaded.home());
@@ -92,13 +92,14 @@ pub fn create(
         written?;
         // Read the file back to detect corruption now, rather than during a restore.
         let verified = VerifiedBackup::open(output.path())?;
-        let lacking_files = verified.lacking_files(&assets)?;
+        let contents = verified.contents_for(&assets)?;
         output.commit(target)?;
-        Ok::<_, Failure>(BackupData {
+        Ok::<_, Failure>(BackupCreateData {
+            dry_run: false,
             file: target.display().to_string(),
+            contents: Some(contents),
             outside: members.outside,
-            lacking_files,
-            ..verified.data
+            removed: Vec::new(),
         })
     })
 }

@@ -7,7 +7,7 @@ use std::path::Path;
 
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
-use kreisnetz_api::{BackupData, Moment};
+use kreisnetz_api::{BackupFilesData, BackupRestoreData, Moment};
 use kreisnetz_blobs::{BlobStore, Limits};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_home::HomeLock;
@@ -29,7 +29,7 @@ pub struct Restore {
     backup: VerifiedBackup,
     replace: bool,
     /// What will be restored. The user must review its settings, policy and charter.
-    pub preview: BackupData,
+    pub preview: BackupRestoreData,
 }
 
 impl Restore {
@@ -44,14 +44,16 @@ impl Restore {
         let (catalog, charter) = backup.read_complete()?;
         clear_home::conflicting_paths(&home, replace)?;
 
-        let preview = BackupData {
+        let preview = BackupRestoreData {
             dry_run: true,
-            lacking_files: backup.lacking_files(&backup.assets(&catalog))?,
-            home: Some(home.root().display().to_string()),
+            file: backup.name.clone(),
+            contents: backup.contents_for(&backup.assets(&catalog))?,
+            home: home.root().display().to_string(),
             settings: backup.text("config.toml")?,
             policy: backup.text(kreisnetz_home::policy::FILE_NAME)?,
             network_check_digits: charter.map(|charter| charter.check_digits().to_string()),
-            ..backup.data.clone()
+            replaced: None,
+            next: Vec::new(),
         };
         Ok(Self {
             home,
@@ -67,7 +69,7 @@ impl Restore {
     ///
     /// `home_in_use` if the node is running, `hash_mismatch` if the file changed since it was
     /// verified, `disk_full`.
-    pub fn apply(self, now: Moment) -> Result<BackupData, Failure> {
+    pub fn apply(self, now: Moment) -> Result<BackupRestoreData, Failure> {
         let home = &self.home;
         let backup = &self.backup;
         let (catalog, _) = backup.read()?;
@@ -95,7 +97,7 @@ impl Restore {
 
         backup.import_files(&open_blobs(home)?, &backup.assets(&catalog))?;
 
-        Ok(BackupData {
+        Ok(BackupRestoreData {
             dry_run: false,
             replaced,
             next: vec![SuggestedCommand::new(["recover"])],
@@ -110,13 +112,13 @@ impl Restore {
 ///
 /// Those of [`super::verify`], `import_invalid` for another county's backup, and `home_in_use` if
 /// the node is running.
-pub fn restore_files(home: &Home, file: &Path, dry_run: bool) -> Result<BackupData, Failure> {
+pub fn restore_files(home: &Home, file: &Path, dry_run: bool) -> Result<BackupFilesData, Failure> {
     let own = kreisnetz_home::identity_file::read(&home.identity())?;
     let _lock = HomeLock::acquire(home)?;
     let backup = home.as_user(file, || VerifiedBackup::open(file))?;
     if backup.identity.publisher() != own.publisher() {
         return Err(
-            failure!("error-import_invalid-other_backup", county = %backup.data.slug)
+            failure!("error-import_invalid-other_backup", county = %backup.contents.slug)
                 .hint(msg!("hint-import_invalid-other_backup")),
         );
     }
@@ -126,10 +128,10 @@ pub fn restore_files(home: &Home, file: &Path, dry_run: bool) -> Result<BackupDa
     if !dry_run {
         backup.import_files(&open_blobs(home)?, &assets)?;
     }
-    Ok(BackupData {
+    Ok(BackupFilesData {
         dry_run,
-        lacking_files: backup.lacking_files(&assets)?,
-        ..backup.data
+        contents: backup.contents_for(&assets)?,
+        file: backup.name,
     })
 }
 

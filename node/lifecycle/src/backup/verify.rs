@@ -4,13 +4,14 @@ use std::fs::File;
 use std::io::{Read, Seek};
 use std::path::Path;
 
-use kreisnetz_api::BackupData;
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
+use kreisnetz_api::{BackupContents, BackupVerifyData};
 use kreisnetz_bundle::{Bundle, BundleReport};
 use kreisnetz_catalog::{CHAIN_BYTES_MAX, Chain, Leaf, VerifiedUpdate};
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::Identity;
+use kreisnetz_replica::files::{AssetFiles, Demand};
 
 use super::FILES_PREFIX;
 use super::archive::{ArchiveError, read_bytes, read_string, walk};
@@ -56,7 +57,10 @@ impl WalkError {
 /// A backup whose checksums and catalog have been verified.
 #[derive(Debug)]
 pub(crate) struct VerifiedBackup {
-    pub data: BackupData,
+    /// The path, for messages.
+    pub name: String,
+    /// Its `lacking_files` are empty; see [`Self::contents_for`].
+    pub contents: BackupContents,
     pub identity: Identity,
     file: File,
     pub(super) sums: String,
@@ -64,6 +68,17 @@ pub(crate) struct VerifiedBackup {
 }
 
 impl VerifiedBackup {
+    /// Describes the backup, and names the files of `assets` that it lacks.
+    pub(super) fn contents_for(
+        &self,
+        assets: &[(AssetFiles, Demand)],
+    ) -> Result<BackupContents, Failure> {
+        Ok(BackupContents {
+            lacking_files: self.lacking_files(assets)?,
+            ..self.contents.clone()
+        })
+    }
+
     /// Like [`verify`], but accepts a catalog that lacks entries.
     pub(crate) fn open(path: &Path) -> Result<Self, Failure> {
         let file = open_file(path).map_err(|error| io_failure(path, &error))?;
@@ -89,22 +104,22 @@ impl VerifiedBackup {
             _ => return Err(invalid_catalog(path.display())),
         };
 
-        let data = BackupData {
-            file: path.display().to_string(),
+        let summary = BackupContents {
             bytes,
             publisher: own.identity.publisher().to_string(),
             check_digits: own.identity.publisher().check_digits().to_string(),
             slug: metadata.slug,
             left_out: metadata.left_out,
-            created: Some(metadata.created),
+            created: metadata.created,
             epoch: own.head.epoch,
             seq: own.head.seq,
             records: own.entries,
             members: contents.members,
-            ..BackupData::default()
+            lacking_files: Vec::new(),
         };
         Ok(Self {
-            data,
+            name: path.display().to_string(),
+            contents: summary,
             identity: own.identity.clone(),
             file,
             sums: contents.sums,
@@ -118,7 +133,7 @@ impl VerifiedBackup {
         &self,
         visit: impl FnMut(&str, u64, &mut dyn Read) -> Result<(), WalkError>,
     ) -> Result<(), Failure> {
-        let path = Path::new(&self.data.file);
+        let path = Path::new(&self.name);
         (&self.file)
             .rewind()
             .map_err(|error| io_failure(path, &error))?;
@@ -148,7 +163,7 @@ impl VerifiedBackup {
             Ok(())
         })?;
 
-        let (_, update) = update.ok_or_else(|| invalid_catalog(&self.data.file))?;
+        let (_, update) = update.ok_or_else(|| invalid_catalog(&self.name))?;
         Ok((update, charter))
     }
 
@@ -179,7 +194,7 @@ impl VerifiedBackup {
 
         match absent {
             Some(slug) => Err(
-                failure!("error-hash_mismatch-absent_entry", file = %self.data.file, %slug)
+                failure!("error-hash_mismatch-absent_entry", file = %self.name, %slug)
                     .hint(msg!("hint-hash_mismatch-backup")),
             ),
             None => Ok((update, charter)),
@@ -202,13 +217,12 @@ pub(super) fn absent_slugs(catalog: &VerifiedUpdate) -> impl Iterator<Item = &Sl
 ///
 /// `not_found`; `import_invalid` if the file is not a backup; `hash_mismatch` if it is truncated or
 /// modified; `hash_mismatch` if the catalog fails verification or lacks an entry.
-pub fn verify(path: &Path) -> Result<BackupData, Failure> {
+pub fn verify(path: &Path) -> Result<BackupVerifyData, Failure> {
     let backup = VerifiedBackup::open(path)?;
     let (catalog, _) = backup.read_complete()?;
-    let lacking_files = backup.lacking_files(&backup.assets(&catalog))?;
-    Ok(BackupData {
-        lacking_files,
-        ..backup.data
+    Ok(BackupVerifyData {
+        contents: backup.contents_for(&backup.assets(&catalog))?,
+        file: backup.name,
     })
 }
 

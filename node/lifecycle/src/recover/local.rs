@@ -273,7 +273,7 @@ impl SourceFile {
             Self::Backup(backup) => {
                 let is_own = backup.identity == *identity;
                 let (update, _) = backup.read()?;
-                (backup.data.file.clone(), is_own.then_some(update))
+                (backup.name.clone(), is_own.then_some(update))
             }
             Self::Bundle(bundle) => {
                 let path = &bundle.path;

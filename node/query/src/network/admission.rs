@@ -8,7 +8,7 @@ use kreisnetz_api::i18n::{SuggestedCommand, Value, msg};
 use kreisnetz_api::{
     AdmissionCondition, AdmissionPath, AdmissionRule, ApiResponse, ApiResult, LocalRule, Members,
     PendingData, PendingItem, PendingRequest, PendingStatus, Publisher, TrustData, TrustRequest,
-    UnmetCondition, VouchData, VouchItem, VouchValidity, VouchesRequest,
+    UnmetCondition, VouchItem, VouchValidity, VouchesData, VouchesRequest,
 };
 use kreisnetz_catalog::admission::{
     Membership, MembershipReason, UnmetRequirement, VOUCHES_RECOMMENDED, VouchStatus,
@@ -26,12 +26,9 @@ use kreisnetz_replica::derived::{Derived, KnownPublisher, MembershipView};
 
 impl QueryView {
     /// Lists the publishers that we have vouched for.
-    pub fn vouches(&self) -> Result<ApiResponse<VouchData>, Failure> {
-        Ok(self.respond(VouchData {
-            dry_run: false,
-            own: self.membership.publisher(self.own()?),
-            charter_check_digits: self.membership.charter.check_digits().to_string(),
-            given: None,
+    pub fn vouches(&self) -> Result<ApiResponse<VouchesData>, Failure> {
+        Ok(self.respond(VouchesData {
+            own: self.own_publisher()?,
             items: vouch_items(&self.derived, &self.membership),
         }))
     }
@@ -378,7 +375,7 @@ impl QueryView {
 }
 
 impl Query for VouchesRequest {
-    fn run(&self, context: &Context<'_>) -> ApiResult<VouchData> {
+    fn run(&self, context: &Context<'_>) -> ApiResult<VouchesData> {
         context.catalogs.vouches()
     }
 }
@@ -411,7 +408,7 @@ impl Query for TrustRequest {
 }
 
 /// Lists the publishers that we have vouched for.
-pub fn vouch_items(derived: &Derived, membership: &MembershipView) -> Vec<VouchItem> {
+fn vouch_items(derived: &Derived, membership: &MembershipView) -> Vec<VouchItem> {
     let own = membership.own;
     let slug = derived
         .publisher(&own)

@@ -60,7 +60,10 @@ fn restores_lost_data_from_backup_and_peers() {
         .json();
     let file = created["data"]["file"].as_str().unwrap().to_owned();
     assert_eq!(
-        (&created["data"]["seq"], &created["data"]["records"]),
+        (
+            &created["data"]["contents"]["seq"],
+            &created["data"]["contents"]["records"]
+        ),
         (&1.into(), &5.into()),
         "{created}"
     );

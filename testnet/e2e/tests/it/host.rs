@@ -238,7 +238,7 @@ fn restore_shows_tampered_settings_and_policy() {
     );
     let verified = node.run(&["backup", "verify", file, "--json"]).ok().json();
     assert_eq!(
-        verified["data"]["check_digits"],
+        verified["data"]["contents"]["check_digits"],
         node.status()["keys"]["check_digits"]
     );
 
