@@ -105,8 +105,7 @@ endpoints! {
         /// Recalls versions of a local entry, or lifts an earlier recall.
         RecallRequest => ApiResponse<PublishData>, Route::post("/v1/recall"),
             check: RecallRequest::check;
-        /// Adopts an entry and fetches its files. The adoption is published in this county's
-        /// catalog.
+        /// Publishes this county's adoption of an entry. It fetches no files; `/v1/fetch` does that.
         AdoptRequest => ApiResponse<AdoptData>, Route::post("/v1/adopt"),
             check: |request| unless_dry_run(request.dry_run, &["adoptions"]);
         /// Ends the warnings about releases that this home has saved or uses.
@@ -684,7 +683,7 @@ pub struct AdoptRequest {
     pub update: bool,
     /// Whether to allow the adoption even if the entry was recalled.
     pub despite_recall: bool,
-    /// Whether to skip fetching the entry's files.
+    /// Whether the county takes no files. With the stage `interest`, no release is then recorded.
     pub no_files: bool,
     /// Digest of the adoption that the operator approved. If the adoption has changed since then,
     /// nothing is signed.

@@ -30,7 +30,7 @@ pub struct AdoptData {
     /// `county/slug` of the adoption.
     pub adoption_ref: EntryName,
 
-    /// Files that were fetched and verified.
+    /// Files that were fetched and verified. Only the command line fetches them.
     pub files: Vec<File>,
     pub total_bytes: u64,
     /// Bytes downloaded by this request.
@@ -57,22 +57,6 @@ pub struct AdoptData {
 }
 
 impl AdoptData {
-    /// Whether files must be fetched before the planned `adoption` is signed.
-    pub const fn needs_files(&self, adoption: &crate::AdoptRequest) -> bool {
-        !adoption.no_files && self.total_bytes > 0
-    }
-
-    /// Returns the request for the files of the version that `adoption` has planned.
-    pub fn fetch_request(&self, adoption: &crate::AdoptRequest) -> crate::FetchRequest {
-        crate::FetchRequest {
-            reference: self.reference.to_string(),
-            manifest: self.manifest.clone(),
-            despite_recall: adoption.despite_recall,
-            path: None,
-            dry_run: adoption.dry_run,
-        }
-    }
-
     /// Copies the file list and the download statistics from `fetched`, unless that is only our copy
     /// of files that are no longer on offer.
     pub fn merge_fetch(&mut self, fetched: FetchData) {

@@ -5,8 +5,8 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Value, msg, size};
 use kreisnetz_api::{
-    AdoptData, AdoptRequest, ApiResponse, ApiResult, FetchData, HeldRelease, Resolution,
-    ResolveRequest, ShowData, Update, terminal,
+    AdoptData, AdoptRequest, ApiResponse, ApiResult, FetchData, FetchRequest, HeldRelease,
+    Resolution, ResolveRequest, ShowData, Update, terminal,
 };
 use kreisnetz_entries::vocabulary::{OPERATING_MODEL, STAGE, Stage};
 use kreisnetz_wording::adopters;
@@ -151,6 +151,7 @@ impl Dialogue<AdoptRequest> for Adoption {
             fetch_files(session, client, &request, self.to.as_deref()).await?
         };
 
+        // Sign only for the release that was fetched, even if a newer one has arrived meanwhile.
         if let Some(fetched) = &fetched
             && request.shown.is_none()
         {
@@ -275,11 +276,18 @@ async fn fetch_files(
     if to.is_some() {
         require_exportable(&plan)?;
     }
-    if to.is_none() && !plan.needs_files(adoption) {
+    let needs_files = !adoption.no_files && plan.total_bytes > 0;
+    if to.is_none() && !needs_files {
         return Ok(None);
     }
 
-    let request = plan.fetch_request(adoption);
+    let request = FetchRequest {
+        reference: plan.reference.to_string(),
+        manifest: plan.manifest,
+        despite_recall: adoption.despite_recall,
+        path: None,
+        dry_run: adoption.dry_run,
+    };
     let fetched = fetch(session, client, &request)
         .await
         .map_err(|failure| explain_unsigned(failure, &adoption.reference))?;

@@ -7,8 +7,6 @@ use kreisnetz_api::{
 };
 use kreisnetz_api::{DraftRequest, DraftText, LatestRequest, UndoRequest};
 use kreisnetz_catalog::CATALOG_BYTES_MAX;
-use kreisnetz_query::Requester;
-use tokio::sync::watch;
 
 use super::{Handler, Node, publish_from};
 
@@ -79,41 +77,7 @@ impl Handler for AcknowledgeRequest {
 impl Handler for AdoptRequest {
     async fn handle(self, node: &Node) -> ApiResult<AdoptData> {
         node.home.require_publisher()?;
-        if self.dry_run {
-            return node.authoring.adopt(self).await;
-        }
-
-        let preview = AdoptRequest {
-            dry_run: true,
-            ..self.clone()
-        };
-        let plan = node.authoring.adopt(preview).await?.data;
-        if !plan.needs_files(&self) {
-            return node.authoring.adopt(self).await;
-        }
-
-        // An adoption claims that the files are stored here. Sign it only after they are fully on
-        // disk, and only for the version that was fetched.
-        let despite_recall = self.despite_recall;
-        let files = plan.fetch_request(&self);
-        let fetched = node
-            .fetch(
-                files,
-                Requester::Owner { despite_recall },
-                watch::Sender::default(),
-            )
-            .await?
-            .data;
-
-        let mut response = node
-            .authoring
-            .adopt(AdoptRequest {
-                shown: self.shown.or(Some(plan.publication.shown)),
-                ..self
-            })
-            .await?;
-        response.data.merge_fetch(fetched);
-        Ok(response)
+        node.authoring.adopt(self).await
     }
 }
 

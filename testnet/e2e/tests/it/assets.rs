@@ -6,9 +6,6 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
-use kreisnetz_api::AdoptRequest;
-use kreisnetz_api::failure::ErrorCode;
-use kreisnetz_cli::client::Client;
 use rustix::process::Signal;
 use serde_json::Value;
 
@@ -471,19 +468,10 @@ fn adopt_command_fails_while_files_are_unavailable() {
     write_asset(&town.nodes[0], 5, 300_000);
     town.nodes[0].publish();
     wait_known(&[&town.nodes[1]]);
-    let runtime = tokio::runtime::Runtime::new().unwrap();
-    let run = town.nodes[1].home.join("run");
-    let client = Client::new(run.join("read.sock"), run.join("control.sock"), None);
-    let request_adoption = || {
-        runtime.block_on(client.call(&AdoptRequest {
-            reference: REF.into(),
-            ..AdoptRequest::default()
-        }))
-    };
 
     town.nodes[0].stop();
-    let refused = request_adoption().unwrap_err();
-    assert_eq!(refused.code(), ErrorCode::NoHolder, "{refused:?}");
+    let refused = adopt(&town.nodes[1], &[]);
+    assert_eq!(refused.json()["error"]["slug"], "no_holder", "{refused:?}");
     assert!(
         !has_adopted(&town.nodes[1]),
         "nothing was signed without the files"
@@ -491,21 +479,16 @@ fn adopt_command_fails_while_files_are_unavailable() {
 
     town.nodes[0].start();
     town.nodes[0].wait_ready();
-    let mut result = Err(refused);
+    let mut result = refused;
     wait_for("the adoption", || {
-        result = request_adoption();
-        result.is_ok()
+        result = adopt(&town.nodes[1], &[]);
+        result.code == 0
     });
-    let data = result.unwrap().data;
-    assert!(
-        data.files
-            .iter()
-            .all(|file| file.held_bytes == file.size_bytes)
-            && data.files.len() == 5,
-        "{:?}",
-        data.files
-    );
-    assert!(data.publication.head.is_some() && has_adopted(&town.nodes[1]));
+    let data = result.json()["data"].take();
+    let files = data["files"].as_array().unwrap();
+    let is_held = |file: &Value| file["held_bytes"] == file["size_bytes"];
+    assert!(files.len() == 5 && files.iter().all(is_held), "{data}");
+    assert!(has_adopted(&town.nodes[1]));
 }
 
 #[test]
