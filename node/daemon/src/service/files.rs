@@ -165,7 +165,7 @@ impl Node {
             })
             .transpose()?;
         self.read(move |catalogs| {
-            let resolved = catalogs.resolve_text(&reference, Scope::Browse)?;
+            let resolved = catalogs.resolve_text(&reference, Scope::Exact)?;
             catalogs.open_asset(&resolved, digest, requester)
         })
         .await

@@ -182,7 +182,7 @@ impl PublicView {
     pub fn asset(&self, reference: &str) -> Result<PermittedAsset, Failure> {
         let resolved = self
             .view
-            .resolve_text(reference, Scope::Browse)
+            .resolve_text(reference, Scope::Exact)
             .map_err(redact_failure)?;
         let found = self.view.find(&resolved).map_err(redact_failure)?;
         require_listed(found.entry.kind_name())?;

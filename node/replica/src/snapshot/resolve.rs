@@ -152,7 +152,7 @@ impl Snapshot {
             .reference
             .publisher()
             .is_some_and(|name| name.parse() == Ok(key.publisher));
-        if resolved.scope == Scope::Browse
+        if resolved.scope != Scope::Own
             && (is_by_id || in_use(&self.derived, self.own_id(), key).is_some())
         {
             self.stored_entry(key)

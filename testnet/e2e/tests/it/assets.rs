@@ -291,6 +291,22 @@ fn similar_files_travel_compressed() {
 }
 
 #[test]
+fn download_does_not_guess_the_entry() {
+    let town = Town::started(2);
+    write_asset(&town.nodes[0], 4, 100);
+    town.nodes[0].publish();
+    wait_known(&[&town.nodes[1]]);
+
+    let to = town.folder().join("saved");
+    for name in ["kuubu", "uel/kuubu"] {
+        let refused = town.nodes[1].run(&["download", name, "--to", to.to_str().unwrap()]);
+        assert_eq!(refused.code, 4, "{refused:?}");
+        assert!(refused.stderr.contains(REF), "{refused:?}");
+    }
+    assert!(!to.exists());
+}
+
+#[test]
 fn download_fails_if_the_holder_has_only_the_manifest() {
     let mut town = town(2, "none");
     town.nodes[1].timing.fetch_timeout = Duration::ZERO;
