@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use kreisnetz_catalog::{Conflict, Head};
+use kreisnetz_catalog::{CatalogError, Conflict, Head, Since};
 use kreisnetz_identity::{PublisherId, Verified};
 
 use crate::{SmallDelta, View};
@@ -127,6 +127,19 @@ pub enum StoreOutcome {
     Incomplete,
     /// Storing failed because of a local error, which is reported separately.
     Failed,
+}
+
+impl StoreOutcome {
+    /// Returns the outcome of a delta that failed verification, which decides whether its sender is
+    /// penalised. `since` is that of the delta.
+    pub fn of_error(error: &CatalogError, since: Since) -> Self {
+        match error {
+            // A partial delta may not fit because our own copy has forked.
+            CatalogError::RootMismatch if since != Since::Start => Self::RootMismatch,
+            CatalogError::MissingEntry(_) => Self::Incomplete,
+            _ => Self::BadCatalog,
+        }
+    }
 }
 
 /// A command that controls an explicit sync with the connected peers.

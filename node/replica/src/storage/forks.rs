@@ -2,7 +2,7 @@
 //! losing catalogs.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_catalog::{CatalogError, Conflict, Delta, Head, Leaf, Ranked, Since};
+use kreisnetz_catalog::{Conflict, Delta, Head, Leaf, Ranked};
 use kreisnetz_identity::Verified;
 use kreisnetz_protocol::StoreOutcome;
 use kreisnetz_store::{HeadInspection, PublishError, RepairOutcome, inspect_head, repair};
@@ -20,7 +20,7 @@ impl Storage {
         }
 
         let head = delta.head.clone();
-        let is_partial = delta.since != Since::Start;
+        let since = delta.since;
         let known = self.foreign_count()?;
         let now = self.clock.now();
         let Some(signer) = &self.signer else {
@@ -45,11 +45,7 @@ impl Storage {
                 );
                 StoreOutcome::Repaired(update.head().clone())
             }
-            Ok(RepairOutcome::Invalid(CatalogError::RootMismatch)) if is_partial => {
-                StoreOutcome::RootMismatch
-            }
-            Ok(RepairOutcome::Invalid(CatalogError::MissingEntry(_))) => StoreOutcome::Incomplete,
-            Ok(RepairOutcome::Invalid(_)) => StoreOutcome::BadCatalog,
+            Ok(RepairOutcome::Invalid(error)) => StoreOutcome::of_error(&error, since),
             Err(PublishError::Storage(fault)) => return Err(storage_failure(&fault)),
             Err(error) => {
                 let failure = publish::failure(error);

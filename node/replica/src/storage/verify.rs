@@ -8,7 +8,7 @@ use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use kreisnetz_catalog::charter::Chain;
-use kreisnetz_catalog::{CatalogError, Delta, Leaf, Since, VerifiedUpdate};
+use kreisnetz_catalog::{Delta, Leaf, VerifiedUpdate};
 use kreisnetz_protocol::StoreOutcome;
 use kreisnetz_store::{Base, ReadError, StoreReader};
 
@@ -26,7 +26,7 @@ pub(crate) fn verify(
     delta: Delta,
 ) -> Result<VerifiedCatalog, Box<StoreOutcome>> {
     let publisher = delta.head.publisher;
-    let is_full = delta.since == Since::Start;
+    let since = delta.since;
     let unreadable = |error: ReadError| {
         tracing::error!(event = "integrity_failed", %publisher, %error, "failed to read the stored catalog for verification");
         Box::new(StoreOutcome::Failed)
@@ -59,11 +59,9 @@ pub(crate) fn verify(
             update,
             base: stored.base(),
         }),
-        Err(CatalogError::RootMismatch) if !is_full => Err(Box::new(StoreOutcome::RootMismatch)),
-        Err(CatalogError::MissingEntry(_)) => Err(Box::new(StoreOutcome::Incomplete)),
         Err(error) => {
             tracing::debug!(%publisher, %error, "catalog does not match its head");
-            Err(Box::new(StoreOutcome::BadCatalog))
+            Err(Box::new(StoreOutcome::of_error(&error, since)))
         }
     }
 }

@@ -51,13 +51,13 @@ impl MemoryStore {
             Some((_, leaves)) => leaves.clone(),
             None => Vec::new(),
         };
+        let since = delta.since;
         match delta.verify(&held, |digest| self.entries.get(digest).cloned()) {
             Ok(update) => {
                 self.keep(&update);
                 StoreOutcome::Stored(update.head().clone())
             }
-            Err(kreisnetz_catalog::CatalogError::RootMismatch) => StoreOutcome::RootMismatch,
-            Err(_) => StoreOutcome::BadCatalog,
+            Err(error) => StoreOutcome::of_error(&error, since),
         }
     }
 

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use kreisnetz_catalog::{CatalogError, Chain, Delta, Head, Ranked, Since};
+use kreisnetz_catalog::{CatalogError, Chain, Delta, Head, Ranked};
 use kreisnetz_identity::{Signer, Verified};
 use kreisnetz_protocol::{Input, StoreOutcome};
 
@@ -153,7 +153,7 @@ impl World {
         publisher: NodeId,
         delta: Delta,
     ) -> Result<Arc<SignedCatalog>, Box<StoreOutcome>> {
-        let is_partial = delta.since != Since::Start;
+        let since = delta.since;
         let store = &self.nodes[node.index()].store;
         let blocked = store.blocked_slugs(&delta.head.publisher);
         let applied = self
@@ -165,13 +165,7 @@ impl World {
             self.count("pulls that lacked a blocked entry", 1);
         }
 
-        applied.map_err(|error| {
-            Box::new(match error {
-                CatalogError::RootMismatch if is_partial => StoreOutcome::RootMismatch,
-                CatalogError::MissingEntry(_) => StoreOutcome::Incomplete,
-                _ => StoreOutcome::BadCatalog,
-            })
-        })
+        applied.map_err(|error| Box::new(StoreOutcome::of_error(&error, since)))
     }
 
     /// Stores a newer version of a catalog on a node, checks the invariants and updates the
