@@ -226,10 +226,10 @@ fn lost_signing_key_is_final_and_explained() {
         .flat_map(str::split_whitespace);
     assert!(final_codes.any(|listed| listed == code), "{code}");
 
-    let status = node.run(&["status"]).stdout;
+    let status = node.line("status").stdout;
     assert!(
         status.contains("recover") && !status.contains("systemctl"),
         "{status}"
     );
-    node.run(&["init", "--json"]).fails(24, "key_missing");
+    node.line("init --json").fails(24, "key_missing");
 }

@@ -26,7 +26,7 @@ pub(crate) fn move_to_another_port(node: &mut Node) -> String {
 
 /// Returns the test county's `node` entry as stored on `node`.
 fn entry_at(node: &Node) -> Option<Entry> {
-    let shown = node.run(&["show", "uelzen/node", "--json"]);
+    let shown = node.line("show uelzen/node --json");
     let digest =
         (shown.code == 0).then(|| shown.json()["data"]["digest"].as_str().unwrap().to_owned())?;
     Entry::parse(&curl(node, &format!("/v1/bytes/{digest}"))).ok()
@@ -109,7 +109,7 @@ fn dead_address_is_reported_and_not_handed_out() {
     town.nodes[0].start();
     town.nodes[0].wait_responsive();
     // No peer has been reached, so nothing is published yet.
-    let invitation = town.nodes[0].run(&["invite"]).ok().stdout;
+    let invitation = town.nodes[0].line("invite").ok().stdout;
     assert!(
         invitation.contains(&restored) && !invitation.contains(&format!("/{in_charter},")),
         "{invitation}"
@@ -161,7 +161,7 @@ fn only_reachable_node_is_found_by_name_after_a_move() {
     };
     let start_at = |node: &mut Node, ip: &str| {
         let listen = format!("/ip4/{ip}/tcp/{}", node.port);
-        node.run(&["config", "set", "network.listen", &listen]).ok();
+        node.set("network.listen", &listen);
         point_to(ip);
         node.spawn_wrapped(&wrapper);
         node.wait_responsive();
@@ -169,11 +169,8 @@ fn only_reachable_node_is_found_by_name_after_a_move() {
     point_to("127.0.0.2");
     init(uelzen, &format!("--found --address {NAME}:{}", uelzen.port));
     start_at(uelzen, "127.0.0.2");
-    let invited = uelzen.run(&["invite", "--json"]).ok().json();
-    let connect = format!(
-        "connect {} --json",
-        invited["data"]["invitation"].as_str().unwrap()
-    );
+    let invited = uelzen.data("invite");
+    let connect = format!("connect {} --json", invited["invitation"].as_str().unwrap());
     assert!(connect.contains(NAME), "{connect}");
 
     // A name is no way into the intranet.

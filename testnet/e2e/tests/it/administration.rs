@@ -58,7 +58,7 @@ fn second_init_says_that_it_kept_the_keys() {
 #[test]
 fn lone_founder_passes_the_doctor() {
     let town = Town::founded(1);
-    town.nodes[0].run(&["doctor"]).ok();
+    town.nodes[0].line("doctor").ok();
 }
 
 #[test]
@@ -238,7 +238,7 @@ fn guest_does_not_hide_that_no_member_is_connected() {
 
     let is_cut_off = || {
         uelzen
-            .run(&["status"])
+            .line("status")
             .stdout
             .contains("no other member is connected")
     };
@@ -321,7 +321,7 @@ fn exit_code_outlives_the_reader_of_the_output() {
     drop(reader);
 
     let unread = node.command(&["status"]).stdout(writer).output().unwrap();
-    let usual = node.run(&["status"]).code;
+    let usual = node.line("status").code;
     assert_ne!(usual, 0);
     assert_eq!(unread.status.code(), Some(usual));
 }

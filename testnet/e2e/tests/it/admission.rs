@@ -9,7 +9,7 @@ const STRANGER: &str = "bernkastel-wittlich";
 
 /// Returns the applicant's row in the output of the `pending` command.
 fn pending(node: &Node) -> Option<Value> {
-    let response = node.run(&["pending", "--json"]).ok().json();
+    let response = node.line("pending --json").ok().json();
     assert_eq!(response["schema"], "kreisnetz.pending/1");
     response["data"]["items"]
         .as_array()
@@ -20,10 +20,7 @@ fn pending(node: &Node) -> Option<Value> {
 }
 
 fn vouch(node: &Node) -> Value {
-    node.run(&["vouch", STRANGER, "--yes", "--no-input", "--json"])
-        .ok()
-        .json()["data"]
-        .clone()
+    node.data(&format!("vouch {STRANGER} --yes --no-input"))
 }
 
 fn slugs(publishers: &Value) -> Vec<&str> {
@@ -77,7 +74,7 @@ fn membership_outlasts_a_silent_voucher() {
     wait_for("the newcomer to see its admission", || {
         pending(stranger).is_none()
     });
-    let status = stranger.run(&["status"]).stdout;
+    let status = stranger.line("status").stdout;
     // There are only four other counties.
     assert!(status.contains("3; 4 are advised"), "{status}");
 
@@ -140,7 +137,7 @@ fn lost_application_is_repeated_by_the_next_command() {
     town.nodes[0].start();
     assert!(pending(&town.nodes[0]).is_none());
     wait_for("the application", || {
-        stranger.run(&["sync"]).ok();
+        stranger.line("sync").ok();
         pending(&town.nodes[0]).is_some()
     });
 }
@@ -176,8 +173,7 @@ fn county_with_two_identities_is_shown_as_disputed() {
         });
     }
     for node in [luechow, rival] {
-        node.run(&["adopt", "uelzen/bus", "--yes", "--no-input"])
-            .ok();
+        node.line("adopt uelzen/bus --yes --no-input").ok();
         wait_for("both adoptions", || {
             let adoption = ["search", "--kind", "adoption", "--json"];
             uelzen.run(&adoption).stdout.contains(&id(node))
@@ -185,12 +181,12 @@ fn county_with_two_identities_is_shown_as_disputed() {
         uelzen.wait_title(&format!("{}/landraeume", slug(node)), "LandRäume");
     }
     uelzen
-        .run(&["show", "luechow-dannenberg/landraeume", "--json"])
+        .line("show luechow-dannenberg/landraeume --json")
         .fails(2, "ambiguous");
     let members = &uelzen.status()["members"];
     assert_eq!([&members["admitted"], &members["disputed"]], [3, 1]);
-    let adopters = uelzen.run(&["show", "uelzen/bus", "--json"]).ok().json();
-    assert_eq!(adopters["data"]["adopters"]["on_the_way"], 2);
+    let adopters = uelzen.data("show uelzen/bus");
+    assert_eq!(adopters["adopters"]["on_the_way"], 2);
     let reference = format!("{}/landraeume", slug(rival));
     for words in [
         &["show", &reference][..],
@@ -224,8 +220,8 @@ fn trust_decisions_affect_only_the_local_node() {
             .json()["data"]
             .clone()
     };
-    let hidden = || uelzen.run(&["pending", "--json"]).ok().json()["data"]["hidden"].clone();
-    let trust = |node: &Node| node.run(&["trust", STRANGER, "--json"]).ok().json()["data"].clone();
+    let hidden = || uelzen.data("pending")["hidden"].clone();
+    let trust = |node: &Node| node.data(&format!("trust {STRANGER}"));
 
     let planned = decide(&["trust", STRANGER, "--block", "--dry-run"]);
     assert_eq!(
@@ -240,7 +236,7 @@ fn trust_decisions_affect_only_the_local_node() {
     decide(&["pending", "ignore", STRANGER]);
     assert_eq!((pending(uelzen).is_none(), hidden()), (true, 1.into()));
     assert!(pending(luechow).is_some());
-    let all = uelzen.run(&["pending", "--all", "--json"]).ok().json()["data"]["items"]
+    let all = uelzen.data("pending --all")["items"]
         .as_array()
         .unwrap()
         .len();
@@ -286,7 +282,7 @@ fn trust_command_finds_unknown_node_by_id() {
     let digits = |node: &Node, target: &str| {
         node.run(&["trust", target, "--json"]).ok().json()["data"]["check_digits"].clone()
     };
-    let id = stranger.run(&["status", "--json"]).json()["data"]["publisher"]["id"]
+    let id = stranger.line("status --json").json()["data"]["publisher"]["id"]
         .as_str()
         .unwrap()
         .to_owned();

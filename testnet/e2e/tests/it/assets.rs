@@ -75,10 +75,8 @@ const REF: &str = "uelzen/kuubu";
 fn town(count: usize, uploads: &str) -> Town {
     let town = Town::founded(count);
     for node in &town.nodes {
-        node.run(&["config", "set", "assets.keep_copies", "false"])
-            .ok();
-        node.run(&["config", "set", "assets.upload_rate", uploads])
-            .ok();
+        node.set("assets.keep_copies", "false");
+        node.set("assets.upload_rate", uploads);
     }
     town
 }
@@ -104,7 +102,7 @@ pub(crate) fn wait_known(nodes: &[&Node]) {
 }
 
 fn has_adopted(node: &Node) -> bool {
-    !node.run(&["adoptions", "--json"]).ok().json()["data"]["items"]
+    !node.data("adoptions")["items"]
         .as_array()
         .unwrap()
         .is_empty()
@@ -138,9 +136,7 @@ fn assert_saved(publisher: &Node, folder: &Path) {
 fn download_completes_despite_bad_peers_and_a_crash() {
     let (files, all) = asset_size();
     let mut town = town(5, if files > 100 { "10MiB" } else { "2MiB" });
-    town.nodes[0]
-        .run(&["config", "set", "assets.upload_rate", "none"])
-        .ok();
+    town.nodes[0].set("assets.upload_rate", "none");
     let (stalling, corrupt, honest) = (2, 3, 4);
     for index in [1, stalling] {
         town.nodes[index].spawn();
@@ -162,7 +158,7 @@ fn download_completes_despite_bad_peers_and_a_crash() {
         );
     }
     let adopters = || {
-        town.nodes[1].run(&["show", REF, "--json"]).ok().json()["data"]["adopters_list"]
+        town.nodes[1].data(&format!("show {REF}"))["adopters_list"]
             .as_array()
             .unwrap()
             .len()
@@ -218,7 +214,7 @@ fn download_completes_despite_bad_peers_and_a_crash() {
     );
     let plan = adopt(&town.nodes[1], &["--dry-run"]).ok().json()["data"].clone();
     let received = || {
-        town.nodes[1].run(&["status", "--json"]).json()["data"]["traffic"]["stream_received_bytes"]
+        town.nodes[1].line("status --json").json()["data"]["traffic"]["stream_received_bytes"]
             .as_u64()
             .unwrap()
     };
@@ -285,7 +281,7 @@ fn similar_files_travel_compressed() {
     let to = folder.path().join("kuubu");
     adopt(adopter, &["--to", &to.to_string_lossy()]).ok();
     assert_saved(publisher, &to);
-    let status = adopter.run(&["status", "--json"]).json();
+    let status = adopter.line("status --json").json();
     let received = u64_field(&status["data"]["traffic"], "stream_received_bytes");
     assert!(received < 125_000, "{received} bytes for 510 kB");
 }
@@ -394,9 +390,7 @@ fn published_files_are_replicated_automatically() {
 #[test]
 fn download_fails_when_storage_is_exhausted() {
     let mut town = town(2, "none");
-    town.nodes[1]
-        .run(&["config", "set", "assets.free_min", "1000TiB"])
-        .ok();
+    town.nodes[1].set("assets.free_min", "1000TiB");
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);
     write_asset(&town.nodes[0], 12, 3_000_000);
@@ -406,9 +400,7 @@ fn download_fails_when_storage_is_exhausted() {
     assert!(!has_adopted(&town.nodes[1]));
 
     town.nodes[1].stop();
-    town.nodes[1]
-        .run(&["config", "set", "assets.free_min", "128KiB"])
-        .ok();
+    town.nodes[1].set("assets.free_min", "128KiB");
     town.nodes[1].start();
     town.nodes[1].wait_ready();
     let folder = tempfile::tempdir().unwrap();
@@ -429,9 +421,7 @@ fn download_fails_when_storage_is_exhausted() {
 fn download_resumes_after_disk_full() {
     // The rate leaves more than seven seconds for filling the disk during the download.
     let mut town = town(2, "1MiB");
-    town.nodes[1]
-        .run(&["config", "set", "assets.free_min", "128KiB"])
-        .ok();
+    town.nodes[1].set("assets.free_min", "128KiB");
     town.nodes[0].start();
     town.nodes[1].mount_tmpfs(Some("blobs"), 16);
     town.nodes[1].start();
@@ -516,7 +506,7 @@ fn downloads_only_the_requested_file() {
     town.nodes[0].publish();
     let reader = &town.nodes[1];
     wait_known(&[reader]);
-    let shown = || reader.run(&["show", REF, "--json"]).ok().json()["data"].clone();
+    let shown = || reader.data(&format!("show {REF}"));
     let before = shown();
     assert_eq!(u64_field(&before["files"], "held_bytes"), 0);
     assert_eq!(
@@ -673,7 +663,12 @@ fn adopter_keeps_the_files_of_a_blocked_publisher_to_itself() {
     town.nodes[0].publish();
     wait_known(&[&town.nodes[1], &town.nodes[2]]);
     adopt(&town.nodes[1], &[]).ok();
-    let shown = || town.nodes[2].run(&["show", REF, "--json"]).ok().json();
+    let shown = || {
+        town.nodes[2]
+            .line(&format!("show {REF} --json"))
+            .ok()
+            .json()
+    };
     wait_for("the adopter", || {
         shown()["data"]["adopters_list"][0].is_object()
     });
@@ -723,7 +718,7 @@ fn recall_outlasts_the_withdrawal_of_its_entry() {
     let save = || adopter.run(&["show", REF, "--file", "daten/eins.txt", "-o", "-"]);
     save().ok();
     publisher
-        .run(&["recall", "kuubu", "--all", "--reason", "Unsicher", "--yes"])
+        .line("recall kuubu --all --reason Unsicher --yes")
         .ok();
     wait_for("the refusal", || save().stderr.contains("--despite-recall"));
 
@@ -732,6 +727,6 @@ fn recall_outlasts_the_withdrawal_of_its_entry() {
     adopter
         .run(&["download", REF, "--json"])
         .fails(5, "recalled");
-    let inbox = adopter.run(&["inbox", "--json"]).ok().json();
-    assert_eq!(inbox["data"]["items"][0]["what"], "recall", "{inbox}");
+    let inbox = adopter.data("inbox");
+    assert_eq!(inbox["items"][0]["what"], "recall", "{inbox}");
 }

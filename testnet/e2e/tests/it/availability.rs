@@ -32,10 +32,6 @@ fn copy_demo_content(node: &Node, county: &str) {
     }
 }
 
-fn set(node: &Node, key: &str, value: &str) {
-    node.run(&["config", "set", key, value]).ok();
-}
-
 fn adopt(node: &Node, extra: &[&str]) -> CommandOutput {
     let mut arguments = vec!["adopt", HEIDEHELFER, "--yes", "--no-input", "--json"];
     arguments.extend(extra);
@@ -58,8 +54,8 @@ fn assert_found_as_silent(node: &Node) {
     wait_for(
         &format!("Heidehelfer as a top hit at {}", node.slug),
         || {
-            let found = node.run(&["search", "ehrenamt", "--json"]).ok().json();
-            let hits = found["data"]["items"].as_array().unwrap();
+            let found = node.data("search ehrenamt");
+            let hits = found["items"].as_array().unwrap();
             let is_silent_entry =
                 |hit: &Value| hit["ref"] == HEIDEHELFER && hit["silent_since"].is_string();
             hits.len() > 6 && hits[..3].iter().any(is_silent_entry)
@@ -91,15 +87,11 @@ fn content_remains_available_after_original_hosts_go_offline() {
     let survivor = 2;
     let adopter = 3;
     let port = free_port();
-    set(&town.nodes[survivor], "assets.keep_copies", "false");
-    set(&town.nodes[survivor], "web.enabled", "true");
-    set(
-        &town.nodes[survivor],
-        "web.listen",
-        &format!("127.0.0.1:{port}"),
-    );
-    set(&town.nodes[adopter], "assets.keep_copies", "false");
-    set(&town.nodes[adopter], "network.inbound", "false");
+    town.nodes[survivor].set("assets.keep_copies", "false");
+    town.nodes[survivor].set("web.enabled", "true");
+    town.nodes[survivor].set("web.listen", &format!("127.0.0.1:{port}"));
+    town.nodes[adopter].set("assets.keep_copies", "false");
+    town.nodes[adopter].set("network.inbound", "false");
     copy_demo_content(&town.nodes[0], "uelzen");
     for (_, county) in &COUNTIES[1..] {
         copy_demo_content(&town.nodes[survivor], county);
@@ -118,7 +110,7 @@ fn content_remains_available_after_original_hosts_go_offline() {
     )
     .ok();
     wait_held(&town.nodes[keeper], HEIDEHELFER);
-    town.nodes[survivor].run(&["sync"]).ok();
+    town.nodes[survivor].line("sync").ok();
     for node in &mut town.nodes {
         node.stop();
     }
@@ -127,7 +119,7 @@ fn content_remains_available_after_original_hosts_go_offline() {
 
     // From here on, the publisher and its keeper are offline. At first, the only copy of the files
     // is on a node behind a firewall. After 400 days, that node goes offline too.
-    set(&town.nodes[survivor], "assets.keep_copies", "true");
+    town.nodes[survivor].set("assets.keep_copies", "true");
     for (days, (ags, slug)) in [30, 368, 3_250].into_iter().zip(&COUNTIES[4..]) {
         town.advance_days(days);
         if days == 3_250 {
@@ -143,7 +135,7 @@ fn content_remains_available_after_original_hosts_go_offline() {
             town.nodes[adopter].stop();
         }
         let entry = town.nodes[survivor]
-            .run(&["show", "coesfeld/node", "--json"])
+            .line("show coesfeld/node --json")
             .ok()
             .stdout;
         let peer = entry
@@ -153,9 +145,9 @@ fn content_remains_available_after_original_hosts_go_offline() {
         let at = town.nodes[survivor].port;
         let known = format!("[\"/ip4/127.0.0.1/tcp/{at}/p2p/{peer}\"]");
         town.join_with(ags, slug, |node| {
-            set(node, "network.bootstrap", &known);
+            node.set("network.bootstrap", &known);
             // As a keeper, the newcomer could fetch the files before `adopt` does.
-            set(node, "assets.keep_copies", "false");
+            node.set("assets.keep_copies", "false");
         });
         let mut newcomer = town.nodes.pop().unwrap();
         wait_for("all catalogs at the new node", || {

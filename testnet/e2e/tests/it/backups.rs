@@ -15,7 +15,7 @@ fn publish(node: &Node, slug: &str, title: &str) -> u64 {
 
 /// Returns the test asset's total size and the number of bytes stored on `node`.
 fn file_bytes(node: &Node) -> (u64, u64) {
-    let shown = node.run(&["show", "uelzen/kuubu", "--json"]);
+    let shown = node.line("show uelzen/kuubu --json");
     let files = if shown.code == 0 {
         shown.json()["data"]["files"].clone()
     } else {
@@ -233,10 +233,9 @@ fn restoring_moves_existing_data_aside() {
     publish(node, "landraeume", "LandRäume");
     let folder = node.home.join("sicherungen");
     fs::create_dir(&folder).unwrap();
-    node.run(&["backup", "create", "--json"])
-        .fails(2, "missing_input");
+    node.line("backup create --json").fails(2, "missing_input");
     for (key, value) in [("backup.dir", "sicherungen"), ("backup.keep", "2")] {
-        node.run(&["config", "set", key, value]).ok();
+        node.set(key, value);
     }
     let foreign = folder.join("kreisnetz-uelzen-land-20200101T000000Z.tar");
     fs::write(&foreign, "eines anderen Kreises").unwrap();
@@ -275,7 +274,7 @@ fn restoring_moves_existing_data_aside() {
     ];
     node.run(&restore).fails(5, "home_in_use");
     assert_eq!(node.stop(), 0);
-    let status = node.run(&["status", "--json"]).json()["data"]["backup"].clone();
+    let status = node.line("status --json").json()["data"]["backup"].clone();
     assert!(
         status["age_s"].as_u64().is_some_and(|age| age < 3_600) && status["last_at"].is_string(),
         "{status}"
@@ -289,7 +288,7 @@ fn restoring_moves_existing_data_aside() {
         "nothing is lost"
     );
     assert!(aside.join("sicherungen").exists());
-    let keyless = node.run(&["run"]);
+    let keyless = node.line("run");
     assert!(
         keyless.code == 24 && keyless.stderr.contains("recover"),
         "{keyless:?}"
@@ -341,5 +340,5 @@ fn error_for_damaged_store_suggests_restoring() {
     node.run(&["backup", "restore", "--replace", file, "--yes"])
         .ok();
     assert!(!journal.exists());
-    node.run(&["show", "uelzen/landraeume"]).ok();
+    node.line("show uelzen/landraeume").ok();
 }

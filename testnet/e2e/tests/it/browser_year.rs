@@ -34,7 +34,7 @@ fn yearly_county_workflow_succeeds_in_chromium() {
     let adopter = [("web.approvers", r#"["clara"]"#)];
     for (node, roles) in town.nodes.iter_mut().zip([&provider[..], &adopter[..]]) {
         for (key, value) in roles.iter().chain(&common) {
-            node.run(&["config", "set", key, value]).ok();
+            node.set(key, value);
         }
         node.start();
     }

@@ -8,11 +8,6 @@ use serde_json::{Value, json};
 use crate::terminal::Terminal;
 use crate::town::{Node, Town, service, wait_for, wrap_command};
 
-fn data(node: &Node, line: &str) -> Value {
-    let words: Vec<&str> = line.split(' ').chain(["--json"]).collect();
-    node.run(&words).ok().json()["data"].take()
-}
-
 fn column(items: &Value, field: &str) -> Value {
     let items = items.as_array().unwrap().iter();
     items.map(|item| item[field].clone()).collect()
@@ -66,29 +61,26 @@ fn list_commands_show_replicated_entries() {
     uelzen.write_draft("lotse", &service("Lotse").replace("\"vhs\"", "\"rufbus\""));
     uelzen.publish();
     wait_for("the entries", || neighbour.search("Räume").len() == 2);
-    data(
-        neighbour,
-        "adopt uelzen/kuubu --stage operation --operating-model saas --yes",
-    );
+    neighbour.data("adopt uelzen/kuubu --stage operation --operating-model saas --yes");
 
-    let refs = |line: &str| column(&data(neighbour, line)["items"], "ref");
+    let refs = |line: &str| column(&neighbour.data(line)["items"], "ref");
     wait_for("the adoption", || {
         refs("list most-used") == json!(["uelzen/kuubu"])
     });
     assert_eq!(refs("ls services"), json!(["uelzen/kuubu", "uelzen/lotse"]));
     assert_eq!(refs("liste neueste Verkehr"), json!(["uelzen/lotse"]));
-    let entries = &data(neighbour, "search")["total"];
-    assert_eq!(&data(neighbour, "list")["total"], entries);
+    let entries = &neighbour.data("search")["total"];
+    assert_eq!(&neighbour.data("list")["total"], entries);
     assert_eq!(&neighbour.status()["replica"]["entries"], entries);
     assert_eq!(
-        column(&data(neighbour, "list topics")["items"], "count"),
+        column(&neighbour.data("list topics")["items"], "count"),
         json!([1, 1])
     );
     assert_eq!(
-        column(&data(neighbour, "list counties")["items"], "entries"),
+        column(&neighbour.data("list counties")["items"], "entries"),
         json!([1, 3])
     );
-    let nearest = |line: &str| column(&data(neighbour, line)["items"], "slug");
+    let nearest = |line: &str| column(&neighbour.data(line)["items"], "slug");
     assert_eq!(nearest("list neighbours"), json!(["uelzen"]));
     assert_eq!(
         nearest("list neighbours celle"),
@@ -97,13 +89,11 @@ fn list_commands_show_replicated_entries() {
     assert_eq!(refs("list Bayern"), json!([]));
     assert!(
         neighbour
-            .run(&["backup", "add", "--help"])
+            .line("backup add --help")
             .stdout
             .starts_with("kreisnetz backup")
     );
-    neighbour
-        .run(&["list", "nonsense", "--json"])
-        .fails(2, "usage");
+    neighbour.line("list nonsense --json").fails(2, "usage");
 
     let is_node = |line: &str| {
         refs(line)
@@ -113,15 +103,15 @@ fn list_commands_show_replicated_entries() {
     };
     assert!(!is_node("search") && is_node("search --kind node"));
 
-    let offers = |line: &str| column(&data(neighbour, line)["offers"]["items"], "ref");
+    let offers = |line: &str| column(&neighbour.data(line)["offers"]["items"], "ref");
     assert_eq!(
         offers("show uelzen"),
         json!(["uelzen/kuubu", "uelzen/lotse"])
     );
-    let uses = &data(neighbour, "show Lüchow-Dannenberg")["uses"];
+    let uses = &neighbour.data("show Lüchow-Dannenberg")["uses"];
     assert_eq!(column(&uses["items"], "ref"), json!(["uelzen/kuubu"]));
     neighbour.publish_service("uelzen", "Bus nach Uelzen");
-    let own = neighbour.run(&["show", "uelzen"]).ok();
+    let own = neighbour.line("show uelzen").ok();
     assert!(
         own.stdout.contains("Bus nach Uelzen") && own.stderr.contains("show uelzen/"),
         "{own:?}"
@@ -131,10 +121,7 @@ fn list_commands_show_replicated_entries() {
         offers("show https://x.invalid/publishers/uelzen")
     );
     assert_eq!(
-        data(
-            neighbour,
-            "show https://x.invalid/a/entries/uelzen/kuubu?lang=de#top"
-        )["ref"],
+        neighbour.data("show https://x.invalid/a/entries/uelzen/kuubu?lang=de#top")["ref"],
         "uelzen/kuubu"
     );
 
@@ -198,12 +185,12 @@ fn terminal_gets_a_thousand_rows_and_a_pipe_all() {
     neighbour.run(&["export", "bundle", "-o", &bundle]).ok();
     uelzen.run(&["import", &bundle]).ok();
 
-    let piped = uelzen.run(&["list"]).ok().stdout;
+    let piped = uelzen.line("list").ok().stdout;
     let references: Vec<_> = piped
         .lines()
         .flat_map(|row| row.split('\t').next())
         .collect();
-    assert_eq!(data(uelzen, "list")["total"], references.len());
+    assert_eq!(uelzen.data("list")["total"], references.len());
     assert_eq!(BTreeSet::from_iter(&references).len(), references.len());
     assert!(piped.lines().all(|row| row.split('\t').count() == 8));
 

@@ -125,9 +125,8 @@ fn imported_catalog_reaches_peers() {
     town.nodes[0]
         .run(&["import", file.to_str().unwrap(), "--json"])
         .ok();
-    let replicated = || {
-        town.nodes[1].run(&["status", "--json"]).json()["data"]["replica"]["publishers"].as_u64()
-    };
+    let replicated =
+        || town.nodes[1].line("status --json").json()["data"]["replica"]["publishers"].as_u64();
     wait_for("the imported catalogs at the neighbour", || {
         replicated() >= Some(3)
     });
@@ -278,7 +277,7 @@ fn import_can_be_resumed_after_truncation_or_crash() {
         .spawn()
         .unwrap();
     let publishers = || {
-        node.run(&["status", "--json"]).json()["data"]["replica"]["publishers"]
+        node.line("status --json").json()["data"]["replica"]["publishers"]
             .as_u64()
             .unwrap_or_default()
     };
@@ -297,7 +296,7 @@ fn import_can_be_resumed_after_truncation_or_crash() {
         held > first,
         "catalogs stored before the kill are skipped: {counts}"
     );
-    let entries = node.run(&["status", "--json"]).json()["data"]["replica"]["records"]
+    let entries = node.line("status --json").json()["data"]["replica"]["records"]
         .as_u64()
         .unwrap();
     assert!(entries >= 150 * 60, "{entries}");

@@ -102,9 +102,7 @@ pub(crate) fn follow(recipe: &Recipe, town: &mut Town) {
 
 pub(crate) fn wait_members(nodes: &[Node], count: u64) {
     for node in nodes {
-        wait_for(&format!("{count} members at {}", node.slug), || {
-            node.status()["members"]["admitted"] == count
-        });
+        node.wait("status", |status| status["members"]["admitted"] == count);
     }
 }
 
@@ -174,7 +172,7 @@ fn charter_update_can_block_a_compromised_member() {
         ("network.inbound", "false"),
         ("network.private_ranges", "[]"),
     ] {
-        town.nodes[3].run(&["config", "set", key, value]).ok();
+        town.nodes[3].set(key, value);
     }
     town.nodes[2].uses_processes = true;
     start(&mut town.nodes);

@@ -23,9 +23,8 @@ pub(crate) fn publish_asset(node: &Node, slug: &str, version: &str) {
 }
 
 pub(crate) fn wait_version(node: &Node, reference: &str, version: &str) {
-    wait_for(&format!("{reference} {version} at {}", node.slug), || {
-        let shown = node.run(&["show", reference, "--json"]);
-        shown.code == 0 && shown.json()["data"]["version"] == version
+    node.wait(&format!("show {reference}"), |shown| {
+        shown["version"] == version
     });
 }
 
@@ -38,8 +37,8 @@ fn save(node: &Node, reference: &str) -> CommandOutput {
 }
 
 fn items(node: &Node, command: &str) -> Vec<Value> {
-    let answer = node.run(&[command, "--json"]).ok().json();
-    answer["data"]["items"].as_array().unwrap().clone()
+    let answer = node.data(command);
+    answer["items"].as_array().unwrap().clone()
 }
 
 /// Returns the kind and the entry of each message in the inbox.
@@ -123,7 +122,7 @@ fn everything_that_a_thief_erased_is_recovered() {
         unreachable!()
     };
     owner.wait_responsive();
-    owner.run(&["sync"]).ok();
+    owner.line("sync").ok();
     let backup = owner
         .run(&["backup", "create", folder.to_str().unwrap(), "--json"])
         .ok()
@@ -170,7 +169,7 @@ fn adopter_is_warned_of_an_old_key_and_keeps_its_copy() {
     wait_version(adopter, HONEST, "6.6.6");
     assert_eq!(messages(adopter)[0], "publisher_returned uelzen/honest");
 
-    adopter.run(&["trust", "uelzen", "--block", "--yes"]).ok();
+    adopter.line("trust uelzen --block --yes").ok();
     wait_for("the block", || {
         messages(adopter)[0] == "blocked uelzen/honest"
     });
@@ -233,12 +232,10 @@ fn keeps_original_files_when_key_theft_is_suspected() {
     let saved = crate::software::download(owner, &format!("{HONEST}@1.0.0"));
     assert_eq!(fs::read(saved.path().join("data.txt")).unwrap(), b"1.0.0");
 
-    owner
-        .run(&["acknowledge", "--json"])
-        .fails(2, "missing_input");
+    owner.line("acknowledge --json").fails(2, "missing_input");
     let copies = retained_for(owner, "Keeper");
-    let done = owner.run(&["acknowledge", "--yes", "--json"]).ok().json();
-    assert_ne!(done["data"]["foreign_heads"]["count"], 0);
+    let done = owner.data("acknowledge --yes");
+    assert_ne!(done["foreign_heads"]["count"], 0);
     wait_for("the thief's files to count as ours", || {
         let own = retained_for(owner, "Own");
         copies.iter().all(|set| own.contains(set))

@@ -10,7 +10,7 @@ use crate::forwarder::Forwarder;
 use crate::town::{CommandOutput, Node, Town, free_port};
 
 pub(crate) fn invitation(node: &Node) -> String {
-    node.run(&["invite"]).ok().stdout.trim_end().to_owned()
+    node.line("invite").ok().stdout.trim_end().to_owned()
 }
 
 /// Returns the invitation with its addresses replaced by `address`.
@@ -49,7 +49,7 @@ fn read_only_user_can_connect_search_and_sync() {
     let mut reader = town.visitor("user");
     let user = reader.home.clone();
     reader.home = user.join(".local/share/kreisnetz");
-    let unconnected = reader.run(&["search", "Lotse"]).stderr;
+    let unconnected = reader.line("search Lotse").stderr;
     let position = |text| unconnected.find(text).unwrap();
     assert!(position("kreisnetz connect") < position("kreisnetz init"));
     let (start, end) = old.split_at(40);
@@ -77,9 +77,9 @@ fn read_only_user_can_connect_search_and_sync() {
         assert!(output.stdout.contains("Lotse"), "{output:?}");
         assert_eq!(output.stderr, footer);
     }
-    let bare = reader.run(&["show", "lotse", "--json"]).ok().json();
-    assert_eq!(bare["data"]["ref"], "uelzen/lotse");
-    assert!(reader.run(&["show", "self"]).ok().stdout.contains("heide"));
+    let bare = reader.data("show lotse");
+    assert_eq!(bare["ref"], "uelzen/lotse");
+    assert!(reader.line("show self").ok().stdout.contains("heide"));
     let files = names(&reader.home);
     assert!(!files.iter().any(|name| name.contains("key")), "{files:?}");
     assert_eq!(invitation(&reader), invitation(uelzen));
@@ -90,8 +90,8 @@ fn read_only_user_can_connect_search_and_sync() {
     write_asset(uelzen, 4, 1_000);
     uelzen.publish();
     assert_eq!(reader.title("uelzen/kuubu"), None);
-    let synced = reader.run(&["sync", "--json"]).ok().json();
-    assert_eq!(synced["data"]["updated"], 1, "{synced}");
+    let synced = reader.data("sync");
+    assert_eq!(synced["updated"], 1, "{synced}");
     assert!(reader.title("uelzen/kuubu").is_some());
 
     // The only running member moves, and a new invitation leads to it.
@@ -104,7 +104,7 @@ fn read_only_user_can_connect_search_and_sync() {
     let moved = with_address(&old, &format!("/ip4/127.0.0.1/tcp/{}", uelzen.port));
     reader.run(&["connect", &moved]).ok();
     uelzen.publish_service("fahrplan", "Fahrplan");
-    reader.run(&["sync"]).ok();
+    reader.line("sync").ok();
     assert_eq!(reader.search("Fahrplan"), ["uelzen/fahrplan"]);
 }
 
@@ -117,12 +117,12 @@ fn reader_that_lacks_an_entry_is_told_to_sync() {
     reader.run(&["connect", &invitation(node)]).ok();
     node.publish_service("deichwart", "Deichwart");
 
-    let error = reader.run(&["show", "uelzen/deichwart"]).stderr;
+    let error = reader.line("show uelzen/deichwart").stderr;
     for expected in ["there is no entry", "data as of", " sync"] {
         assert!(error.contains(expected), "{error}");
     }
-    reader.run(&["sync"]).ok();
-    reader.run(&["show", "uelzen/deichwart"]).ok();
+    reader.line("sync").ok();
+    reader.line("show uelzen/deichwart").ok();
 }
 
 #[test]
@@ -161,7 +161,7 @@ fn password_in_an_address_is_not_repeated() {
     for output in [
         town.visitor("reader").run(&["connect", url]),
         town.nodes[0].run(&["import", url]),
-        town.nodes[0].run(&["import", "HTTP://amt:geheim/1@127.0.0.1:1/"]),
+        town.nodes[0].line("import HTTP://amt:geheim/1@127.0.0.1:1/"),
     ] {
         assert!(output.stderr.contains("a password"), "{}", output.stderr);
         assert!(!output.stderr.contains("geheim"), "{}", output.stderr);
@@ -212,7 +212,7 @@ fn status_finds_damage_behind_saved_rows() {
         &node.home,
         "test -s index/rows && LC_ALL=C sed -i s/Sperrling/Sperrlinx/g store.redb",
     );
-    node.run(&["status", "--json"]).fails(41, "store_damaged");
+    node.line("status --json").fails(41, "store_damaged");
 }
 
 /// `connect` dials twice: for the charter, and then for the catalogs. Both are turned away once.

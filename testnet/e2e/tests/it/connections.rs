@@ -10,7 +10,7 @@ use crate::town::{Node, Town, free_port, wait_for};
 
 /// Maps each connected peer to the time it connected.
 fn connected_peers(node: &Node) -> BTreeMap<String, String> {
-    let answer = node.run(&["peers", "--json"]).json();
+    let answer = node.line("peers --json").json();
     let items = answer["data"]["items"]
         .as_array()
         .cloned()
@@ -68,7 +68,7 @@ fn founders_reconnect_after_outage() {
         if is_long {
             for node in &town.nodes {
                 wait_for("failed dials", || {
-                    let peers = node.run(&["peers", "--json"]).json()["data"]["items"].take();
+                    let peers = node.line("peers --json").json()["data"]["items"].take();
                     let peers = peers.as_array().unwrap().iter();
                     peers.filter(|peer| peer["unreached"].is_object()).count() == 2
                 });
@@ -94,9 +94,7 @@ fn founders_reconnect_after_outage() {
 fn closed_connection_alone_is_no_lost_member() {
     let mut town = Town::founded(3);
     // Uelzen may dial nobody, so a member that stops looks like one that has turned to another node.
-    town.nodes[0]
-        .run(&["config", "set", "network.private_ranges", "[]"])
-        .ok();
+    town.nodes[0].set("network.private_ranges", "[]");
     let wait_connected = |node: &Node, member: &Node| {
         wait_for("the member in the log", || {
             let is_about_member =

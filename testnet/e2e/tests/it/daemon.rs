@@ -20,14 +20,13 @@ fn changed_settings_apply_only_after_a_restart() {
     node.spawn();
     node.wait_ready();
     wait_check_level(node, port, "disk_low", 0);
-    node.run(&["config", "set", "assets.free_min", "1000TiB"])
-        .ok();
+    node.set("assets.free_min", "1000TiB");
     node.signal(Signal::HUP);
     wait_for("the signal in the log", || {
         node.log().contains("signal_ignored")
     });
     wait_check_level(node, port, "settings_changed", 1);
-    assert!(node.run(&["status"]).stdout.contains("assets.free_min"));
+    assert!(node.line("status").stdout.contains("assets.free_min"));
     assert_check_level(port, "disk_low", 0);
 
     assert_eq!(node.stop(), 0);
@@ -38,7 +37,7 @@ fn changed_settings_apply_only_after_a_restart() {
     let before = fs::read_to_string(&file).unwrap();
     fs::write(&file, "[assets]\nfree_min = \"a lot\"\n").unwrap();
     wait_check_level(node, port, "settings_changed", 1);
-    assert!(node.run(&["status"]).stdout.contains("config check"));
+    assert!(node.line("status").stdout.contains("config check"));
     assert_check_level(port, "disk_low", 1);
 
     fs::write(&file, before).unwrap();
@@ -59,7 +58,7 @@ fn node_stops_when_its_terminal_closes() {
     node.wait_ready();
     node.kill();
     wait_for("the node to exit", || {
-        node.run(&["status", "--json"]).json()["source"] == "store"
+        node.line("status --json").json()["source"] == "store"
     });
     node.start();
     node.wait_ready();
@@ -87,7 +86,7 @@ fn recreates_deleted_sockets() {
         node.wait_ready();
         node.publish();
     }
-    assert_ne!(node.run(&["run"]).code, 0, "the home is still in use");
+    assert_ne!(node.line("run").code, 0, "the home is still in use");
 
     // The node may recreate the folder between the two steps.
     wait_for("a file in place of the folder", || {
@@ -134,15 +133,9 @@ fn root_runs_commands_and_the_node_as_the_owner() {
     node.chown_to(NOBODY);
     node.user = None;
 
-    node.run(&[
-        "new",
-        "request",
-        "--title=Drohnen",
-        "--task=ehrenamt",
-        "--yes",
-    ])
-    .ok();
-    node.run(&["config", "set", "backup.keep", "5"]).ok();
+    node.line("new request --title=Drohnen --task=ehrenamt --yes")
+        .ok();
+    node.set("backup.keep", "5");
     for file in ["undo.json", "config.toml"] {
         assert_eq!(
             fs::metadata(node.home.join(file)).unwrap().uid(),
@@ -155,7 +148,7 @@ fn root_runs_commands_and_the_node_as_the_owner() {
     node.wait_ready();
     let socket = fs::metadata(node.home.join("run/control.sock")).unwrap();
     assert_eq!(socket.uid(), NOBODY);
-    assert_eq!(node.run(&["status", "--json"]).json()["source"], "node");
+    assert_eq!(node.line("status --json").json()["source"], "node");
     assert_eq!(node.stop(), 0);
     let foreign: Vec<_> = file_owners(&node.home)
         .into_iter()

@@ -6,7 +6,7 @@ use std::os::unix::fs::symlink;
 use std::time::Instant;
 
 use crate::charter::run_line;
-use crate::durability::{publish, set, wait_check};
+use crate::durability::{publish, wait_check};
 use crate::health::{enable_metrics, wait_check_level};
 use crate::software::{assert_refused, assert_says};
 use crate::town::{Node, Town, fill_disk, service, wait_for};
@@ -37,9 +37,7 @@ fn entry_can_be_withdrawn_while_the_disk_is_full() {
     for slug in ["kuubu", "lotse"] {
         town.nodes[0].write_draft(slug, &service(slug));
     }
-    town.nodes[0]
-        .run(&["config", "set", "assets.free_min", "16MiB"])
-        .ok();
+    town.nodes[0].set("assets.free_min", "16MiB");
     town.nodes[0].mount_tmpfs(None, 320);
     town.nodes[0].start_with(&[RESERVE]);
     town.nodes[1].start();
@@ -61,7 +59,7 @@ fn entry_can_be_withdrawn_while_the_disk_is_full() {
     fill_disk(&filler);
     // This disk is so small that `disk_low` always warns. Only its message changes.
     let is_paused = || {
-        let status = uelzen.run(&["status", "--json"]);
+        let status = uelzen.line("status --json");
         status.stdout.contains("check-disk_low-paused")
     };
     wait_for("replication to pause", is_paused);
@@ -114,7 +112,7 @@ fn entry_can_be_withdrawn_while_the_disk_is_full() {
 #[ignore = "needs user namespaces"]
 fn low_disk_keeps_no_recall_out() {
     let mut town = Town::founded(2);
-    set(&town.nodes[1], "assets.free_min", "64MiB");
+    town.nodes[1].set("assets.free_min", "64MiB");
     town.nodes[1].mount_tmpfs(None, 640);
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);
@@ -143,7 +141,7 @@ fn low_disk_keeps_no_recall_out() {
     let refused = run_line(hub, "download uelzen/kuubu@2.1.0 --to kopie");
     assert_refused(&refused, &["recalled"]);
     wait_check(hub, "copies_refused");
-    assert_says(&hub.run(&["status"]), &["lower assets.total"]);
+    assert_says(&hub.line("status"), &["lower assets.total"]);
     assert_eq!([50_000, 50_001, 50_002].map(has_copy), [true, true, false]);
 
     // The last megabytes are for our own publications.
@@ -195,7 +193,7 @@ fn node_recovers_from_a_full_disk() {
     node.start();
     node.wait_ready();
     node.publish();
-    let total = node.run(&["search", "Grillplatz", "--json"]).ok().json()["data"]["total"].clone();
+    let total = node.data("search Grillplatz")["total"].clone();
     assert_eq!(
         total,
         acknowledged + 1,
@@ -244,14 +242,14 @@ fn node_keeps_working_when_the_index_disk_is_full() {
     node.write_draft("werkstatt", &service("Werkstatt"));
     node.publish();
     wait_check_level(node, port, "part_failed", 2);
-    let status = node.run(&["status"]);
+    let status = node.line("status");
     assert!(status.stdout.contains("the search index"), "{status:?}");
     assert_eq!(
         node.search("Räume"),
         ["uelzen/raeume"],
         "entries indexed earlier are still found"
     );
-    node.run(&["show", "werkstatt"]).ok();
+    node.line("show werkstatt").ok();
     fs::remove_file(&filler).unwrap();
     wait_check_level(node, port, "part_failed", 0);
     wait_for("the new entry", || {

@@ -162,9 +162,7 @@ fn suggests_fixes_for_network_problems() {
     let tls = tls_acceptor(&authority);
     let runtime = runtime();
     let uelzen = &mut town.nodes[0];
-    uelzen
-        .run(&["config", "set", "network.https_listen", &https.to_string()])
-        .ok();
+    uelzen.set("network.https_listen", &https.to_string());
     uelzen.start();
     uelzen.wait_responsive();
 
@@ -367,7 +365,7 @@ fn doctor_command_reports_address_reachability() {
         (uelzen, "network.external", &external),
         (luechow, "proxy.url", &proxy),
     ] {
-        node.run(&["config", "set", key, value]).ok();
+        node.set(key, value);
     }
     uelzen.start();
     luechow.spawn_with(&[("SSL_CERT_FILE", authority.to_str().unwrap())]);
@@ -376,7 +374,7 @@ fn doctor_command_reports_address_reachability() {
     uelzen.publish();
     let mut response = Value::Null;
     wait_for("Lüchow to know the addresses", || {
-        response = uelzen.run(&["doctor", "--json"]).json();
+        response = uelzen.line("doctor --json").json();
         response.to_string().contains("but not at")
             && !response.to_string().contains("do not know yet")
     });
@@ -409,7 +407,7 @@ fn reports_own_expired_certificate() {
     );
     let external = format!("[\"/dns/{NAME}/tcp/443/https\"]");
     for (key, value) in [("network.external", &external), ("proxy.url", &proxy)] {
-        uelzen.run(&["config", "set", key, value]).ok();
+        uelzen.set(key, value);
     }
     let mut doctor = uelzen.command(&["doctor", "--json"]);
     let response =
@@ -441,7 +439,7 @@ fn status_names_a_failing_web_address_while_peers_are_connected() {
     let uelzen = &mut town.nodes[0];
     let external = format!(r#"["127.0.0.1:{}", "https://{NAME}"]"#, uelzen.port);
     for (key, value) in [("network.external", &external), ("proxy.url", &proxy)] {
-        uelzen.run(&["config", "set", key, value]).ok();
+        uelzen.set(key, value);
     }
     uelzen.timing.reach_interval = Duration::from_secs(1);
     town.nodes.iter_mut().for_each(Node::start);
@@ -449,7 +447,7 @@ fn status_names_a_failing_web_address_while_peers_are_connected() {
     let uelzen = &town.nodes[0];
     uelzen.wait_peers(1);
     wait_for("the warning", || {
-        let text = uelzen.run(&["status"]).stdout;
+        let text = uelzen.line("status").stdout;
         text.contains(&format!("https://{NAME}: the certificate")) && text.contains("whole chain")
     });
 }
@@ -458,18 +456,12 @@ fn status_names_a_failing_web_address_while_peers_are_connected() {
 fn untested_web_address_is_a_notice() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
-    node.run(&[
-        "config",
-        "set",
-        "network.external",
-        &format!("https://{NAME}"),
-    ])
-    .ok();
+    node.set("network.external", &format!("https://{NAME}"));
     node.timing.reach_interval = Duration::from_hours(1);
     node.start();
     node.wait_ready();
 
-    let status = node.run(&["status"]).ok();
+    let status = node.line("status").ok();
     assert!(status.stdout.contains("is untested"), "{status:?}");
 }
 
@@ -529,7 +521,7 @@ fn doctor_uses_the_new_address_of_a_moved_peer() {
     luechow.start_with(&[("KREISNETZ_NETWORK__BOOTSTRAP", &format!("[\"{moved}\"]"))]);
     luechow.wait_responsive();
     luechow.wait_peers(1);
-    let response = luechow.run(&["doctor", "--json"]).json();
+    let response = luechow.line("doctor --json").json();
     let tcp = check(&response, "tcp");
     assert_eq!(
         tcp["message"],
@@ -566,7 +558,7 @@ fn private_data_is_omitted_from_the_report() {
         ),
         ("assets.total", "32GiB"),
     ] {
-        uelzen.run(&["config", "set", key, value]).ok();
+        uelzen.set(key, value);
     }
     uelzen.start();
     uelzen.wait_responsive();

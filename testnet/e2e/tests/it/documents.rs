@@ -22,7 +22,7 @@ fn write(town: &Town, name: &str, content: impl AsRef<[u8]>) -> String {
 }
 
 fn show(node: &Node, slug: &str) -> Value {
-    node.run(&["show", slug, "--json"]).ok().json()["data"].take()
+    node.data(&format!("show {slug}"))
 }
 
 fn file_names(shown: &Value) -> Vec<&str> {
@@ -254,7 +254,7 @@ fn replacement_names_its_entry_and_can_be_undone() {
             "kreisnetz undo",
         ],
     );
-    node.run(&["undo", "--yes"]).ok();
+    node.line("undo --yes").ok();
     assert_eq!(content(node, "uelzen/satzung", "satzung.txt"), "Hunde");
 }
 
@@ -310,7 +310,7 @@ fn statute_is_an_official_work_and_free() {
     assert_eq!(stored, "LicenseRef-amtliches-Werk");
     let shown = node.converse(&["show", reference], "").ok();
     assert_says(&shown, &["official work (§ 5 UrhG)"]);
-    let open = node.run(&["list", "--licence", "public-domain"]).ok();
+    let open = node.line("list --licence public-domain").ok();
     assert!(open.stdout.starts_with(reference), "{open:?}");
 }
 
@@ -367,8 +367,6 @@ fn many_documents_get_each_remark_once() {
 #[test]
 fn own_files_may_use_the_reserve_of_the_disk() {
     let town = Town::founded(1);
-    town.nodes[0]
-        .run(&["config", "set", "assets.free_min", "1000TiB"])
-        .ok();
+    town.nodes[0].set("assets.free_min", "1000TiB");
     publish_all(&town, &["konzept.txt".to_owned()]);
 }

@@ -138,8 +138,8 @@ fn reading_commands_wait_for_a_publication() {
             (0..3).for_each(|number| drop(node.publish_service("bus", &format!("Rufbus {number}"))))
         });
         while !writer.is_finished() {
-            node.run(&["search", "Rufbus"]).ok();
-            node.run(&["show", "bus"]).ok();
+            node.line("search Rufbus").ok();
+            node.line("show bus").ok();
         }
     });
 }
@@ -178,7 +178,7 @@ fn drafted_adoption_names_no_version() {
     write_asset(uelzen, 4, 100);
     uelzen.publish();
     wait_for("the entry", || {
-        neighbour.run(&["show", "uelzen/kuubu"]).code == 0
+        neighbour.line("show uelzen/kuubu").code == 0
     });
     let draft = r#"kind = "Nutzung"
 summary = "Wir setzen eine ältere Version von kuubu ein."
@@ -192,11 +192,9 @@ since = "01.03.2024"
 
     neighbour.write_draft("nutzung", &draft.replace("@0.9.1", ""));
     neighbour.publish_draft("nutzung", &["--yes"]).ok();
-    neighbour
-        .run(&["adopt", "uelzen/kuubu@2.1.0", "--yes"])
-        .ok();
-    let adoptions = neighbour.run(&["adoptions", "--json"]).ok().json();
-    assert_eq!(adoptions["data"]["items"][0]["version"], "2.1.0");
+    neighbour.line("adopt uelzen/kuubu@2.1.0 --yes").ok();
+    let adoptions = neighbour.data("adoptions");
+    assert_eq!(adoptions["items"][0]["version"], "2.1.0");
     assert!(!neighbour.text_of("nutzung").contains("2.1.0"));
 }
 

@@ -58,10 +58,6 @@ fn damage(node: &Node, bytes: usize, group: usize) {
         .unwrap();
 }
 
-pub(crate) fn set(node: &Node, key: &str, value: &str) {
-    node.run(&["config", "set", key, value]).ok();
-}
-
 pub(crate) fn fails(node: &Node, check: &str) -> bool {
     node.failing_checks().iter().any(|id| id == check)
 }
@@ -93,14 +89,14 @@ fn holders(count: usize) -> Town {
         wait_for("a copy", || node.log().contains("files_kept"));
     }
     for node in &town.nodes {
-        set(node, "backup.dir", "backups");
+        node.set("backup.dir", "backups");
     }
     stop(&mut town.nodes);
     town
 }
 
 fn back_up(node: &Node) -> CommandOutput {
-    node.run(&["backup", "create", "--json"])
+    node.line("backup create --json")
 }
 
 fn file_of(backup: &CommandOutput) -> String {
@@ -110,7 +106,7 @@ fn file_of(backup: &CommandOutput) -> String {
 #[test]
 fn backup_names_a_damaged_file_and_keeps_the_last_complete_one() {
     let mut town = holders(1);
-    set(&town.nodes[0], "backup.keep", "1");
+    town.nodes[0].set("backup.keep", "1");
     let complete = file_of(&back_up(&town.nodes[0]).ok());
     damage(&town.nodes[0], BYTES, 3);
 
@@ -181,7 +177,7 @@ fn damaged_copies_repair_each_other() {
     start(&mut town.nodes);
 
     for node in &town.nodes {
-        wait_for("the repair", || node.status()["files"]["repairs"] == 1);
+        node.wait("status", |status| status["files"]["repairs"] == 1);
         assert!(is_intact(node, BYTES));
         assert!(node.log().contains("files_repaired"));
     }
@@ -210,8 +206,8 @@ fn emptied_record_is_rebuilt() {
 #[test]
 fn adopted_files_are_fetched_again_and_backed_up_once_superseded() {
     let mut town = Town::founded(2);
-    set(&town.nodes[1], "assets.keep_copies", "false");
-    set(&town.nodes[1], "backup.dir", "backups");
+    town.nodes[1].set("assets.keep_copies", "false");
+    town.nodes[1].set("backup.dir", "backups");
     start(&mut town.nodes);
     let [publisher, adopter] = &mut town.nodes[..] else {
         unreachable!()
@@ -243,7 +239,7 @@ fn adopted_files_are_fetched_again_and_backed_up_once_superseded() {
 
 /// Lets the second node adopt [`ASSET`] 2.1.0, which 3.0.0 then replaces.
 fn adopt_and_supersede(nodes: &mut [Node]) {
-    set(&nodes[1], "backup.dir", "backups");
+    nodes[1].set("backup.dir", "backups");
     start(nodes);
     publish(&nodes[0], "kuubu", BYTES);
     wait_version(&nodes[1], ASSET, "2.1.0");
@@ -324,7 +320,7 @@ fn newcomer_gets_a_catalog_whose_blocked_entry_is_lost() {
     let (ags, slug) = COUNTIES[3];
     town.join(ags, slug);
     town.nodes[3].wait_title("uelzen/dorfapp", "DorfApp");
-    let shown = town.nodes[1].run(&["show", "uelzen/rufbus"]);
+    let shown = town.nodes[1].line("show uelzen/rufbus");
     assert!(shown.stderr.contains("was blocked"), "{shown:?}");
     let imported = town.nodes[1].run(&["import", bundle, "--dry-run"]);
     assert!(imported.stdout.contains("Would store 1"), "{imported:?}");
@@ -353,7 +349,7 @@ fn log_status_and_peers_tell_who_came_and_went() {
     let node = &town.nodes[1];
     wait_logged(node, "member_lost");
     wait_for("a failed dial", || {
-        let peers = node.run(&["peers", "--json"]).json();
+        let peers = node.line("peers --json").json();
         peers["data"]["items"][0]["unreached"].is_object()
     });
     assert_eq!(node.status()["members"]["silent"], json!([]));
@@ -369,7 +365,7 @@ fn log_status_and_peers_tell_who_came_and_went() {
         is_uelzen(&node.status()["members"]["silent"][0])
     });
     assert!(is_uelzen(
-        &node.run(&["peers", "--json"]).json()["data"]["silent"][0]
+        &node.line("peers --json").json()["data"]["silent"][0]
     ));
     assert_says(
         &node.run(&["show", ASSET, "--all"]),

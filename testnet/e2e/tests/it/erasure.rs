@@ -35,8 +35,8 @@ fn start(town: &mut Town) -> Vec<u16> {
     for node in &mut town.nodes {
         let port = free_port();
         let listen = format!("127.0.0.1:{port}");
-        node.run(&["config", "set", "web.listen", &listen]).ok();
-        node.run(&["config", "set", "web.enabled", "true"]).ok();
+        node.set("web.listen", &listen);
+        node.set("web.enabled", "true");
         node.start();
         ports.push(port);
     }
@@ -83,17 +83,14 @@ impl MarkedAsset {
         }
 
         let manifest = curl(publisher, &format!("/v1/entries/{reference}/manifest"));
-        let shown = adopter.run(&["show", reference, "--json"]).ok().json();
-        let adoption = adopter
-            .run(&["adopt", reference, "--dry-run", "--json"])
-            .ok()
-            .json();
+        let shown = adopter.data(&format!("show {reference}"));
+        let adoption = adopter.data(&format!("adopt {reference} --dry-run"));
         Self {
             reference,
             name,
             manifest: Manifest::decode(&manifest).unwrap(),
-            digest: shown["data"]["digest"].as_str().unwrap().to_owned(),
-            adopted_files: adoption["data"]["manifest"].as_str().unwrap().to_owned(),
+            digest: shown["digest"].as_str().unwrap().to_owned(),
+            adopted_files: adoption["manifest"].as_str().unwrap().to_owned(),
         }
     }
 
@@ -260,7 +257,7 @@ fn withdrawn_personal_data_is_eventually_deleted() {
     );
 
     let withdrawn = publisher
-        .run(&["withdraw", "kuubu", "--reason", "personal-data", "--yes"])
+        .line("withdraw kuubu --reason personal-data --yes")
         .ok();
     for limit in ["backups", "exports", "saved", "slug"] {
         assert!(withdrawn.stderr.contains(limit), "{limit}: {withdrawn:?}");
@@ -271,7 +268,7 @@ fn withdrawn_personal_data_is_eventually_deleted() {
     }
     let title = keeper.title("luechow-dannenberg/nachnutzung-kuubu");
     assert_eq!(title.unwrap(), "uelzen/kuubu in Lüchow-Dannenberg");
-    assert!(adopter.run(&["inbox"]).ok().stdout.contains("uelzen/kuubu"));
+    assert!(adopter.line("inbox").ok().stdout.contains("uelzen/kuubu"));
     adopter.publish();
 
     // Reusing the slug must not restore the erased data.
@@ -441,15 +438,13 @@ fn blocked_entry_is_promptly_erased_from_disk() {
     let by_charter = MarkedAsset::publish(&town, [0, 1], "uelzen/kuubu", "Quirlbeck");
     let locally = MarkedAsset::publish(&town, [2, 0], "coesfeld/kuubu", "Zwirnhagen");
 
-    town.nodes[0]
-        .run(&["trust", "coesfeld", "--block", "--yes"])
-        .ok();
+    town.nodes[0].line("trust coesfeld --block --yes").ok();
     wait_error(&town.nodes[0], locally.reference, "blocked");
     wait_for("the files to be withheld", || {
         count_served(&town.nodes[0], locally.reference, &locally.manifest) == 0
     });
     assert_eq!(town.nodes[0].search(locally.name), [""; 0]);
-    let inbox = town.nodes[0].run(&["inbox"]).ok().stdout;
+    let inbox = town.nodes[0].line("inbox").ok().stdout;
     assert!(inbox.contains("blocked\tcoesfeld/kuubu"), "{inbox}");
     end_adoption(&town.nodes[0], locally.reference);
     locally.assert_hidden(&town.nodes[0], ports[0]);
@@ -532,7 +527,7 @@ fn new_identity_takes_over_files_and_erases_only_its_own() {
     let mut town = Town::started(3);
     let join = |town: &mut Town| {
         town.join("03351", "celle");
-        let trust = town.nodes[3].run(&["trust", "self", "--json"]).json();
+        let trust = town.nodes[3].line("trust self --json").json();
         trust["data"]["publisher"]["id"]
             .as_str()
             .unwrap()
@@ -555,7 +550,7 @@ fn new_identity_takes_over_files_and_erases_only_its_own() {
     let (adopter, new) = (&town.nodes[1], &town.nodes[3]);
     let old_entry = format!("{old_id}/kuubu@2.1.0");
     wait_for("the old catalog", || new.title(&old_entry).is_some());
-    new.run(&["publish", "--from", "celle", "--yes"]).ok();
+    new.line("publish --from celle --yes").ok();
     assert!(crate::retention::has_file(
         new,
         "Quirlbeck hat Version 2.1.0 geprüft."
@@ -580,14 +575,7 @@ fn new_identity_takes_over_files_and_erases_only_its_own() {
     }
     assert!(adopter.title(&old_entry).is_some());
 
-    let erased = new.run(&[
-        "withdraw",
-        "kuubu",
-        "--reason",
-        "personal-data",
-        "--yes",
-        "--json",
-    ]);
+    let erased = new.line("withdraw kuubu --reason personal-data --yes --json");
     assert!(erased.ok().stdout.contains("original_remains"));
     for node in &town.nodes {
         wait_error(node, marked.reference, "withdrawn");
@@ -615,7 +603,7 @@ fn naming_a_list_revives_no_files() {
     publisher.wait_ready();
     publish_asset(publisher, "kuubu", "1.0.0");
     wait_for("the adoption", || {
-        adopter.run(&["adopt", "uelzen/kuubu", "--yes"]).code == 0
+        adopter.line("adopt uelzen/kuubu --yes").code == 0
     });
     let manifest = Manifest::decode(&curl(adopter, "/v1/entries/uelzen/kuubu/manifest")).unwrap();
     publisher.withdraw("kuubu", "personal-data");

@@ -16,15 +16,15 @@ fn stopped_node_explains_what_is_missing() {
 
     std::fs::create_dir_all(uelzen.home.join("run")).unwrap();
     std::fs::write(uelzen.home.join("run/service"), "").unwrap();
-    let quiet = uelzen.run(&["status", "--quiet"]);
+    let quiet = uelzen.line("status --quiet");
     assert!(
         quiet.stdout.contains("is not running") && !quiet.stdout.contains("Catalog"),
         "--quiet prints only problems: {quiet:?}"
     );
     uelzen
-        .run(&["show", "coesfeld/kuubu", "--json"])
+        .line("show coesfeld/kuubu --json")
         .fails(4, "not_found");
-    let unknown = uelzen.run(&["show", "coesfeld/kuubu"]);
+    let unknown = uelzen.line("show coesfeld/kuubu");
     assert!(
         unknown.stderr.contains("no catalog of coesfeld here yet"),
         "{unknown:?}"
@@ -38,7 +38,7 @@ fn dash_as_output_file_writes_to_stdout() {
     town.nodes[0].publish();
     let reader = &town.nodes[1];
     wait_for("the entry", || {
-        reader.run(&["show", "uelzen/kuubu", "--json"]).code == 0
+        reader.line("show uelzen/kuubu --json").code == 0
     });
     let folder = tempfile::tempdir().unwrap();
     let file = "daten/teile/003.bin";
@@ -74,7 +74,7 @@ fn county_list_can_be_overridden() {
     let uelzen = &town.nodes[0];
     let list = include_str!("../../../../crates/entries/data/counties.csv");
     let file = uelzen.home.join("counties.csv");
-    let version = || uelzen.run(&["version", "--json"]);
+    let version = || uelzen.line("version --json");
     fs::write(&file, list).unwrap();
     assert!(
         version().fails(13, "config_invalid")["error"]["message"]
@@ -91,12 +91,12 @@ fn county_list_can_be_overridden() {
     )
     .unwrap();
     assert_eq!(version().ok().json()["data"]["counties"], "2026-07-01");
-    let found = uelzen.run(&["show", "wendland/", "--json"]);
+    let found = uelzen.line("show wendland/ --json");
     assert_eq!(
         found.fails(4, "not_found")["error"]["args"]["county"],
         Value::from("wendland")
     );
-    let text = uelzen.run(&["show", "wendland/"]);
+    let text = uelzen.line("show wendland/");
     assert!(
         text.stderr.contains("no catalog of wendland here yet"),
         "{text:?}"

@@ -24,8 +24,7 @@ pub(crate) fn town(count: usize, open: &[usize]) -> Town {
         crate::synthetic::forget_addresses(&node.home, &ports);
     }
     for node in closed {
-        node.run(&["config", "set", "network.inbound", "false"])
-            .ok();
+        node.set("network.inbound", "false");
     }
     town
 }
@@ -36,8 +35,7 @@ fn firewalled_nodes_exchange_files_through_another_node() {
     // Keep no copies on two nodes: Lüchow-Dannenberg, which is queried first, and Coesfeld,
     // which is the adopter.
     for node in &town.nodes[1..3] {
-        node.run(&["config", "set", "assets.keep_copies", "false"])
-            .ok();
+        node.set("assets.keep_copies", "false");
     }
     town.nodes[..3].iter_mut().for_each(Node::start);
     town.nodes[3].spawn();
@@ -113,9 +111,7 @@ fn adopt_waits_for_a_keeper_that_is_still_fetching() {
     };
     // The hub needs twice as long for the files as the adopter waits without progress.
     adopter.timing.fetch_timeout = Duration::from_secs(8);
-    publisher
-        .run(&["config", "set", "assets.upload_rate", "1MiB"])
-        .ok();
+    publisher.set("assets.upload_rate", "1MiB");
     hub.start();
     adopter.start_with(&NO_COPIES);
     publisher.start();
@@ -143,7 +139,7 @@ fn publisher_warns_until_a_keeper_proves_its_copy() {
     wait_for("the copy", || town.nodes[1].log().contains("files_kept"));
     town.nodes[0].stop();
     wait_for("a visit", || {
-        let synced = town.nodes[0].run(&["sync", "--timeout=5s"]);
+        let synced = town.nodes[0].line("sync --timeout=5s");
         synced
             .stdout
             .contains("No other node has confirmed the files")

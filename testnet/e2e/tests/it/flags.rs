@@ -120,7 +120,7 @@ fn flags_affect_the_output() {
         .ok();
     wait_for("the new version to be indexed", || {
         neighbour
-            .run(&["search", "kuubu", "--json"])
+            .line("search kuubu --json")
             .stdout
             .contains("2.2.0")
     });

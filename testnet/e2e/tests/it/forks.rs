@@ -81,20 +81,18 @@ fn entry_stays_erased_after_restoring_a_snapshot() {
         node.stop();
         node.start();
         node.wait_ready();
-        let shown = node.run(&["show", "uelzen/raeume", "--json"]);
+        let shown = node.line("show uelzen/raeume --json");
         assert!(shown.stdout.contains("\"legal\""), "{shown:?}");
         wait_for("the pair of heads", || {
             node.publisher("uelzen")["conflict"]["seq"] == lost[0]
         });
     }
 
-    uelzen
-        .run(&["acknowledge", "--json"])
-        .fails(2, "missing_input");
-    let preview = uelzen.run(&["acknowledge", "--dry-run"]).ok();
+    uelzen.line("acknowledge --json").fails(2, "missing_input");
+    let preview = uelzen.line("acknowledge --dry-run").ok();
     assert!(format!("{preview:?}").contains("raeume"), "{preview:?}");
     assert!(uelzen.failing_checks().contains(&"foreign_head".into()));
-    uelzen.run(&["acknowledge", "--yes"]).ok();
+    uelzen.line("acknowledge --yes").ok();
     assert!(!uelzen.failing_checks().contains(&"foreign_head".into()));
 
     // This draft is outdated if the other version has won, which depends on the date in its digest.
@@ -127,7 +125,7 @@ fn nodes_sharing_a_key_converge() {
     let converge = |slugs: &[&str]| {
         wait_for("the same head everywhere", || {
             for twin in [&*uelzen, &clone] {
-                twin.run(&["sync"]);
+                twin.line("sync");
             }
             nodes.iter().all(|node| {
                 let has = |slug| node.title(&format!("uelzen/{slug}")).is_some();
@@ -151,7 +149,7 @@ fn nodes_sharing_a_key_converge() {
 
 /// Returns the peer id of a running node's only peer.
 fn only_peer(node: &Node) -> Value {
-    node.run(&["peers", "--json"]).ok().json()["data"]["items"][0]["peer_id"].take()
+    node.data("peers")["items"][0]["peer_id"].take()
 }
 
 /// Bans `peer` by writing to the store of a stopped node.
@@ -218,7 +216,7 @@ fn keeps_old_backups_when_key_theft_is_suspected() {
         unreachable!()
     };
     for (key, value) in [("backup.dir", "backups"), ("backup.keep", "1")] {
-        uelzen.run(&["config", "set", key, value]).ok();
+        uelzen.set(key, value);
     }
     uelzen.publish_service("raeume", "Räume");
     uelzen.stop();
@@ -238,7 +236,7 @@ fn keeps_old_backups_when_key_theft_is_suspected() {
         .join("backups/kreisnetz-uelzen-20200101T000000Z.tar");
     fs::create_dir_all(old.parent().unwrap()).unwrap();
     fs::write(&old, "from before the theft").unwrap();
-    let made = uelzen.run(&["backup", "create", "--json"]).ok().json();
+    let made = uelzen.line("backup create --json").ok().json();
     assert!(made["warnings"].to_string().contains("backup_during_alarm"));
     assert!(old.exists());
 

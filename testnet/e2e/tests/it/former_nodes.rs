@@ -4,7 +4,7 @@ use std::fs;
 
 use crate::charter::{run_line, sign, start, version};
 use crate::connecting::invitation;
-use crate::durability::{set, wait_check};
+use crate::durability::wait_check;
 use crate::firewalls::town;
 use crate::synthetic::address_of;
 use crate::town::{Node, Town, wait_for};
@@ -14,7 +14,7 @@ fn peer_id(address: &str) -> &str {
 }
 
 fn lists(node: &Node, address: &str) -> bool {
-    node.run(&["peers", "--json"])
+    node.line("peers --json")
         .ok()
         .stdout
         .contains(peer_id(address))
@@ -24,7 +24,7 @@ fn lists(node: &Node, address: &str) -> bool {
 fn block_ends_a_configured_connection() {
     let mut town = town(4, &[1, 2, 3]);
     let address = address_of(&town.nodes[3]);
-    set(&town.nodes[0], "network.bootstrap", &address);
+    town.nodes[0].set("network.bootstrap", &address);
     start(&mut town.nodes);
     town.nodes[0].wait_peers(3);
 
@@ -41,13 +41,11 @@ fn block_ends_a_configured_connection() {
 
     let node = &mut town.nodes[0];
     wait_for("the charter", || version(node) == 2);
-    wait_for("the disconnection", || {
-        node.status()["peers"]["connected"] == 2
-    });
+    node.wait("status", |status| status["peers"]["connected"] == 2);
     node.stop();
     node.start();
     node.wait_ready();
-    node.run(&["sync"]).ok();
+    node.line("sync").ok();
     node.wait_peers(2);
     assert_eq!(node.status()["peers"]["connected"], 2);
     assert!(!lists(node, &address));
@@ -66,7 +64,7 @@ fn invitation_leaves_the_configured_peers_alone() {
 fn recovered_founder_is_followed_to_its_new_peer_id() {
     let mut town = town(2, &[0]);
     let address = address_of(&town.nodes[0]);
-    set(&town.nodes[1], "network.bootstrap", &address);
+    town.nodes[1].set("network.bootstrap", &address);
     start(&mut town.nodes);
     let [founder, other] = &mut town.nodes[..] else {
         unreachable!()
@@ -82,11 +80,11 @@ fn recovered_founder_is_followed_to_its_new_peer_id() {
         other.wait_title("uelzen/bus", title);
     }
     wait_for("the old peer id to go", || !lists(other, &address));
-    wait_for("a single peer", || other.status()["peers"]["known"] == 1);
+    other.wait("status", |status| status["peers"]["known"] == 1);
 
-    let running = other.run(&["doctor", "--json"]);
+    let running = other.line("doctor --json");
     other.stop();
-    let stopped = other.run(&["doctor", "--json"]);
+    let stopped = other.line("doctor --json");
     for diagnosis in [running, stopped] {
         assert!(
             diagnosis.stdout.contains("doctor-peer-expected"),

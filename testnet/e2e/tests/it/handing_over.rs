@@ -50,8 +50,8 @@ fn handed_over(extra: &str) -> Town {
 }
 
 fn messages(node: &Node) -> Vec<Value> {
-    let inbox = node.run(&["inbox", "--json"]).ok().json();
-    inbox["data"]["items"].as_array().unwrap().clone()
+    let inbox = node.data("inbox");
+    inbox["items"].as_array().unwrap().clone()
 }
 
 /// Waits for the message about the handover, which must be the only one about the old entry.
@@ -74,9 +74,9 @@ fn follow(node: &Node, message: &Value) {
 }
 
 fn adoptions(node: &Node) -> Vec<(String, String)> {
-    let listed = node.run(&["adoptions", "--json"]).ok().json();
+    let listed = node.data("adoptions");
     let text = |value: &Value| value.as_str().unwrap().to_owned();
-    let items = listed["data"]["items"].as_array().unwrap().iter();
+    let items = listed["items"].as_array().unwrap().iter();
     items
         .map(|item| (text(&item["ref"]), text(&item["stage"])))
         .collect()
@@ -100,11 +100,8 @@ fn one_command_moves_the_adoption_to_the_successor() {
         follow(user, &message);
         assert_eq!(adoptions(user), [(NEW.to_owned(), "operation".to_owned())]);
         assert_eq!(messages(user), Vec::<Value>::new());
-        let shown = user.run(&["show", NEW, "--json"]).ok().json();
-        assert_eq!(
-            shown["data"]["adopters_list"][0]["costs"]["year_cents"],
-            390_000
-        );
+        let shown = user.data(&format!("show {NEW}"));
+        assert_eq!(shown["adopters_list"][0]["costs"]["year_cents"], 390_000);
     }
 }
 
@@ -139,7 +136,7 @@ fn publish_from_advises_a_successor_entry() {
     town.nodes[0].publish();
     town.nodes[1].wait_title(OLD, "Heidehelfer");
 
-    let refused = town.nodes[1].run(&["publish", "--from", "uelzen", "heidehelfer", "--yes"]);
+    let refused = town.nodes[1].line("publish --from uelzen heidehelfer --yes");
     assert!(
         refused.stderr.contains("successor = \"luechow-dannenberg/"),
         "{refused:?}"

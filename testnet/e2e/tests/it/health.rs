@@ -40,14 +40,8 @@ const FAULTS: &[Fault] = &[
 /// Enables the node's metrics and health listener, and returns its port.
 pub(crate) fn enable_metrics(node: &Node) -> u16 {
     let port = free_port();
-    node.run(&["config", "set", "metrics.enabled", "true"]).ok();
-    node.run(&[
-        "config",
-        "set",
-        "metrics.listen",
-        &format!("127.0.0.1:{port}"),
-    ])
-    .ok();
+    node.set("metrics.enabled", "true");
+    node.set("metrics.listen", &format!("127.0.0.1:{port}"));
     port
 }
 
@@ -71,7 +65,7 @@ fn check_level(checks: &Value, id: &str) -> u64 {
 /// `id`.
 pub(crate) fn wait_check_level(node: &Node, port: u16, id: &str, level: u64) {
     wait_for(&format!("{id} to have the level {level}"), || {
-        let status = node.run(&["status", "--json"]).json();
+        let status = node.line("status --json").json();
         status["source"] == "node" && check_level(&status["data"]["checks"], id) == level
     });
     assert_check_level(port, id, level);
@@ -124,13 +118,13 @@ fn warnings_are_reported_consistently() {
             unreachable!()
         };
         for (key, value) in *settings {
-            node.run(&["config", "set", key, value]).ok();
+            node.set(key, value);
         }
         if let Some(peer) = peer {
             start(neighbour, peer);
         }
         start(node, clock);
-        let status = || node.run(&["status", "--json"]);
+        let status = || node.line("status --json");
         wait_for(&format!("{id} with the clock at {clock}"), || {
             let status = status().json();
             status["source"] == "node" && check_level(&status["data"]["checks"], id) == 1
@@ -148,12 +142,12 @@ fn warnings_are_reported_consistently() {
             "{id}"
         );
 
-        let nagios = node.run(&["status", "--format", "nagios"]);
+        let nagios = node.line("status --format nagios");
         assert!(
             nagios.code == 1 && nagios.stdout.contains(&format!("{id}: ")),
             "{nagios:?}"
         );
-        let checkmk = node.run(&["status", "--format", "checkmk"]);
+        let checkmk = node.line("status --format checkmk");
         assert!(
             checkmk.code == 0 && checkmk.stdout.starts_with("1 \"kreisnetz\" peers="),
             "{checkmk:?}"
@@ -164,7 +158,7 @@ fn warnings_are_reported_consistently() {
             assert_eq!(neighbour.stop(), 0);
         }
         for (key, _) in *settings {
-            node.run(&["config", "set", key, "2GiB"]).ok();
+            node.set(key, "2GiB");
         }
     }
 }
@@ -221,7 +215,7 @@ fn node_can_publish_even_if_its_clock_is_wrong() {
 fn monitoring_output_reports_stopped_or_missing_node() {
     let town = Town::founded(1);
     let uelzen = &town.nodes[0];
-    let nagios = uelzen.run(&["status", "--format", "nagios"]);
+    let nagios = uelzen.line("status --format nagios");
     assert!(
         nagios.code == 2
             && nagios
@@ -229,18 +223,18 @@ fn monitoring_output_reports_stopped_or_missing_node() {
                 .starts_with("KREISNETZ CRITICAL: stopped: the node is not running"),
         "{nagios:?}"
     );
-    let checkmk = uelzen.run(&["status", "--format", "checkmk"]);
+    let checkmk = uelzen.line("status --format checkmk");
     assert!(
         checkmk.code == 0 && checkmk.stdout.starts_with("2 \"kreisnetz\" publishers="),
         "{checkmk:?}"
     );
     std::fs::remove_dir_all(&uelzen.home).unwrap();
-    let nagios = uelzen.run(&["status", "--format", "nagios"]);
+    let nagios = uelzen.line("status --format nagios");
     assert!(
         nagios.code == 3 && nagios.stdout.starts_with("KREISNETZ UNKNOWN: "),
         "{nagios:?}"
     );
-    let checkmk = uelzen.run(&["status", "--format", "checkmk"]);
+    let checkmk = uelzen.line("status --format checkmk");
     assert!(
         checkmk.code == 0 && checkmk.stdout.starts_with("3 \"kreisnetz\" - "),
         "{checkmk:?}"

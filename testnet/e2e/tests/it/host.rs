@@ -295,8 +295,7 @@ fn binding_a_socket_never_replaces_a_file_or_listener() {
     fs::write(&regular_file, "unersetzlich").unwrap();
     let _listener = UnixListener::bind(&foreign).unwrap();
     for (path, code) in [(&regular_file, 13), (&foreign, 5)] {
-        node.run(&["config", "set", "web.socket", path.to_str().unwrap()])
-            .ok();
+        node.set("web.socket", path.to_str().unwrap());
         let refused = run_with_timeout(node, &["run"]);
         assert!(
             refused.code == code && refused.stderr.contains(path.to_str().unwrap()),
@@ -394,7 +393,7 @@ fn metrics_endpoint_rejects_dns_rebinding() {
         ("metrics.enabled", "true"),
         ("metrics.listen", &format!("127.0.0.1:{port}")),
     ] {
-        node.run(&["config", "set", key, value]).ok();
+        node.set(key, value);
     }
     node.start();
     node.wait_ready();

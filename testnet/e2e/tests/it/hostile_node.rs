@@ -213,7 +213,7 @@ fn download_is_named_as_typed() {
     fs::rename(drafts.join("kuubu"), drafts.join("bin")).unwrap();
     node.write_draft("bin", DRAFT);
     node.publish_draft("bin", &["--yes"]).ok();
-    let other = node.run(&["download", "bin", "--dry-run", "--json"]);
+    let other = node.line("download bin --dry-run --json");
     let other = other.ok().json()["data"].take();
     intercept(node, "/v1/fetch", move |_| {
         let data = serde_json::from_value(other.clone()).unwrap();

@@ -48,9 +48,7 @@ fn python_script_can_verify_catalog_signature() {
     }
     town.nodes[0].publish();
     town.nodes[0]
-        .run(&[
-            "withdraw", "dienst-3", "--reason", "mistake", "--yes", "--json",
-        ])
+        .line("withdraw dienst-3 --reason mistake --yes --json")
         .ok();
     let folder = tempfile::tempdir().unwrap();
     let files: Vec<PathBuf> = ["head", "leaves", "inception"]
@@ -123,7 +121,7 @@ fn js_libp2p_client_replicates_catalog() {
     let node = &town.nodes[0];
     node.write_draft("landraeume", &service("LandRäume"));
     node.publish();
-    let status = node.run(&["status", "--json"]).json();
+    let status = node.line("status --json").json();
     let id = |of: &str| status["data"][of]["id"].as_str().unwrap().to_owned();
     let address = &crate::synthetic::address_of(node);
     let mut client = Command::new("node")
@@ -149,15 +147,8 @@ fn js_libp2p_client_replicates_catalog() {
         (&head().into(), &verified["leaves"])
     );
     next("subscribed");
-    node.run(&[
-        "withdraw",
-        "landraeume",
-        "--reason",
-        "mistake",
-        "--yes",
-        "--json",
-    ])
-    .ok();
+    node.line("withdraw landraeume --reason mistake --yes --json")
+        .ok();
     let received = next("received");
     assert_eq!(received["head"], head());
     // The client has applied the gossiped change to its catalog.

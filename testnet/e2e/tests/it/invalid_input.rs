@@ -154,7 +154,7 @@ fn startup_fails_with_a_bad_key_file() {
     let key = node.home.join("keys/signing.key");
     let mode = |mode| fs::set_permissions(&key, fs::Permissions::from_mode(mode)).unwrap();
     mode(0o644);
-    let refused = node.run(&["run"]);
+    let refused = node.line("run");
     assert_eq!(refused.code, 14, "{refused:?}");
     assert!(
         refused.stderr.contains("signing.key") && refused.stderr.contains("chmod"),
@@ -164,7 +164,7 @@ fn startup_fails_with_a_bad_key_file() {
     mode(0o600);
     let good = fs::read(&key).unwrap();
     fs::write(&key, "kein Schlüssel").unwrap();
-    let refused = node.run(&["run"]);
+    let refused = node.line("run");
     assert_eq!(refused.code, 13, "{refused:?}");
     assert!(refused.stderr.contains("signing.key"), "{}", refused.stderr);
     fs::write(&key, good).unwrap();
@@ -177,7 +177,7 @@ fn startup_fails_with_conflicting_configuration() {
     let mut town = Town::founded(2);
     let port = town.nodes[1].port;
     let _busy = std::net::TcpListener::bind(("127.0.0.1", port)).unwrap();
-    let refused = town.nodes[1].run(&["run"]);
+    let refused = town.nodes[1].line("run");
     assert_eq!(refused.code, 5, "{refused:?}");
     assert!(
         refused.stderr.contains("address_in_use") && refused.stderr.contains(&port.to_string()),
@@ -187,16 +187,16 @@ fn startup_fails_with_conflicting_configuration() {
 
     town.nodes[0].start();
     town.nodes[0].wait_ready();
-    let second = town.nodes[0].run(&["run"]);
+    let second = town.nodes[0].line("run");
     assert_eq!(second.code, 5, "{second:?}");
     assert!(second.stderr.contains("home_in_use"), "{}", second.stderr);
-    town.nodes[0].run(&["status", "--json"]);
+    town.nodes[0].line("status --json");
     town.nodes[0].wait_ready();
 
     let other =
         kreisnetz_catalog::Chain::unfounded(kreisnetz_identity::NetworkId::production(), "other");
     fs::write(town.nodes[1].home.join("charter.cbor"), other.encode()).unwrap();
-    let foreign = town.nodes[1].run(&["run"]);
+    let foreign = town.nodes[1].line("run");
     assert_eq!(foreign.code, 13, "{foreign:?}");
     assert!(
         foreign.stderr.contains("network_mismatch"),

@@ -23,9 +23,7 @@ fn vouch(members: &[Node], mail: &str) {
         member.run(&["vouch", argument, "--yes"]).ok();
     }
     for member in members {
-        wait_for("the admission", || {
-            member.status()["members"]["admitted"] == 4
-        });
+        member.wait("status", |status| status["members"]["admitted"] == 4);
     }
 }
 
@@ -47,7 +45,7 @@ fn new_county_can_join_without_a_server() {
     town.nodes[2].stop();
     let outside = Town::unfounded(4);
     let newcomer = &outside.nodes[3];
-    let unconnected = newcomer.run(&["init"]);
+    let unconnected = newcomer.line("init");
     assert!(
         unconnected.stderr.contains("init INVITATION"),
         "{unconnected:?}"
@@ -77,7 +75,7 @@ fn new_county_can_join_without_a_server() {
         "{mail}"
     );
     wait_for("the request", || {
-        let inbox = town.nodes[0].run(&["inbox", "--json"]).ok().json();
+        let inbox = town.nodes[0].line("inbox --json").ok().json();
         let item = &inbox["data"]["items"][0];
         item["what"] == "vouch_request" && item["check_digits"] == digits
     });
@@ -87,12 +85,12 @@ fn new_county_can_join_without_a_server() {
     vouch(&town.nodes, &mail);
 
     // Without a timeout, the command gives up if its peers are slow.
-    newcomer.run(&["sync", "--timeout", "400s"]).ok();
+    newcomer.line("sync --timeout 400s").ok();
     for member in &town.nodes {
         member.wait_title("loerrach/county", "Landkreis Lörrach");
     }
-    let inbox = town.nodes[1].run(&["inbox", "--json"]).ok().json();
-    assert_eq!(inbox["data"]["unread"], 0);
+    let inbox = town.nodes[1].data("inbox");
+    assert_eq!(inbox["unread"], 0);
     assert!(newcomer.title("uelzen/county").is_some());
 }
 
@@ -160,9 +158,9 @@ fn init_ends_with_one_next_command() {
     celle.run(&["connect", &invitation(&town.nodes[0])]).ok();
     assert_next(init(&celle, &[]), "init --yes");
     assert_eq!(celle.title("celle/county"), None);
-    assert_next(celle.run(&["init", "--yes"]), "status");
+    assert_next(celle.line("init --yes"), "status");
     assert_eq!(celle.title("celle/county").unwrap(), "Landkreis Celle");
-    assert_next(celle.run(&["init"]), "status");
+    assert_next(celle.line("init"), "status");
 }
 
 #[test]
@@ -210,18 +208,11 @@ fn setting_from_before_init_is_kept() {
     let town = Town::unfounded(0);
     let stade = town.visitor("stade");
     let proxy = "http://proxy.intern:3128";
-    stade.run(&["config", "set", "proxy.url", proxy]).ok();
+    stade.set("proxy.url", proxy);
     init(&stade, &["--found"]).ok();
-    let later = stade.run(&["config", "set", "backup.keep", "9"]).ok();
+    let later = stade.line("config set backup.keep 9").ok();
     assert!(later.stdout.contains("restart"), "{later:?}");
-    assert_eq!(
-        stade
-            .run(&["config", "get", "proxy.url"])
-            .ok()
-            .stdout
-            .trim(),
-        proxy
-    );
+    assert_eq!(stade.line("config get proxy.url").ok().stdout.trim(), proxy);
 }
 
 #[test]
@@ -318,7 +309,7 @@ fn refused_init_keeps_the_charter() {
 
     let refused = celle.run(&["init", &bundle, "--county=stade", "--yes", "--json"]);
     refused.fails(5, "already_initialised");
-    assert_eq!(digit_rows(celle.run(&["trust", "self"])), founded);
+    assert_eq!(digit_rows(celle.line("trust self")), founded);
 
     celle.run(&["init", &bundle, "--yes"]).ok();
     assert_eq!(celle.title("uelzen/bus").unwrap(), "Rufbus");

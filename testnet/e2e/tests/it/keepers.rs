@@ -9,7 +9,7 @@ use kreisnetz_daemon::daemon::Timing;
 use crate::charter::start;
 use crate::compromised_keys::{publish_asset, wait_version};
 use crate::connecting::invitation;
-use crate::durability::{fails, is_intact, publish, set, wait_check, write};
+use crate::durability::{fails, is_intact, publish, wait_check, write};
 use crate::firewalls::town;
 use crate::releases::{GUIDE, recall, share};
 use crate::software::{assert_refused, assert_says, download, run};
@@ -54,7 +54,7 @@ fn partner_passes_files_between_counties() {
     let created = hub.run(&line.split(' ').collect::<Vec<_>>()).ok().json();
     let address = format!("/ip4/127.0.0.1/tcp/{}", hub.port);
     hub.listen();
-    set(&hub, "network.external", &address);
+    hub.set("network.external", &address);
     hub.start();
     hub.wait_ready();
     hub.publish();
@@ -62,7 +62,7 @@ fn partner_passes_files_between_counties() {
     let id = created["data"]["publisher"]["id"].as_str().unwrap();
     let peer = created["data"]["peer_id"].as_str().unwrap();
     for node in &mut town.nodes {
-        set(node, "network.bootstrap", &format!("{address}/p2p/{peer}"));
+        node.set("network.bootstrap", &format!("{address}/p2p/{peer}"));
         node.start();
         node.wait_ready();
         wait_for("the partner", || node.run(&["trust", id]).code == 0);
@@ -79,7 +79,7 @@ fn partner_passes_files_between_counties() {
 fn publisher_and_downloader_learn_who_has_no_room() {
     // The fourth node has an address too, but never answers.
     let mut town = town(4, &[1, 3]);
-    set(&town.nodes[1], "assets.total", "1MiB");
+    town.nodes[1].set("assets.total", "1MiB");
     town.nodes[2].timing.spread_time = STALL_TIMEOUT;
     start_known(&mut town.nodes[..3]);
     let [publisher, hub, other, _] = &mut town.nodes[..] else {
@@ -89,10 +89,10 @@ fn publisher_and_downloader_learn_who_has_no_room() {
 
     publish(publisher, "kuubu", BYTES);
     wait_check(publisher, "no_keeper");
-    assert_says(&publisher.run(&["status"]), &refusal);
+    assert_says(&publisher.line("status"), &refusal);
     wait_version(other, ASSET, "2.1.0");
     assert_refused(&try_download(other, &[]), &refusal);
-    assert_says(&hub.run(&["status"]), &["a quarter of the room"]);
+    assert_says(&hub.line("status"), &["a quarter of the room"]);
 
     publisher.stop();
     write(publisher, "zwei", BYTES + 1);
@@ -102,7 +102,7 @@ fn publisher_and_downloader_learn_who_has_no_room() {
     );
 
     hub.stop();
-    set(hub, "assets.total", "4MiB");
+    hub.set("assets.total", "4MiB");
     hub.start();
     publisher.start();
     publisher.wait_ready();
@@ -150,7 +150,7 @@ fn five_hidden_keepers_refill_a_wiped_node() {
 fn publisher_gets_a_quarter_of_the_room() {
     // The only keeper ranks first for every set, which is the most that choosing manifests can achieve.
     let mut town = town(3, &[1]);
-    set(&town.nodes[1], "assets.total", "4MiB");
+    town.nodes[1].set("assets.total", "4MiB");
     start_known(&mut town.nodes);
     let [greedy, hub, modest] = &town.nodes[..] else {
         unreachable!()
@@ -170,7 +170,7 @@ fn publisher_gets_a_quarter_of_the_room() {
 #[test]
 fn fix_of_a_large_release_is_kept_on_the_same_day() {
     let mut town = town(2, &[1]);
-    set(&town.nodes[1], "assets.total", "4MiB");
+    town.nodes[1].set("assets.total", "4MiB");
     start_known(&mut town.nodes);
     let [publisher, hub] = &town.nodes[..] else {
         unreachable!()
@@ -193,7 +193,7 @@ fn fix_of_a_large_release_is_kept_on_the_same_day() {
 fn old_release_of_a_hidden_publisher_fails_at_once() {
     let mut town = town(3, &[1]);
     town.nodes[2].timing.spread_time = STALL_TIMEOUT;
-    set(&town.nodes[2], "assets.keep_copies", "false");
+    town.nodes[2].set("assets.keep_copies", "false");
     // The keeper learns of the first release only when it is no longer worth keeping.
     start(&mut town.nodes[..1]);
     for version in ["1.0", "2.0", "3.0", "4.0"] {
@@ -215,7 +215,7 @@ fn full_nodes_keep_different_sets() {
     // Each has room for 13 of the 15 sets.
     let mut town = town(8, &[5, 6, 7]);
     for hub in &town.nodes[5..] {
-        set(hub, "assets.total", "4MiB");
+        hub.set("assets.total", "4MiB");
     }
     start_known(&mut town.nodes);
     let (publishers, hubs) = town.nodes.split_at(5);
@@ -247,7 +247,7 @@ fn full_nodes_keep_different_sets() {
 fn only_the_first_keeper_warns_of_lacking_room() {
     let mut town = town(3, &[1, 2]);
     for hub in &town.nodes[1..] {
-        set(hub, "assets.total", "100KiB");
+        hub.set("assets.total", "100KiB");
     }
     start_known(&mut town.nodes);
     publish(&town.nodes[0], "kuubu", BYTES);
@@ -269,7 +269,7 @@ fn only_a_service_offers_to_keep_copies() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
     let is_willing = |node: &Node| {
-        let shown = node.run(&["show", "uelzen/node", "--json"]).ok();
+        let shown = node.line("show uelzen/node --json").ok();
         shown.stdout.contains("\"keeps_copies\":true")
     };
     node.publish();
@@ -286,8 +286,8 @@ fn only_a_service_offers_to_keep_copies() {
 /// Returns a publisher that needs five minutes to send [`ASSET`], and a node that knows the entry.
 fn slow_publisher() -> Town {
     let mut town = Town::founded(2);
-    set(&town.nodes[0], "assets.upload_rate", "64KiB");
-    set(&town.nodes[1], "assets.total", "100KiB");
+    town.nodes[0].set("assets.upload_rate", "64KiB");
+    town.nodes[1].set("assets.total", "100KiB");
     start(&mut town.nodes);
     publish(&town.nodes[0], "kuubu", 20_000_000);
     wait_version(&town.nodes[1], ASSET, "2.1.0");
@@ -299,7 +299,7 @@ fn slow_upload_holds_up_no_other_publisher() {
     // It takes longer than a minute, but less than a turn.
     const SLOW_BYTES: usize = 6_000_000;
     let mut town = town(3, &[2]);
-    set(&town.nodes[0], "assets.upload_rate", "64KiB");
+    town.nodes[0].set("assets.upload_rate", "64KiB");
     start_known(&mut town.nodes);
     let [slow, other, hub] = &town.nodes[..] else {
         unreachable!()
@@ -326,7 +326,7 @@ fn lower_total_drops_copies_until_they_fit() {
 
     let hub = &mut town.nodes[1];
     hub.stop();
-    set(hub, "assets.total", "400KiB");
+    hub.set("assets.total", "400KiB");
     hub.start();
     wait_check(hub, "copies_refused");
     let kept = sizes.into_iter().filter(|bytes| is_intact(hub, *bytes));
@@ -354,8 +354,8 @@ fn download_ends_when_its_release_is_withdrawn() {
 #[test]
 fn download_outlasts_a_new_release() {
     let mut town = Town::founded(2);
-    set(&town.nodes[0], "assets.upload_rate", "64KiB");
-    set(&town.nodes[1], "assets.keep_copies", "false");
+    town.nodes[0].set("assets.upload_rate", "64KiB");
+    town.nodes[1].set("assets.keep_copies", "false");
     start(&mut town.nodes);
     let [publisher, node] = &town.nodes[..] else {
         unreachable!()
@@ -405,7 +405,7 @@ fn withdrawal_between_fetching_and_saving_is_no_damage() {
 #[test]
 fn publish_says_that_the_files_have_no_copy_yet() {
     let mut town = town(2, &[1]);
-    set(&town.nodes[1], "assets.keep_copies", "false");
+    town.nodes[1].set("assets.keep_copies", "false");
     start_known(&mut town.nodes);
     for version in ["2.0", "1.1"] {
         let published = share(&town.nodes[0], version, &format!("--version {version}"));

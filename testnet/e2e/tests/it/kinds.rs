@@ -137,7 +137,7 @@ pub(crate) fn publish_every_kind(uelzen: &Node, luechow: &Node) {
     luechow.write_draft("baukasten", KIT);
     luechow.publish();
     wait_for("the kit at Uelzen", || {
-        uelzen.run(&["show", "luechow-dannenberg/baukasten"]).code == 0
+        uelzen.line("show luechow-dannenberg/baukasten").code == 0
     });
     std::fs::create_dir_all(uelzen.home.join("drafts/fahrtenheft")).unwrap();
     std::fs::write(
@@ -157,13 +157,7 @@ pub(crate) fn publish_every_kind(uelzen: &Node, luechow: &Node) {
     }
 
     uelzen
-        .run(&[
-            "vouch",
-            "luechow-dannenberg",
-            "--yes",
-            "--no-input",
-            "--json",
-        ])
+        .line("vouch luechow-dannenberg --yes --no-input --json")
         .ok();
 }
 

@@ -12,7 +12,7 @@ fn town() -> Town {
 
 /// Returns what a German client prints when the node does not find an entry.
 fn german_error(node: &Node) -> String {
-    let output = node.run(&["show", "uelzen/zzzzzz", "--lang", "de"]);
+    let output = node.line("show uelzen/zzzzzz --lang de");
     assert_eq!(output.code, 4, "{output:?}");
     output.stderr
 }

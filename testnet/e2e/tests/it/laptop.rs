@@ -91,7 +91,7 @@ fn county_publishes_files_without_a_server() {
         "{synced}"
     );
 
-    let status = laptop.run(&["status"]).stdout;
+    let status = laptop.line("status").stdout;
     assert!(status.contains("Last sync"), "{status}");
     assert!(status.contains("without a server"), "{status}");
     let (_, counts) = synced.split_once(" catalogs with ").unwrap();

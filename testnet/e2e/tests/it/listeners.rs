@@ -16,9 +16,8 @@ fn stalled_requests_are_closed() {
     let mut town = Town::founded(1);
     let port = free_port();
     let node = &mut town.nodes[0];
-    node.run(&["config", "set", "web.enabled", "true"]).ok();
-    node.run(&["config", "set", "web.listen", &format!("127.0.0.1:{port}")])
-        .ok();
+    node.set("web.enabled", "true");
+    node.set("web.listen", &format!("127.0.0.1:{port}"));
     node.start();
     node.wait_ready();
     node.publish();
@@ -29,7 +28,7 @@ fn stalled_requests_are_closed() {
         stream.write_all(b"GET / HTTP/1.1\r\nHost: localh").unwrap();
     }
     let started = Instant::now();
-    node.run(&["status"]).ok();
+    node.line("status").ok();
     println!(
         "the control socket responded after {:.1} s",
         started.elapsed().as_secs_f32()

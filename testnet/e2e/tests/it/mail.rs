@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 use serde_json::{Value, json};
 
 use crate::prerequisites::python;
-use crate::town::{CommandOutput, Node, Running, Town, free_port, service, wait_for};
+use crate::town::{CommandOutput, Running, Town, free_port, service, wait_for};
 
 const STAFF: &str = "team-digital@kreis.example";
 const ADMINS: &str = "it@kreis.example";
@@ -57,10 +57,6 @@ fn mail_check(data: &Value) -> String {
     check["message"].as_str().unwrap().to_owned()
 }
 
-fn set(node: &Node, key: &str, value: &str) {
-    node.run(&["config", "set", key, value]).ok();
-}
-
 #[test]
 #[ignore = "needs Python"]
 fn mail_survives_an_outage_and_restarts() {
@@ -73,16 +69,12 @@ fn mail_survives_an_outage_and_restarts() {
         panic!("two nodes")
     };
     std::fs::write(user.home.join("mail.txt"), "node:se:cret\n").unwrap();
-    set(user, "mail.relay", &format!("localhost:{port}"));
-    set(user, "mail.password_file", "mail.txt");
-    set(
-        user,
-        "mail.to",
-        &format!("['gone@kreis.example', '{STAFF}']"),
-    );
-    set(user, "mail.admins", ADMINS);
-    set(user, "mail.page", PAGE);
-    set(user, "assets.free_min", "1000TiB");
+    user.set("mail.relay", &format!("localhost:{port}"));
+    user.set("mail.password_file", "mail.txt");
+    user.set("mail.to", &format!("['gone@kreis.example', '{STAFF}']"));
+    user.set("mail.admins", ADMINS);
+    user.set("mail.page", PAGE);
+    user.set("assets.free_min", "1000TiB");
     maker.start();
     user.spawn_with(&trust);
     maker.wait_ready();
@@ -145,7 +137,7 @@ fn mail_survives_an_outage_and_restarts() {
 
     // A week later the digest is due, and nothing is repeated.
     assert_eq!(user.stop(), 0);
-    set(user, "mail.to", STAFF);
+    user.set("mail.to", STAFF);
     town.advance_days(8);
     let user = &mut town.nodes[1];
     user.spawn_with(&trust);
@@ -197,8 +189,8 @@ fn self_signed_relay_can_be_pinned() {
         Relay::start(folder, ntlm, &["ntlm"]),
     ];
     std::fs::write(node.home.join("mail.txt"), "node:se:cret\n").unwrap();
-    set(node, "mail.password_file", "mail.txt");
-    set(node, "mail.to", STAFF);
+    node.set("mail.password_file", "mail.txt");
+    node.set("mail.to", STAFF);
     for (port, certificate, expected) in [
         (plain, "", "does not accept the certificate"),
         (plain, "other.crt", "another certificate"),
@@ -206,15 +198,14 @@ fn self_signed_relay_can_be_pinned() {
         (ntlm, "relay.crt", "only NTLM"),
         (plain, "relay.crt", "accepted a test message"),
     ] {
-        set(node, "mail.relay", &format!("localhost:{port}"));
+        node.set("mail.relay", &format!("localhost:{port}"));
         if !certificate.is_empty() {
-            set(
-                node,
+            node.set(
                 "mail.certificate",
                 folder.join(certificate).to_str().unwrap(),
             );
         }
-        let message = mail_check(&node.run(&["doctor", "--json"]).json()["data"]);
+        let message = mail_check(&node.line("doctor --json").json()["data"]);
         assert!(message.contains(expected), "{message}");
     }
     assert_eq!(received(folder, "Testnachricht").len(), 1);
@@ -229,10 +220,10 @@ fn change_of_the_charter_reaches_the_administrators() {
     let _relay = Relay::start(&folder, port, &[]);
     let node = &mut town.nodes[0];
     std::fs::write(node.home.join("mail.txt"), "node:se:cret\n").unwrap();
-    set(node, "mail.relay", &format!("localhost:{port}"));
-    set(node, "mail.password_file", "mail.txt");
-    set(node, "mail.to", STAFF);
-    set(node, "mail.admins", ADMINS);
+    node.set("mail.relay", &format!("localhost:{port}"));
+    node.set("mail.password_file", "mail.txt");
+    node.set("mail.to", STAFF);
+    node.set("mail.admins", ADMINS);
     node.spawn_with(&[("SSL_CERT_FILE", folder.join("ca.pem").to_str().unwrap())]);
     wait_for("the first round", || node.home.join("mail.json").exists());
 

@@ -40,12 +40,7 @@ fn publish_mirrors(node: &Node, source: &str, names: &[&str]) {
 }
 
 fn wait_assets(node: &Node, count: usize) {
-    let total = || {
-        node.run(&["search", "--kind", "asset", "--json"])
-            .ok()
-            .json()["data"]["total"]
-            .as_u64()
-    };
+    let total = || node.data("search --kind asset")["total"].as_u64();
     wait_until("all mirrored entries", total, |total| {
         *total == Some(count as u64)
     });
@@ -59,7 +54,7 @@ fn mirror_is_marked_and_keeps_its_users() {
     };
     publish_mirrors(uelzen, "openCode", &["Rufbus", "Kitaplatz"]);
     reader.wait_hits("Rufbus", &[MIRROR]);
-    let shown = reader.run(&["show", MIRROR, "--json"]).ok().json();
+    let shown = reader.line(&format!("show {MIRROR} --json")).ok().json();
     assert_eq!(shown["data"]["mirror"]["source"], "openCode");
     assert_eq!(shown["data"]["contact"], Value::Null);
     for (command, mark) in [
@@ -91,7 +86,7 @@ fn mirror_is_marked_and_keeps_its_users() {
     assert_eq!(shown["data"]["adopters_list"], serde_json::json!([]));
     wait_for("the price", || {
         reader
-            .run(&["search", "Rufbus", "--json"])
+            .line("search Rufbus --json")
             .ok()
             .stdout
             .contains("480000")

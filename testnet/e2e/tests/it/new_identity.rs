@@ -12,12 +12,8 @@ use crate::town::{Node, Town, wait_for};
 
 const MANUAL: &str = "docs/manual.md";
 
-fn data(node: &Node, words: &[&str]) -> Value {
-    node.run(&[words, &["--json"]].concat()).json()["data"].take()
-}
-
 fn messages(node: &Node) -> Vec<Value> {
-    let items = data(node, &["inbox"])["items"].take();
+    let items = node.data("inbox")["items"].take();
     items
         .as_array()
         .unwrap()
@@ -64,7 +60,7 @@ fn new_identity_inherits_entries() {
         }
     };
     let id = |node: &Node| {
-        data(node, &["trust", "self"])["publisher"]["id"]
+        node.data("trust self")["publisher"]["id"]
             .as_str()
             .unwrap()
             .to_owned()
@@ -76,9 +72,8 @@ fn new_identity_inherits_entries() {
     vouch(&town, &old_id);
     adopt_in_operation(&town.nodes[0], "celle/kuubu");
     let mut old = town.nodes.remove(3);
-    old.run(&["recall", "rufbus", "--reason", "Unsicher", "--yes"])
-        .ok();
-    old.run(&["vouch", "uelzen", "--yes"]).ok();
+    old.line("recall rufbus --reason Unsicher --yes").ok();
+    old.line("vouch uelzen --yes").ok();
     wait_for("the old identity's vouch", || {
         town.nodes[0].title("celle/vouch-03360").is_some()
     });
@@ -104,9 +99,7 @@ fn new_identity_inherits_entries() {
         } else if words[0] == "vouch" {
             vouch(&town, &words[1]);
         } else {
-            wait_for("the dispute", || {
-                adopter.status()["members"]["disputed"] == 1
-            });
+            adopter.wait("status", |status| status["members"]["disputed"] == 1);
             run(adopter, &words).ok();
         }
     });
@@ -115,21 +108,21 @@ fn new_identity_inherits_entries() {
     }
     run_line(adopter, "charter take block.cbor").ok();
     for node in [adopter, new] {
-        wait_for("the change of identity", || {
-            data(node, &["show", &format!("{old_id}/rufbus")])["publisher"]["id"] == new_id.as_str()
+        node.wait(&format!("show {old_id}/rufbus"), |shown| {
+            shown["publisher"]["id"] == new_id.as_str()
         });
     }
-    assert_eq!(data(new, &["show", "rufbus"])["recalled"], true);
+    assert_eq!(new.data("show rufbus")["recalled"], true);
     assert_editable(new, "kuubu");
 
     wait_for("the message", || messages(adopter) == ["new_identity"]);
-    assert_eq!(data(new, &["show", "kuubu"])["adopters"]["in_use"], 1);
+    assert_eq!(new.data("show kuubu")["adopters"]["in_use"], 1);
     assert!(
         new.title("celle/vouch-03360").is_none(),
         "a vouch may be a thief's"
     );
     wait_for("one hit", || adopter.search("kuubu") == ["celle/kuubu"]);
-    adopter.run(&["adopt", "celle/kuubu", "--yes"]).ok();
+    adopter.line("adopt celle/kuubu --yes").ok();
     assert!(messages(adopter).is_empty());
 
     let erase = [

@@ -74,7 +74,7 @@ fn undo_is_offered_only_for_reversible_changes() {
 
     town.nodes[1].publish();
     wait_for("the neighbour's catalog", || {
-        uelzen.run(&["trust", "03354"]).code == 0
+        uelzen.line("trust 03354").code == 0
     });
     let trust = |rule| undo(&["trust", "03354", rule]);
     assert!(trust("--block").as_str().unwrap().ends_with("--forget"));

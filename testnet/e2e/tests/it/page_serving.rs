@@ -72,17 +72,13 @@ fn curl(node: &Node, path: &str, extra: &[&str]) -> Response {
     }
 }
 
-fn set(node: &Node, key: &str, value: &str) {
-    node.run(&["config", "set", key, value]).ok();
-}
-
 /// Starts a test network whose nodes serve web pages on a socket.
 fn town(count: usize) -> Town {
     let mut town = Town::founded(count);
     for node in &mut town.nodes {
-        set(node, "web.socket", SOCKET);
-        set(node, "web.allowed_hosts", "intranet.example");
-        set(node, "assets.keep_copies", "false");
+        node.set("web.socket", SOCKET);
+        node.set("web.allowed_hosts", "intranet.example");
+        node.set("assets.keep_copies", "false");
         node.start();
     }
     town.nodes.iter().for_each(Node::wait_ready);
@@ -187,7 +183,7 @@ fn configured_language_overrides_the_browser() {
     assert!(has(uelzen, "/", "<html lang=\"en\""));
 
     uelzen.stop();
-    set(uelzen, "web.lang", "de");
+    uelzen.set("web.lang", "de");
     uelzen.start();
     uelzen.wait_ready();
     assert!(has(uelzen, "/", "<html lang=\"de\""));
@@ -201,7 +197,7 @@ fn downloads_files_hosted_by_other_nodes() {
         unreachable!()
     };
     full.stop();
-    set(full, "assets.free_min", "1000TiB");
+    full.set("assets.free_min", "1000TiB");
     full.start();
     write_asset(uelzen, 4, 200_000);
     uelzen.publish();
@@ -271,8 +267,8 @@ fn downloads_files_hosted_by_other_nodes() {
 fn socket_inherits_the_group_of_its_folder() {
     let mut town = Town::founded(1);
     let uelzen = &mut town.nodes[0];
-    set(uelzen, "web.socket", "web/page.sock");
-    let refused = uelzen.run(&["run", "--json"]).fails(13, "config_invalid");
+    uelzen.set("web.socket", "web/page.sock");
+    let refused = uelzen.line("run --json").fails(13, "config_invalid");
     assert!(refused.to_string().contains("web.socket"), "{refused}");
     let folder = uelzen.home.join("web");
     fs::create_dir(&folder).unwrap();
@@ -296,10 +292,10 @@ fn web_command_opens_the_browser() {
     fs::set_permissions(&browser, Permissions::from_mode(0o755)).unwrap();
     let uelzen = &mut town.nodes[0];
     uelzen.publish();
-    uelzen.run(&["web", "--json"]).fails(13, "config_invalid");
-    set(uelzen, "web.enabled", "true");
-    set(uelzen, "web.listen", &format!("127.0.0.1:{}", free_port()));
-    uelzen.run(&["web", "--json"]).fails(11, "node_not_running");
+    uelzen.line("web --json").fails(13, "config_invalid");
+    uelzen.set("web.enabled", "true");
+    uelzen.set("web.listen", &format!("127.0.0.1:{}", free_port()));
+    uelzen.line("web --json").fails(11, "node_not_running");
     let port = restart_with_web(uelzen);
     let printed = uelzen
         .command(&["web", "--open"])

@@ -59,7 +59,7 @@ fn enable_pages(node: &Node) -> (u16, u16) {
         ("web.legal_notice", "https://www.kreis.example/a"),
         ("web.privacy_statement", "https://www.kreis.example/b"),
     ] {
-        node.run(&["config", "set", key, value]).ok();
+        node.set(key, value);
     }
     (staff, public)
 }
@@ -135,7 +135,7 @@ fn stopped_node_shows_a_readme_unless_oversized_or_recalled() {
     let town = Town::founded(1);
     let node = &town.nodes[0];
     let has_readme = || {
-        node.run(&["show", "uelzen/kuubu", "--json"])
+        node.line("show uelzen/kuubu --json")
             .stdout
             .contains("Ottern")
     };
@@ -145,8 +145,7 @@ fn stopped_node_shows_a_readme_unless_oversized_or_recalled() {
     assert!(!has_readme());
     publish_software(node, "2", &largest);
     assert!(has_readme());
-    node.run(&["recall", "kuubu", "--all", "--reason", "Fehler.", "--yes"])
-        .ok();
+    node.line("recall kuubu --all --reason Fehler. --yes").ok();
     assert!(!has_readme());
 }
 

@@ -60,7 +60,7 @@ fn metrics_endpoint_requires_a_token() {
         ("metrics.token_file", "token"),
         ("assets.free_min", "1000TiB"),
     ] {
-        node.run(&["config", "set", key, value]).ok();
+        node.set(key, value);
     }
     node.start();
     node.wait_ready();
@@ -139,9 +139,8 @@ fn metrics_are_accepted_by_the_prometheus_parser() {
 pub(crate) fn restart_with_web(node: &mut Node) -> u16 {
     let port = free_port();
     assert_eq!(node.stop(), 0);
-    node.run(&["config", "set", "web.enabled", "true"]).ok();
-    node.run(&["config", "set", "web.listen", &format!("127.0.0.1:{port}")])
-        .ok();
+    node.set("web.enabled", "true");
+    node.set("web.listen", &format!("127.0.0.1:{port}"));
     node.start();
     node.wait_ready();
     port

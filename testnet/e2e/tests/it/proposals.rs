@@ -150,7 +150,7 @@ pub(crate) fn enable_editors_and_approvers(node: &Node) {
         ("web.group_separator", "|"),
         ("assets.free_min", "0B"),
     ] {
-        node.run(&["config", "set", key, value]).ok();
+        node.set(key, value);
     }
 }
 
@@ -393,7 +393,7 @@ fn enable_editing(node: &Node) {
         ("web.approvers", r#"["@leitung"]"#),
         ("web.group_separator", "|"),
     ] {
-        node.run(&["config", "set", key, value]).ok();
+        node.set(key, value);
     }
 }
 
@@ -787,7 +787,7 @@ fn document_is_shared_reused_and_replaced_in_the_browser() {
         "{reuse}"
     );
     assert!(reuse.contains("<textarea") && !reuse.contains("class=\"fold\""));
-    let plan = reader.run(&["adopt", "uelzen/satzung", "--dry-run"]).stdout;
+    let plan = reader.line("adopt uelzen/satzung --dry-run").stdout;
     assert!(plan.contains("not stated"), "{plan}");
     let preview = publish_form(
         reader,
@@ -799,7 +799,7 @@ fn document_is_shared_reused_and_replaced_in_the_browser() {
     assert_eq!(below_title.matches("Satzung").count(), 1, "{preview}");
     assert!(preview.contains("beim Herausgeber erfragen"), "{preview}");
     let shown = reader
-        .run(&["show", "uelzen/satzung", "--json"])
+        .line("show uelzen/satzung --json")
         .stdout
         .replace(' ', "");
     let adoption = format!("/entries/{}?lang=de", after(&shown, "\"adoption_ref\":\""));
@@ -823,10 +823,5 @@ fn document_is_shared_reused_and_replaced_in_the_browser() {
     publish_form(publisher, 3, "short", &edition);
     assert!(!publisher.text_of("satzung").contains("Satzung.md"));
     reader.wait_hits("Zwergotter", &["uelzen/satzung"]);
-    assert!(
-        reader
-            .run(&["inbox", "--json"])
-            .stdout
-            .contains("new_version")
-    );
+    assert!(reader.line("inbox --json").stdout.contains("new_version"));
 }

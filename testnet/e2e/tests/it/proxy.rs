@@ -152,12 +152,8 @@ async fn forward_truncated(
 
 /// Returns the JSON description of the node's only peer.
 fn peer(node: &Node) -> Value {
-    let peers = node.run(&["peers", "--json"]).ok().json();
-    peers["data"]["items"][0].clone()
-}
-
-fn set(node: &Node, key: &str, value: &str) {
-    node.run(&["config", "set", key, value]).ok();
+    let peers = node.data("peers");
+    peers["items"][0].clone()
 }
 
 /// Returns two stopped nodes, of which the second reaches the first only through the proxy, and the path of
@@ -170,16 +166,16 @@ fn town_with_proxy() -> (Town, Proxy, PathBuf) {
     let [uelzen, luechow] = &town.nodes[..] else {
         unreachable!()
     };
-    set(uelzen, "network.https_listen", &https.to_string());
+    uelzen.set("network.https_listen", &https.to_string());
     let address = crate::synthetic::address_of(uelzen);
     let peer_id = address.rsplit('/').next().unwrap();
     // Without private ranges, Lüchow cannot dial Uelzen's loopback addresses directly.
-    set(luechow, "network.private_ranges", "[]");
-    set(luechow, "network.inbound", "false");
+    luechow.set("network.private_ranges", "[]");
+    luechow.set("network.inbound", "false");
     let address = format!("/dns/{NAME}/tcp/443/https/p2p/{peer_id}");
-    set(luechow, "network.bootstrap", &address);
-    set(luechow, "proxy.url", &format!("http://{}", proxy.address));
-    set(luechow, "proxy.password_file", "proxy.txt");
+    luechow.set("network.bootstrap", &address);
+    luechow.set("proxy.url", &format!("http://{}", proxy.address));
+    luechow.set("proxy.password_file", "proxy.txt");
     fs::write(luechow.home.join("proxy.txt"), "luechow:geheim\n").unwrap();
     (town, proxy, authority)
 }
@@ -192,7 +188,7 @@ fn download_survives_a_cut_in_a_long_response() {
         unreachable!()
     };
     proxy.cuts.after_bytes.store(5_000_000, Ordering::Relaxed);
-    set(luechow, "assets.keep_copies", "false");
+    luechow.set("assets.keep_copies", "false");
     uelzen.start();
     luechow.spawn_with(&[("SSL_CERT_FILE", authority.to_str().unwrap())]);
     uelzen.wait_ready();
@@ -247,7 +243,7 @@ fn works_behind_tls_intercepting_proxy() {
     proxy.cuts.after_bytes.store(100_000, Ordering::Relaxed);
     wait_for("kuubu at Lüchow", || !luechow.search("kuubu").is_empty());
     luechow
-        .run(&["adopt", "uelzen/kuubu", "--yes", "--no-input", "--json"])
+        .line("adopt uelzen/kuubu --yes --no-input --json")
         .ok();
     drop(proxy.runtime);
 }
@@ -262,7 +258,7 @@ fn init_joins_through_the_named_proxy() {
     let https = SocketAddr::from(([127, 0, 0, 1], free_port()));
     let proxy = Proxy::start(https, &authority);
     let uelzen = &mut town.nodes[0];
-    set(uelzen, "network.https_listen", &https.to_string());
+    uelzen.set("network.https_listen", &https.to_string());
     uelzen.start();
     uelzen.wait_ready();
     uelzen.publish_service("bus", "Rufbus");
@@ -329,7 +325,7 @@ fn read_only_node_connects_through_proxy() {
     let mut town = Town::founded(1);
     let https = SocketAddr::from(([127, 0, 0, 1], free_port()));
     let uelzen = &mut town.nodes[0];
-    set(uelzen, "network.https_listen", &https.to_string());
+    uelzen.set("network.https_listen", &https.to_string());
     uelzen.start();
     uelzen.wait_ready();
     uelzen.publish_service("lotse", "Lotse");
@@ -356,7 +352,7 @@ fn read_only_node_connects_through_proxy() {
         "{unreached}"
     );
     fs::create_dir(&reader.home).unwrap();
-    set(&reader, "network.private_ranges", "127.0.0.0/8");
+    reader.set("network.private_ranges", "127.0.0.0/8");
     run(&page, "geheim", &["connect", &url]).ok();
     fs::remove_dir_all(&reader.home).unwrap();
 

@@ -51,23 +51,22 @@ fn crawl(port: u16, base: &str, starts: &[&str]) -> BTreeMap<String, String> {
 }
 
 fn configure(node: &Node, public: u16, staff: u16) {
-    let set = |key, value: &str| node.run(&["config", "set", key, value]).ok();
-    set("web.public", &format!("{ORIGIN}/katalog/"));
-    set("web.public_listen", &format!("127.0.0.1:{public}"));
-    set("web.legal_notice", "https://uelzen.example/impressum");
-    let refused = node.run(&["run", "--json"]).fails(13, "config_invalid");
+    node.set("web.public", &format!("{ORIGIN}/katalog/"));
+    node.set("web.public_listen", &format!("127.0.0.1:{public}"));
+    node.set("web.legal_notice", "https://uelzen.example/impressum");
+    let refused = node.line("run --json").fails(13, "config_invalid");
     assert!(refused.to_string().contains("web.privacy_statement"));
-    set(
+    node.set(
         "web.privacy_statement",
         "https://uelzen.example/datenschutz",
     );
-    set("web.enabled", "true");
-    set("web.listen", &format!("127.0.0.1:{staff}"));
-    set("web.base_path", "/intern");
-    set("web.allowed_hosts", "geheim.intranet");
-    set("web.frame_ancestors", PORTAL);
-    set("mail.from", "geheim@uelzen.example");
-    set("assets.keep_copies", "false");
+    node.set("web.enabled", "true");
+    node.set("web.listen", &format!("127.0.0.1:{staff}"));
+    node.set("web.base_path", "/intern");
+    node.set("web.allowed_hosts", "geheim.intranet");
+    node.set("web.frame_ancestors", PORTAL);
+    node.set("mail.from", "geheim@uelzen.example");
+    node.set("assets.keep_copies", "false");
 }
 
 #[test]
@@ -94,7 +93,7 @@ fn public_pages_leak_no_private_data() {
     let guest_id = guest_id.as_str().unwrap();
     guest.publish_service("geheimdienst", "Geheimer Rufbus");
     wait_for("the guest's application", || {
-        uelzen.run(&["pending", "--json"]).stdout.contains(guest_id)
+        uelzen.line("pending --json").stdout.contains(guest_id)
     });
     wait_for("the search index", || {
         uelzen.search("rufbus") == ["uelzen/bus"]

@@ -108,12 +108,12 @@ impl Stage {
             uelzen.run(&["vouch", user.slug, "--yes"]).code == 0
         });
         wait_for("the adoption", || {
-            let shown = uelzen.run(&["show", "heidehelfer", "--json"]);
+            let shown = uelzen.line("show heidehelfer --json");
             shown.stdout.contains("nachnutzung-heidehelfer")
         });
 
-        let invited = uelzen.run(&["invite", "--json"]).ok().json();
-        let invitation = invited["data"]["invitation"].as_str().unwrap().to_owned();
+        let invited = uelzen.data("invite");
+        let invitation = invited["invitation"].as_str().unwrap().to_owned();
         fs::write(town.folder().join("konzept.pdf"), "%PDF-1.4\n%%EOF\n").unwrap();
 
         let [newcomer, lone] = ["luechow-dannenberg", "coesfeld"].map(|slug| {
@@ -227,7 +227,7 @@ fn check(readme: &str, language: &str) {
 
 /// `show` is the next command for a county that has followed the README, and is still alone.
 fn assert_examples_of_show_work(node: &Node) {
-    let help = node.run(&["show", "--help"]).ok();
+    let help = node.line("show --help").ok();
     let lines = help.stdout.lines();
     let examples: Vec<&str> = lines
         .filter_map(|line| line.strip_prefix("  kreisnetz "))

@@ -10,8 +10,8 @@ use crate::town::{Node, Town, service, wait_for};
 const REF: &str = "uelzen/landraeume";
 
 fn messages(node: &Node) -> Vec<String> {
-    let inbox = node.run(&["inbox", "--json"]).ok().json();
-    let items = inbox["data"]["items"].as_array().unwrap();
+    let inbox = node.data("inbox");
+    let items = inbox["items"].as_array().unwrap();
     items
         .iter()
         .filter(|item| item["ref"] == REF)
@@ -57,19 +57,16 @@ fn users_are_notified_of_a_product_recall() {
         wait_for(&format!("the recall at {}", node.slug), || {
             messages(node).iter().any(|what| what == "recall")
         });
-        let adoptions = node.run(&["adoptions", "--json"]).ok().json();
+        let adoptions = node.data("adoptions");
         assert_eq!(
-            adoptions["data"]["items"][0]["provider_state"], "recalled",
+            adoptions["items"][0]["provider_state"], "recalled",
             "{adoptions}"
         );
     }
     // The publisher must still be able to list the adopters in order to contact them.
     wait_for("both adopters, still", || {
-        let adopters = publisher
-            .run(&["show", "landraeume", "--all", "--json"])
-            .ok()
-            .json();
-        adopters["data"]["items"]
+        let adopters = publisher.data("show landraeume --all");
+        adopters["items"]
             .as_array()
             .is_some_and(|items| items.len() == 2)
     });
@@ -81,7 +78,7 @@ fn users_are_notified_of_a_product_recall() {
     publisher.write_draft("rufbus", &service("Rufbus"));
     publisher.publish();
     wait_for("the next entry", || {
-        latecomer.run(&["show", "uelzen/rufbus", "--json"]).code == 0
+        latecomer.line("show uelzen/rufbus --json").code == 0
     });
     latecomer
         .run(&["show", REF, "--json"])

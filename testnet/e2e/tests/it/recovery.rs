@@ -52,8 +52,8 @@ fn recovery_key_restores_a_deleted_node() {
     uelzen.wait_ready();
     wait_epoch(luechow, &recovered["data"]["epoch"]);
     wait_for("its own files", || has_all_files(uelzen));
-    let adoptions = uelzen.run(&["adoptions", "--json"]).ok().json();
-    assert_eq!(adoptions["data"]["items"][0]["ref"], adopted, "{adoptions}");
+    let adoptions = uelzen.data("adoptions");
+    assert_eq!(adoptions["items"][0]["ref"], adopted, "{adoptions}");
     assert!(!uelzen.failing_checks().contains(&"foreign_head".into()));
     uelzen.write_draft("kuubu", &uelzen.text_of("kuubu"));
     let published = uelzen.publish_with(&["--yes", "--json"]).ok().json();
@@ -69,7 +69,7 @@ fn recovery_key_restores_a_deleted_node() {
     uelzen.publish_service("lotse", "Lotse");
     coesfeld.wait_title("uelzen/lotse", "Lotse");
     wait_for("the files at the third county", || has_all_files(coesfeld));
-    let shown = coesfeld.run(&["show", "uelzen/raeume", "--json"]);
+    let shown = coesfeld.line("show uelzen/raeume --json");
     assert!(shown.stdout.contains("\"legal\""), "{shown:?}");
 }
 
@@ -135,11 +135,10 @@ fn recovery_reverts_changes_made_by_a_key_thief() {
     uelzen.start();
     uelzen.wait_ready();
     wait_check_level(uelzen, owner_port, "foreign_head", 1);
-    wait_for("the list of changes", || {
-        uelzen.status()["keys"]["foreign_heads"]["listed"][0]["changed"]
-            == json!(["falsch", "raeume"])
+    uelzen.wait("status", |status| {
+        status["keys"]["foreign_heads"]["listed"][0]["changed"] == json!(["falsch", "raeume"])
     });
-    let status = uelzen.run(&["status"]);
+    let status = uelzen.line("status");
     for word in [
         "falsch",
         "raeume",
@@ -271,7 +270,7 @@ fn catalog_that_nobody_delivers_is_named() {
     wait_for("the notice", || third.failing_checks() == ["behind"]);
     assert!(
         third
-            .run(&["status"])
+            .line("status")
             .ok()
             .stdout
             .contains("behind on 1 catalog since ")
@@ -357,10 +356,10 @@ fn leaving_keeps_the_work_and_destroys_the_keys() {
     trustee.wait_ready();
     leave(celle).ok();
     assert_eq!(fs::read_dir(celle.home.join("keys")).unwrap().count(), 0);
-    let status = celle.run(&["status"]).stdout;
+    let status = celle.line("status").stdout;
     assert!(status.contains("help key_missing"), "{status}");
     assert!(!status.contains("help stopped"), "{status}");
-    let has_left = || trustee.run(&["show", "celle"]).stdout.contains("! left ");
+    let has_left = || trustee.line("show celle").stdout.contains("! left ");
     assert!(has_left() && crate::retention::has_file(trustee, "1.0.0"));
 
     celle.recover(&[]).ok();
@@ -392,8 +391,8 @@ fn store_of_another_version_is_refused_and_can_be_replaced() {
         unreachable!()
     };
     wait_for("the peer's version", || {
-        let peers = uelzen.run(&["peers", "--json"]).ok().json();
-        peers["data"]["items"][0]["version"] == env!("CARGO_PKG_VERSION")
+        let peers = uelzen.data("peers");
+        peers["items"][0]["version"] == env!("CARGO_PKG_VERSION")
     });
     uelzen.publish_service("erster", "Erster");
     neighbour.wait_title("uelzen/erster", "Erster");

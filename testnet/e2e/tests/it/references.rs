@@ -2,7 +2,6 @@
 
 use crate::charter::{data, sign, start, version};
 use crate::compromised_keys::{publish_asset, wait_version};
-use crate::durability::set;
 use crate::portals::get;
 use crate::town::{Node, Town, free_port, wait_for};
 
@@ -50,8 +49,8 @@ const PAGE_STATUS: [u16; 5] = [200, 410, 410, 410, 404];
 /// Returns the publisher, another member with pages on `port`, and a county that is not admitted.
 fn town(port: u16) -> Town {
     let mut town = Town::founded(2);
-    set(&town.nodes[1], "web.enabled", "true");
-    set(&town.nodes[1], "web.listen", &format!("127.0.0.1:{port}"));
+    town.nodes[1].set("web.enabled", "true");
+    town.nodes[1].set("web.listen", &format!("127.0.0.1:{port}"));
     start(&mut town.nodes);
     town.join("05558", "coesfeld");
     for (index, slug) in ENTRIES.into_iter().chain([(0, "anderes")]) {

@@ -12,7 +12,6 @@ use serde_json::Value;
 use crate::bad_days::amend;
 use crate::charter::{data, run_line, start};
 use crate::compromised_keys::{publish_asset, wait_version};
-use crate::durability::set;
 use crate::erasure::wait_error;
 use crate::portals::get;
 use crate::recall::warnings::{is_warned, messages, settle};
@@ -46,7 +45,7 @@ pub(crate) fn recall_all(node: &Node) -> CommandOutput {
 }
 
 pub(crate) fn shown(node: &Node) -> Value {
-    node.run(&["show", GUIDE, "--json"]).ok().json()["data"].take()
+    node.data(&format!("show {GUIDE}"))
 }
 
 /// Downloads a release of the guide, and returns its text.
@@ -118,7 +117,7 @@ fn pages_hand_out_the_release_on_offer() {
         ("web.legal_notice", "https://uelzen.example/impressum"),
         ("web.privacy_statement", "https://uelzen.example/daten"),
     ] {
-        set(node, key, value);
+        node.set(key, value);
     }
     node.start();
     node.wait_ready();
@@ -250,7 +249,7 @@ fn recovery_warns_of_a_release_that_the_thief_has_undone() {
     share(&thief, "vergiftet", "--version 2").ok();
     wait_version(user, GUIDE, "2");
     download(user, GUIDE);
-    thief.run(&["undo", "--yes"]).ok();
+    thief.line("undo --yes").ok();
     wait_for("the warning", || is_warned(user));
     thief.stop();
 
@@ -322,7 +321,7 @@ fn adopter_of_a_mistyped_version_hears_of_later_releases() {
     let [maker, user] = &town.nodes[..] else {
         unreachable!()
     };
-    maker.run(&["undo", "--yes"]).ok();
+    maker.line("undo --yes").ok();
     release(maker, "2.1.0").ok();
     release(maker, "2.1.1").ok();
     settle(&town);
@@ -468,7 +467,7 @@ fn piped_inbox_names_the_recalled_release() {
     settle(&town);
     data(user, "adopt uelzen/leitfaden --update --to neu");
 
-    let inbox = user.run(&["inbox"]).ok();
+    let inbox = user.line("inbox").ok();
     assert_says(&inbox, &["2.1.0 recall"]);
     assert!(!inbox.stdout.contains("2.1.1"), "{inbox:?}");
 }
@@ -555,9 +554,7 @@ fn download_without_peers_may_be_outdated() {
     assert!(!connected.stderr.contains("outdated"), "{connected:?}");
 
     maker.stop();
-    wait_for("the loss of the peer", || {
-        user.status()["peers"]["connected"] == 0
-    });
+    user.wait("status", |status| status["peers"]["connected"] == 0);
     let alone = run_line(user, "download uelzen/leitfaden --to nachher").ok();
     assert_says(&alone, &["may be outdated"]);
 }
@@ -594,7 +591,7 @@ fn undo_frees_a_version() {
     share(node, "zwei", "--version 1.1").ok();
     assert_refused(&share(node, "drei", "--version 1.1"), USED);
 
-    node.run(&["undo", "--yes"]).ok();
+    node.line("undo --yes").ok();
     assert_eq!(shown(node)["version"], "1.0");
     share(node, "drei", "--version 1.1").ok();
     assert_eq!(saved_text(node, "uelzen/leitfaden@1.1"), "drei");

@@ -16,17 +16,11 @@ fn entry_stays_available_when_its_publisher_is_offline() {
         wait_for(&format!("the entry at {}", node.slug), || {
             node.search("Grillplatz") == ["uelzen/landraeume"]
         });
-        let shown = node
-            .run(&["show", "uelzen/landraeume", "--json"])
-            .ok()
-            .json();
-        assert_eq!(shown["data"]["ref"], "uelzen/landraeume");
-        assert_eq!(shown["data"]["publisher"]["ags"], "03360");
+        let shown = node.data("show uelzen/landraeume");
+        assert_eq!(shown["ref"], "uelzen/landraeume");
+        assert_eq!(shown["publisher"]["ags"], "03360");
     }
-    let before = town.nodes[1]
-        .run(&["show", "uelzen/landraeume", "--json"])
-        .ok()
-        .json();
+    let before = town.nodes[1].data("show uelzen/landraeume");
 
     town.nodes[0].stop();
     for node in &town.nodes[1..] {
@@ -47,12 +41,9 @@ fn entry_stays_available_when_its_publisher_is_offline() {
         node.wait_ready();
         node.wait_hits("Grillplatz", &["uelzen/landraeume"]);
     }
-    let after = town.nodes[1]
-        .run(&["show", "uelzen/landraeume", "--json"])
-        .ok()
-        .json();
-    assert_eq!(before["data"]["digest"], after["data"]["digest"]);
-    assert_eq!(before["data"]["signed"], after["data"]["signed"]);
+    let after = town.nodes[1].data("show uelzen/landraeume");
+    assert_eq!(before["digest"], after["digest"]);
+    assert_eq!(before["signed"], after["signed"]);
 }
 
 /// Waits for a line in the node's log that contains all `parts`.
@@ -72,11 +63,8 @@ fn logs_follow_a_change_without_its_content() {
     let author = &town.nodes[0];
     let reader = &town.nodes[1];
     reader.wait_peers(1);
-    let peers = reader.run(&["peers", "--json"]).ok().json();
-    let peer = format!(
-        "peer={}",
-        peers["data"]["items"][0]["peer_id"].as_str().unwrap()
-    );
+    let peers = reader.data("peers");
+    let peer = format!("peer={}", peers["items"][0]["peer_id"].as_str().unwrap());
 
     author.write_draft("landraeume", &service("LandRäume"));
     write_asset(author, 4, 10_000);

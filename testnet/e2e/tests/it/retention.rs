@@ -22,7 +22,7 @@ fn keeps_adopted_files_until_the_adoption_ends() {
     };
     publish_asset(publisher, "kuubu", "1.0.0");
     wait_for("the first version", || has_file(adopter, "1.0.0"));
-    adopter.run(&["adopt", "uelzen/kuubu", "--yes"]).ok();
+    adopter.line("adopt uelzen/kuubu --yes").ok();
     wait_for("the adoption", || {
         !retained_for(adopter, "Adopted").is_empty()
     });
@@ -44,7 +44,7 @@ fn keeps_adopted_files_until_the_adoption_ends() {
     town.advance_days(31);
     let adopter = &mut town.nodes[1];
     adopter.start();
-    adopter.run(&["sync"]).ok();
+    adopter.line("sync").ok();
     assert!(has_file(adopter, "1.0.0"));
     end_adoption(adopter, "uelzen/kuubu");
     wait_for("the deletion", || !has_file(adopter, "1.0.0"));
@@ -60,9 +60,7 @@ fn keeps_spare_copy_when_entry_returns() {
     wait_for("the replica", || has_file(holder, "1.0.0"));
     holder.stop();
     // The replica becomes a spare copy.
-    holder
-        .run(&["config", "set", "assets.keep_copies", "false"])
-        .ok();
+    holder.set("assets.keep_copies", "false");
     holder.start();
     holder.wait_ready();
 

@@ -1,7 +1,7 @@
 //! A county joins the service of another.
 
 use crate::software::assert_says;
-use crate::town::{Town, service, wait_for};
+use crate::town::{Town, service};
 
 const TERMS: &str =
     "joinable = true\nconditions = \"Zweckvereinbarung\"\ncosts = { yearly = 2400 }\n";
@@ -18,24 +18,21 @@ fn operator_hears_of_interest_and_lists_who_takes_part() {
     other.wait_title("uelzen/raeume", "Räume");
 
     let found = other
-        .run(&["search", "--where", "availability=joinable", "--json"])
+        .line("search --where availability=joinable --json")
         .json();
     assert_eq!(found["data"]["total"], 1);
     assert_eq!(found["data"]["items"][0]["adopters"]["in_use"], 0);
     assert_says(
-        &other.run(&["show", "uelzen/raeume"]),
+        &other.line("show uelzen/raeume"),
         &["service to join", "Zweckvereinbarung", "2,400"],
     );
 
-    other.run(&["adopt", "uelzen/raeume", "--yes"]).ok();
-    wait_for("the message", || {
-        operator.run(&["inbox", "--json"]).json()["data"]["items"][0]["stage"] == "interest"
-    });
+    other.line("adopt uelzen/raeume --yes").ok();
+    operator.wait("inbox", |data| data["items"][0]["stage"] == "interest");
     other
-        .run(&["adopt", "uelzen/raeume", "--stage", "operation", "--yes"])
+        .line("adopt uelzen/raeume --stage operation --yes")
         .ok();
-    wait_for("the participant", || {
-        operator.run(&["show", "raeume", "--json"]).json()["data"]["used_by"][0]
-            == "Lüchow-Dannenberg"
+    operator.wait("show raeume", |data| {
+        data["used_by"][0] == "Lüchow-Dannenberg"
     });
 }

@@ -8,7 +8,7 @@ use crate::town::{Node, Town, free_port, wait_for, wrap_command};
 
 fn set(node: &Node, settings: &[(&str, &str)]) {
     for (key, value) in settings {
-        node.run(&["config", "set", key, value]).ok();
+        node.set(key, value);
     }
 }
 
@@ -111,14 +111,14 @@ fn unknown_setting_stops_the_node_but_no_backup() {
     let node = &town.nodes[0];
     node.publish_service("bus", "Rufbus");
     set(node, &[("backup.dir", "backups"), ("backup.keep", "1")]);
-    node.run(&["backup", "create"]).ok();
+    node.line("backup create").ok();
     let file = node.home.join("config.toml");
     fs::write(&file, fs::read_to_string(&file).unwrap() + "kep = 30\n").unwrap();
 
     town.advance_days(1);
     let node = &town.nodes[0];
-    assert_eq!(node.run(&["run"]).code, 13);
-    assert_eq!(node.run(&["config", "check"]).code, 13);
+    assert_eq!(node.line("run").code, 13);
+    assert_eq!(node.line("config check").code, 13);
     // The unit of the daily backup asks for the folder first.
     for command in [
         &["status"][..],
@@ -130,8 +130,8 @@ fn unknown_setting_stops_the_node_but_no_backup() {
     }
     assert_eq!(fs::read_dir(node.home.join("backups")).unwrap().count(), 2);
 
-    node.run(&["config", "unset", "backup.kep"]).ok();
-    node.run(&["config", "check"]).ok();
+    node.line("config unset backup.kep").ok();
+    node.line("config check").ok();
 }
 
 #[test]

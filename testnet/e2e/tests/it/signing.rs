@@ -38,7 +38,7 @@ fn signing_needs_confirmation() {
     let town = Town::started(1);
     let uelzen = &town.nodes[0];
     let entries = || {
-        uelzen.run(&["status", "--json"]).json()["data"]["catalog"]["records"]
+        uelzen.line("status --json").json()["data"]["catalog"]["records"]
             .as_u64()
             .unwrap()
     };
@@ -55,7 +55,7 @@ fn signing_needs_confirmation() {
     assert!(entries() > 0);
     let before = entries();
     uelzen
-        .run(&["withdraw", "raeume", "--reason", "mistake", "--json"])
+        .line("withdraw raeume --reason mistake --json")
         .fails(2, "missing_input");
     assert!(
         run_in_terminal(uelzen, &["withdraw", "raeume", "--reason", "mistake"], "")
@@ -74,21 +74,16 @@ fn signing_is_aborted_if_data_changes_during_the_prompt() {
     uelzen.write_draft("raeume", &service("LandRäume"));
     uelzen.publish();
     wait_for("the entry", || {
-        luechow.run(&["show", "uelzen/raeume", "--json"]).code == 0
+        luechow.line("show uelzen/raeume --json").code == 0
     });
-    luechow
-        .run(&["adopt", "uelzen/raeume", "--yes", "--no-files"])
-        .ok();
-    let stage =
-        || luechow.run(&["adoptions", "--json"]).ok().json()["data"]["items"][0]["stage"].clone();
+    luechow.line("adopt uelzen/raeume --yes --no-files").ok();
+    let stage = || luechow.data("adoptions")["items"][0]["stage"].clone();
 
     let changed = confirm_after_change(
         luechow,
         &["adopt", "uelzen/raeume", "--effort-days", "7"],
         || {
-            luechow
-                .run(&["adopt", "uelzen/raeume", "--stage", "ended", "--yes"])
-                .ok();
+            luechow.line("adopt uelzen/raeume --stage ended --yes").ok();
         },
     );
     assert!(changed.contains("no longer what was shown"), "{changed}");
@@ -103,7 +98,7 @@ fn signing_is_aborted_if_data_changes_during_the_prompt() {
         },
     );
     assert!(changed.contains("no longer what was shown"), "{changed}");
-    uelzen.run(&["show", "uelzen/raeume", "--json"]).ok();
+    uelzen.line("show uelzen/raeume --json").ok();
 }
 
 /// Runs a command in a terminal and calls `change` before confirming. Returns the output.

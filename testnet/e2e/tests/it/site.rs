@@ -30,7 +30,7 @@ fn lone_county(town: &Town) -> Node {
     ];
     node.run(&[&["adopt", "tevis", "-y"], &details[..]].concat())
         .ok();
-    let published = node.run(&["publish", "--starter", "-y"]).ok();
+    let published = node.line("publish --starter -y").ok();
     let said = published.stdout + &published.stderr;
     assert!(
         !said.contains("other node") && said.lines().count() < 80,
@@ -77,12 +77,9 @@ fn assert_self_contained(site: &Path, files: &BTreeMap<PathBuf, String>) {
 fn lone_county_gets_starter_content_and_a_site() {
     let mut town = Town::unfounded(0);
     let node = lone_county(&town);
-    let again = node
-        .run(&["publish", "--starter", "-y", "--json"])
-        .ok()
-        .json();
-    assert_eq!(again["data"]["changes"], serde_json::json!([]));
-    let awido = node.run(&["show", "awido", "--all"]).ok().stdout;
+    let again = node.data("publish --starter -y");
+    assert_eq!(again["changes"], serde_json::json!([]));
+    let awido = node.line("show awido --all").ok().stdout;
     assert!(
         awido.contains("Landkreis Gifhorn") && awido.contains("mampfes"),
         "{awido}"
@@ -117,9 +114,9 @@ fn lone_county_gets_starter_content_and_a_site() {
     town.advance_days(40);
     town.nodes[0].start();
     wait_for("the renewed catalog", || {
-        town.nodes[0].run(&["status"]).code == 0
+        town.nodes[0].line("status").code == 0
     });
-    town.nodes[0].run(&["sync"]).ok();
+    town.nodes[0].line("sync").ok();
 }
 
 #[test]
@@ -155,8 +152,7 @@ fn export_removes_what_is_gone_and_status_asks_for_it() {
     assert!(!site.join("entries/uelzen/bus").exists() && !mentions(&files, "uelzen/bus/"));
     assert!(files.contains_key(Path::new("entries/uelzen/kuubu/files.zip")));
 
-    node.run(&["recall", "kuubu", "--all", "--reason", "Lücke", "--yes"])
-        .ok();
+    node.line("recall kuubu --all --reason Lücke --yes").ok();
     assert!(is_outdated());
     let files = export(node, &site);
     assert!(mentions(&files, "Lücke") && !is_outdated());
@@ -168,11 +164,10 @@ fn export_removes_what_is_gone_and_status_asks_for_it() {
 #[ignore = "slow: takes five seconds or more"]
 fn site_offers_the_free_files_of_a_county_that_is_off() {
     let mut town = Town::founded(3);
-    let set = |node: &Node, key, value| node.run(&["config", "set", key, value]).ok();
     town.nodes
         .iter()
-        .for_each(|node| drop(set(node, "assets.keep_copies", "false")));
-    set(&town.nodes[1], "web.offer_files", "true");
+        .for_each(|node| node.set("assets.keep_copies", "false"));
+    town.nodes[1].set("web.offer_files", "true");
     town.nodes[0].variables.extend(
         [
             ("PUBLIC", "https://uelzen.example/katalog/"),
@@ -348,7 +343,7 @@ fn any_web_server_serves_a_site_that_others_can_connect_to() {
 
     node.publish_service("bus", "Rufbus");
     export(&node, &site);
-    let synced = reader.run(&["sync", "--json"]).ok().json();
+    let synced = reader.line("sync --json").ok().json();
     assert_eq!(
         (&synced["data"]["updated"], &synced["warnings"][0]["slug"]),
         (&1.into(), &"from_site".into())
@@ -359,21 +354,21 @@ fn any_web_server_serves_a_site_that_others_can_connect_to() {
     write_asset(&node, 4, 100);
     node.publish();
     export(&node, &site);
-    reader.run(&["sync"]).ok();
+    reader.line("sync").ok();
     let page = "entries/uelzen/kuubu/index.html";
-    let refused = reader.run(&["download", "uelzen/kuubu"]);
+    let refused = reader.line("download uelzen/kuubu");
     assert!(refused.stderr.contains(&(moved + page)), "{refused:?}");
     let page = fs::read_to_string(site.join(page)).unwrap();
     assert!(page.contains("kuubu/files.zip"));
 
     fs::remove_file(&bundle).unwrap();
-    let refused = reader.run(&["sync"]);
+    let refused = reader.line("sync");
     assert!(refused.stderr.contains("status 404"), "{refused:?}");
 
     let other = Town::founded(1);
     other.nodes[0].publish_service("bus", "Fremder Rufbus");
     export(&other.nodes[0], &site);
-    assert_ne!(reader.run(&["sync"]).code, 0);
+    assert_ne!(reader.line("sync").code, 0);
 }
 
 #[test]
@@ -382,7 +377,7 @@ fn export_uses_the_settings_that_it_checked() {
     let node = &town.nodes[0];
     node.publish_service("bus", "Rufbus");
     let url = "https://uelzen.example/impressum";
-    node.run(&["config", "set", "web.legal_notice", url]).ok();
+    node.set("web.legal_notice", url);
 
     let files = export(node, &town.folder().join("site"));
     assert!(files[Path::new("index.html")].contains(url));
@@ -420,8 +415,7 @@ fn feed_links_to_the_public_address() {
     let node = &town.nodes[0];
     node.publish_service("bus", "Rufbus");
     for key in ["web.legal_notice", "web.privacy_statement", "web.public"] {
-        node.run(&["config", "set", key, "https://kreis.example/katalog/"])
-            .ok();
+        node.set(key, "https://kreis.example/katalog/");
     }
 
     let site = town.folder().canonicalize().unwrap().join("site");

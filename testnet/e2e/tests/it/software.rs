@@ -58,7 +58,7 @@ pub(crate) fn run(node: &Node, folder: &Path, line: &str) -> CommandOutput {
 }
 
 fn show(node: &Node, reference: &str) -> Value {
-    node.run(&["show", reference, "--json"]).ok().json()["data"].take()
+    node.data(&format!("show {reference}"))
 }
 
 pub(crate) fn download(node: &Node, reference: &str) -> tempfile::TempDir {

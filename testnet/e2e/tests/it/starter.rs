@@ -152,8 +152,8 @@ fn starter_content_does_not_crowd_out_own_work() {
     }
     node.publish();
 
-    let shown = node.run(&["show", "uelzen/vorlage", "--json"]).ok().json();
-    let others = shown["data"]["tasks_list"][0]["solutions"].as_array();
+    let shown = node.data("show uelzen/vorlage");
+    let others = shown["tasks_list"][0]["solutions"].as_array();
     let others: Vec<&Value> = others.unwrap().iter().map(|other| &other["ref"]).collect();
     assert_eq!(others, ["uelzen/wegweiser"]);
 }
@@ -293,7 +293,7 @@ fn mirror_of_two_counties_is_shown_once_with_its_three_users() {
             "https://uelzen.example/datenschutz",
         ),
     ] {
-        town.nodes[0].run(&["config", "set", key, value]).ok();
+        town.nodes[0].set(key, value);
     }
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);
@@ -311,8 +311,8 @@ fn mirror_of_two_counties_is_shown_once_with_its_three_users() {
     // Of equal copies, the third county sees that of the lowest AGS.
     for (node, shown) in town.nodes.iter().zip([first, second, second]) {
         wait_for("three users", || {
-            let response = node.run(&["show", "dorffunk", "--json"]).ok().json();
-            response["data"]["used_by"].as_array().unwrap().len() == 3
+            let response = node.data("show dorffunk");
+            response["used_by"].as_array().unwrap().len() == 3
         });
         hits(node, &["DorfFunk"]);
         assert_commands_show_once(node, shown);
@@ -330,14 +330,8 @@ fn list_begins_with_what_can_be_reused() {
     let town = Town::started(1);
     let node = &town.nodes[0];
     publish_starter(node);
-    node.run(&[
-        "adopt",
-        "verzeichnis-awido",
-        "--stage",
-        "operation",
-        "--yes",
-    ])
-    .ok();
+    node.line("adopt verzeichnis-awido --stage operation --yes")
+        .ok();
 
     let first = |view| node.run(&["list", view, "--json"]).ok().json()["data"]["items"][0].take();
     assert_eq!(first("most-used")["availability"], "product");
@@ -350,22 +344,18 @@ fn county_can_adopt_from_its_own_starter_content() {
     let town = Town::started(1);
     let node = &town.nodes[0];
     publish_starter(node);
-    node.run(&["adopt", "uelzen/verzeichnis-dorffunk", "--yes"])
-        .ok();
+    node.line("adopt uelzen/verzeichnis-dorffunk --yes").ok();
 
-    let adoption = node
-        .run(&["show", "nutzung-dorffunk", "--json"])
-        .ok()
-        .json();
-    assert_eq!(adoption["data"]["tasks"][0], "dorf-app");
+    let adoption = node.data("show nutzung-dorffunk");
+    assert_eq!(adoption["tasks"][0], "dorf-app");
 
     let found = hits(node, &["DorfFunk"]);
     assert_eq!(found[0]["mirror"]["last_activity"], "2025-03-31");
     assert_eq!(found[0]["adopters"]["on_the_way"], 1);
 
-    node.run(&["adopt", "nutzung-dorffunk", "--stage", "operation", "--yes"])
+    node.line("adopt nutzung-dorffunk --stage operation --yes")
         .ok();
-    let shown = node.run(&["show", "dorffunk"]).ok();
+    let shown = node.line("show dorffunk").ok();
     assert!(
         shown.stdout.contains("Apache-2.0") && shown.stdout.contains("openCode"),
         "{shown:?}"

@@ -76,7 +76,7 @@ impl Observed {
 
     /// Records the status and the metrics, and returns the status.
     fn sample(&mut self, node: &Node, port: u16) -> Value {
-        let status = node.run(&["status", "--json"]).json()["data"].take();
+        let status = node.line("status --json").json()["data"].take();
         self.add("", &status);
         let (_, _, metrics) = get(port, "/metrics", &[]);
         for line in metrics.lines().filter(|line| !line.starts_with('#')) {
@@ -127,9 +127,7 @@ fn status_fields_and_metrics_are_not_hardcoded() {
     (0..30).for_each(|number| node.write_draft(&format!("raeume-{number}"), &long));
     node.publish();
     wait_for("the entries", || !uelzen.search("Räume").is_empty());
-    uelzen
-        .run(&["adopt", "luechow-dannenberg/raeume-0", "--yes"])
-        .ok();
+    uelzen.line("adopt luechow-dannenberg/raeume-0 --yes").ok();
     fs::create_dir(node.home.join("backups")).unwrap();
     node.run(&[
         "backup",
@@ -163,7 +161,7 @@ fn status_fields_and_metrics_are_not_hardcoded() {
     wait_members("pending", 0);
     node.run(&["trust", &id, "--block", "--yes"]).ok();
     wait_members("disputed", 0);
-    let founder = uelzen.run(&["status", "--json"]).json()["data"]["publisher"]["id"].take();
+    let founder = uelzen.line("status --json").json()["data"]["publisher"]["id"].take();
     node.run(&["trust", founder.as_str().unwrap(), "--block"])
         .ok();
     wait_members("admitted", 2);

@@ -101,7 +101,7 @@ fn lost_sheet_hides_nobody() {
         vouch(voucher, celle);
     }
     for node in &town.nodes {
-        wait_for("the dispute", || node.status()["members"]["disputed"] == 1);
+        node.wait("status", |status| status["members"]["disputed"] == 1);
         let is_warned = node.failing_checks().contains(&"disputed".to_owned());
         assert_eq!(is_warned, node.slug != BYSTANDER, "{}", node.slug);
         assert!(node.title(BYSTANDERS_GUIDE).is_some());
@@ -115,9 +115,7 @@ fn lost_sheet_hides_nobody() {
     assert_says(&preview, &["does not reach"]);
     holder.wait_title(&format!("{}/leitfaden", id(celle)), "Leitfaden");
     amend(&town, &format!("--block {old_id} --keep-members"));
-    wait_for("the end of the dispute", || {
-        holder.status()["members"]["disputed"] == 0
-    });
+    holder.wait("status", |status| status["members"]["disputed"] == 0);
     assert!(holder.title(BYSTANDERS_GUIDE).is_some());
     assert!(!is_warned(holder));
 

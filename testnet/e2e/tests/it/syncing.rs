@@ -20,7 +20,7 @@ fn reader_of(town: &Town) -> Node {
 }
 
 fn sync(node: &Node) -> Value {
-    node.run(&["sync", "--json"]).ok().json()["data"].clone()
+    node.data("sync")
 }
 
 fn is_on_disk(node: &Node, text: &str) -> bool {
@@ -67,7 +67,7 @@ fn read_only_node_applies_membership_and_blocking_rules() {
     );
     assert!(!home.keys().exists());
 
-    let status = reader.run(&["status", "--json"]).ok().json();
+    let status = reader.line("status --json").ok().json();
     assert_eq!(status["data"]["publisher"], Value::Null);
     assert_eq!(status["data"]["reader"]["synced"], status["as_of"]);
     for arguments in [
@@ -114,7 +114,7 @@ fn failed_sync_is_not_recorded() {
     let town = Town::founded(1);
     let reader = reader_of(&town);
     let home = Home::new(&reader.home);
-    let failure = reader.run(&["sync", "--json"]).fails(32, "timeout");
+    let failure = reader.line("sync --json").fails(32, "timeout");
     let message = failure["error"]["message"].as_str().unwrap();
     assert!(
         message.starts_with("no other node could be reached\n"),
@@ -128,7 +128,7 @@ fn failed_sync_is_not_recorded() {
     let mut command = wrap_command(&["env", "--default-signal=INT"], &reader.command(&["sync"]));
     let child = command.stderr(Stdio::piped()).spawn().unwrap();
     let _connection = silent.accept().unwrap();
-    wait_for("the node", || reader.run(&["peers"]).code == 0);
+    wait_for("the node", || reader.line("peers").code == 0);
     let pid = rustix::process::Pid::from_child(&child);
     rustix::process::kill_process(pid, rustix::process::Signal::INT).unwrap();
     let output = child.wait_with_output().unwrap();

@@ -53,7 +53,7 @@ impl Systemd {
 }
 
 pub(crate) fn failed_check(node: &Node, id: &str) -> Option<Value> {
-    let status = node.run(&["status", "--json"]).json();
+    let status = node.line("status --json").json();
     let mut checks = status["data"]["checks"].as_array().unwrap().iter();
     checks
         .find(|check| check["id"] == id && check["level"] != "ok")
@@ -71,13 +71,13 @@ fn systemd_is_notified_of_start_and_stop() {
     wait_for("Uelzen to wait", || {
         uelzen.log().contains("waiting_for_reader")
     });
-    let status = uelzen.run(&["status"]);
+    let status = uelzen.line("status");
     assert!(status.stderr.contains("node_starting"), "{status:?}");
     assert!(systemd.messages().all(|message| message != "READY=1"));
 
     drop(reader);
     systemd.wait_message("READY=1");
-    assert_eq!(uelzen.run(&["status", "--json"]).json()["source"], "node");
+    assert_eq!(uelzen.line("status --json").json()["source"], "node");
     systemd.wait_message("uelzen, connected nodes: 0");
     fs::write(uelzen.home.join("config.toml"), "[log").unwrap();
     systemd.wait_message("STATUS=degraded");
@@ -203,14 +203,12 @@ fn warns_about_old_backup() {
     let warns = |town: &Town| failed_check(&town.nodes[0], "backup_old").is_some();
     town.nodes[0].publish();
     town.nodes[0].stop();
-    town.nodes[0]
-        .run(&["config", "set", "backup.dir", "sicherungen"])
-        .ok();
+    town.nodes[0].set("backup.dir", "sicherungen");
     assert!(!warns(&town), "the node is new");
     town.advance_days(8);
     assert!(warns(&town), "no backup exists");
-    town.nodes[0].run(&["backup", "create"]).ok();
-    town.nodes[0].run(&["backup", "verify"]).ok();
+    town.nodes[0].line("backup create").ok();
+    town.nodes[0].line("backup verify").ok();
     assert!(!warns(&town));
     town.advance_days(8);
     assert!(warns(&town), "it is too old");

@@ -126,6 +126,7 @@ impl CommandOutput {
         serde_json::from_str(&self.stdout).unwrap_or_else(|error| panic!("{error}: {self:?}"))
     }
 
+    #[track_caller]
     pub(crate) fn ok(self) -> Self {
         assert_eq!(self.code, 0, "{self:?}");
         self
@@ -375,7 +376,7 @@ impl Node {
     }
 
     pub(crate) fn status(&self) -> Value {
-        self.run(&["status", "--json"]).json()["data"].take()
+        self.line("status --json").json()["data"].take()
     }
 
     /// Returns the ids of the health checks that fail.
@@ -416,6 +417,11 @@ impl Node {
         wait_for(&format!("{expected:?} at {}", self.slug), || {
             self.search(query) == expected
         });
+    }
+
+    /// Changes a setting.
+    pub(crate) fn set(&self, key: &str, value: &str) {
+        self.run(&["config", "set", key, value]).ok();
     }
 
     pub(crate) fn withdraw(&self, slug: &str, reason: &str) {
@@ -504,6 +510,29 @@ impl Node {
 
     pub(crate) fn run(&self, arguments: &[&str]) -> CommandOutput {
         self.run_with(arguments, &[])
+    }
+
+    /// Runs a command line whose words are separated by single spaces.
+    pub(crate) fn line(&self, line: &str) -> CommandOutput {
+        self.run(&line.split(' ').collect::<Vec<_>>())
+    }
+
+    /// Runs a command line that must succeed, and returns the `data` of its JSON.
+    #[track_caller]
+    pub(crate) fn data(&self, line: &str) -> Value {
+        self.line(&format!("{line} --json")).ok().json()["data"].take()
+    }
+
+    /// Repeats a command line until the `data` of its JSON satisfies `condition`, and returns that.
+    /// The data is null while the command fails.
+    #[track_caller]
+    pub(crate) fn wait(&self, line: &str, condition: impl Fn(&Value) -> bool) -> Value {
+        let mut data = Value::Null;
+        wait_for(&format!("`{line}` at {}", self.slug), || {
+            data = self.line(&format!("{line} --json")).json()["data"].take();
+            condition(&data)
+        });
+        data
     }
 
     /// Runs a command with extra environment variables.
@@ -667,7 +696,7 @@ impl Node {
 
     pub(crate) fn wait_ready(&self) {
         self.await_socket();
-        let state = || self.run(&["status", "--json"]);
+        let state = || self.line("status --json");
         wait_for(&format!("{} to be ready", self.slug), || {
             let status = state();
             status.code != 1
@@ -683,15 +712,14 @@ impl Node {
     pub(crate) fn wait_responsive(&self) {
         self.await_socket();
         wait_for(&format!("{} to respond", self.slug), || {
-            let status = self.run(&["status", "--json"]);
+            let status = self.line("status --json");
             !status.stdout.is_empty() && status.json()["source"] == "node"
         });
     }
 
     /// Waits until the node has at least `count` connected peers.
     pub(crate) fn wait_peers(&self, count: u64) {
-        let connected =
-            || self.run(&["status", "--json"]).json()["data"]["peers"]["connected"].as_u64();
+        let connected = || self.line("status --json").json()["data"]["peers"]["connected"].as_u64();
         wait_until(
             &format!("{count} peers of {}", self.slug),
             connected,

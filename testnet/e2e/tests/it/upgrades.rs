@@ -45,7 +45,7 @@ fn home_of_another_format_is_refused_and_left_unchanged() {
     }
     sh(&node.home, &format!("{checksums} | cmp {folder}/before"));
 
-    node.run(&["version"]).ok();
+    node.line("version").ok();
     node.run(&["backup", "restore", backup, "--replace", "--yes"])
         .ok();
     assert_eq!(node.title("uelzen/bus").as_deref(), Some("Rufbus"));
@@ -70,8 +70,7 @@ fn home_of_each_release_runs_with_its_keys_and_memory() {
         node.wait_ready();
         node.stop();
         // The state of the mail is read only while mail is on.
-        node.run(&["config", "set", "mail.relay", UNREACHABLE_RELAY])
-            .ok();
+        node.set("mail.relay", UNREACHABLE_RELAY);
         node.start();
         node.wait_ready();
 
@@ -80,7 +79,7 @@ fn home_of_each_release_runs_with_its_keys_and_memory() {
         assert!(node.failing_checks().contains(&"foreign_head".to_owned()));
         assert_eq!(messages(&node, "recall")[0]["read"], true);
         assert_eq!(data(&node, &format!("trust {IGNORED}"))["ignored"], true);
-        let undo = node.run(&["undo", "--dry-run", "--json"]).ok();
+        let undo = node.line("undo --dry-run --json").ok();
         assert!(undo.stdout.contains(USE), "{undo:?}");
 
         // Its publisher has since replaced this version, so only the pin keeps it.
@@ -103,9 +102,7 @@ fn software_documents_and_services_of_each_release_stay_whole() {
         assert_says(&shown, &["Erste Fassung.", "Unsicher"]);
 
         node.wait_hits("Schöpfwerk", &["uelzen/regeln"]);
-        let joinable = node
-            .run(&["list", "all", "--where", "availability=joinable"])
-            .ok();
+        let joinable = node.line("list all --where availability=joinable").ok();
         assert_says(&joinable, &["uelzen/raeume"]);
     }
 }
@@ -211,11 +208,8 @@ fn history_of_each_release_is_read() {
         assert!(node.publisher("uelzen")["conflict"]["seq"].is_u64());
         let recovered = node.publisher("luechow-dannenberg");
         assert!(recovered["heads"][0]["epoch"].as_u64() > Some(1));
-        assert_says(&node.run(&["show", "luechow-dannenberg"]), &["! left "]);
-        assert_says(
-            &node.run(&["show", "uelzen/wappen", "--json"]),
-            &["logo.png"],
-        );
+        assert_says(&node.line("show luechow-dannenberg"), &["! left "]);
+        assert_says(&node.line("show uelzen/wappen --json"), &["logo.png"]);
 
         // 0.9 is withdrawn, and the recall of 1.1 has an all-clear.
         let releases = shown(&node)["releases"].take();
@@ -260,7 +254,7 @@ fn settings_of_each_release_are_accepted() {
         let node = fixture.node("configured");
         fs::create_dir(&node.home).unwrap();
         fs::copy(fixture.path("settings.toml"), node.home.join("config.toml")).unwrap();
-        node.run(&["config", "check"]).ok();
+        node.line("config check").ok();
 
         fs::copy(fixture.path("counties.csv"), node.home.join("counties.csv")).unwrap();
         assert_eq!(data(&node, "version")["counties"], COUNTY_LIST_DATE);
@@ -297,7 +291,7 @@ fn assert_keeps_own_work(node: &Node) {
         node.search(SYNONYM).contains(&"uelzen/rufbus".to_owned())
     });
 
-    let uses = node.run(&["adoptions", "--json"]).ok().json();
+    let uses = node.line("adoptions --json").ok().json();
     let uses = uses["data"]["items"].as_array().unwrap();
     assert!(
         uses.iter().any(|item| item["version"] == "1.0.0"),
@@ -308,7 +302,7 @@ fn assert_keeps_own_work(node: &Node) {
 
     node.run(&["adopt", USE, "--stage", "ended", "--yes"]).ok();
     node.withdraw(USE, "mistake");
-    node.run(&["undo", "--yes"]).ok();
+    node.line("undo --yes").ok();
     assert!(node.text_of(USE).contains("ended"));
 
     let log = || fs::read_to_string(node.home.join("proposals/log.jsonl")).unwrap_or_default();

@@ -45,7 +45,7 @@ fn another_county_finds_a_word_of_the_current_edition() {
         &reader.converse(&["search", "Zwergottern", "--lang", "de"], ""),
         &["im Dokument: Zwergotter"],
     );
-    assert_says(&reader.run(&["show", "uelzen/regeln"]), &["regeln.txt"]);
+    assert_says(&reader.line("show uelzen/regeln"), &["regeln.txt"]);
 
     publish(
         publisher,

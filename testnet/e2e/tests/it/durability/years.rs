@@ -40,8 +40,7 @@ fn damage_copies(nodes: &[Node], bytes: usize, random: &mut u64) -> usize {
 
 fn admit(town: &mut Town, ags: &str, slug: &'static str) {
     town.join_with(ags, slug, |node| {
-        super::set(
-            node,
+        node.set(
             "network.external",
             &format!("/ip4/127.0.0.1/tcp/{}", node.port),
         )

@@ -94,12 +94,8 @@ fn index_contains(folder: &Path, word: &str) -> tantivy::Result<bool> {
 }
 
 fn publisher_id(node: &Node, county: &str) -> PublisherId {
-    let known = node.run(&["trust", county, "--json"]).ok().json();
-    known["data"]["publisher"]["id"]
-        .as_str()
-        .unwrap()
-        .parse()
-        .unwrap()
+    let known = node.data(&format!("trust {county}"));
+    known["publisher"]["id"].as_str().unwrap().parse().unwrap()
 }
 
 /// Requests the manifest of an entry and its first file. Returns how many requests the node served.

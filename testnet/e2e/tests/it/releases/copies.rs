@@ -5,7 +5,7 @@ use kreisnetz_blobs::{Purpose, read_all};
 use super::{GUIDE, back_up, recall, release, restore, saved_text};
 use crate::charter::{data, run_line, start};
 use crate::compromised_keys::{publish_asset, wait_version};
-use crate::durability::{fails, set};
+use crate::durability::fails;
 use crate::retention::has_file;
 use crate::town::{Node, Town, wait_for};
 
@@ -28,7 +28,7 @@ fn stored_versions(node: &Node) -> Vec<&'static str> {
 #[test]
 fn keeper_supplies_the_last_three_fine_releases() {
     let mut town = Town::founded(3);
-    set(&town.nodes[2], "assets.keep_copies", "false");
+    town.nodes[2].set("assets.keep_copies", "false");
     start(&mut town.nodes[..1]);
     release_all(&town.nodes[0]);
     start(&mut town.nodes[1..]);
@@ -79,7 +79,7 @@ fn backup_has_the_last_three_fine_releases() {
 fn adopter_that_is_no_keeper_serves_only_the_offer() {
     let mut town = Town::founded(4);
     for node in &town.nodes {
-        set(node, "assets.keep_copies", "false");
+        node.set("assets.keep_copies", "false");
     }
     start(&mut town.nodes);
     let [maker, adopter, early, late] = &mut town.nodes[..] else {

@@ -260,7 +260,7 @@ fn status_names_an_offer_that_its_publisher_lacks() {
 
     maker.start();
     maker.wait_ready();
-    assert_says(&maker.run(&["status"]), &["missing", GUIDE]);
+    assert_says(&maker.line("status"), &["missing", GUIDE]);
     release(maker, "1.1").ok();
     assert!(!fails(maker, "files_damaged"));
     assert_says(

@@ -88,10 +88,7 @@ fn browse(name: &'static str, locale: &str) {
     variables.insert("COLUMNS".into(), "80".into());
     variables.insert("LC_ALL".into(), locale.into());
 
-    session
-        .node(UELZEN)
-        .run(&["publish", "--starter", "--yes"])
-        .ok();
+    session.node(UELZEN).line("publish --starter --yes").ok();
     session.publish_content(UELZEN, &["heidehelfer"]);
     let rooms = [
         "county",
@@ -144,23 +141,17 @@ fn follow_a_recall(session: &Session) {
     session.run_download();
     session.run_unseen(LUECHOW, "adopt uelzen/tonnentag --stage operation --yes");
     let reader = session.node(COESFELD);
-    reader.run(&["show", "uelzen/tonnentag", "--readme"]).ok();
+    reader.line("show uelzen/tonnentag --readme").ok();
 
     session.release("1.0.1", "Mit Ostermontag");
     let reason = "Ostermontag fehlt";
     let recall = ["recall", "tonnentag@1.0.0", "--reason", reason, "--yes"];
     session.node(UELZEN).run(&recall).ok();
     session.wait(LUECHOW, "inbox --json", "\"unresolved\"");
-    assert!(
-        session
-            .node(LUECHOW)
-            .run(&["inbox"])
-            .stdout
-            .contains(reason)
-    );
+    assert!(session.node(LUECHOW).line("inbox").stdout.contains(reason));
     // Reading the README has recorded no release.
     reader
-        .run(&["resolve", "uelzen/tonnentag", "--gone", "--yes", "--json"])
+        .line("resolve uelzen/tonnentag --gone --yes --json")
         .fails(4, "not_found");
 
     for line in [

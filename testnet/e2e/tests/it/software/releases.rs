@@ -63,7 +63,7 @@ fn adopter_gets_the_fix_in_a_folder_of_its_own() {
             &format!("adopt {REF} {flags} --yes"),
         )
     };
-    let is_warned = || adopter.run(&["status"]).stdout.contains("recall");
+    let is_warned = || adopter.line("status").stdout.contains("recall");
     wait_version(adopter, REF, "1.0.0");
     assert_says(&adopt("--stage operation --to alt").ok(), &["Saved in alt"]);
     sh(town.folder(), "echo unser >>alt/README.md");
@@ -296,9 +296,7 @@ fn variant_is_listed_as_building_on_the_original() {
 #[test]
 fn dry_run_gives_an_upper_bound() {
     let mut town = Town::founded(2);
-    town.nodes[1]
-        .run(&["config", "set", "assets.keep_copies", "false"])
-        .ok();
+    town.nodes[1].set("assets.keep_copies", "false");
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);
     run(&town.nodes[0], &checkout(&town), FIRST_RELEASE).ok();

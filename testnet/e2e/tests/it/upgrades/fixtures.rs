@@ -128,9 +128,7 @@ fn write_fixture_of_this_release() {
     }
     town.found(|_, node| format!("/ip4/127.0.0.1/tcp/{}", node.port));
     enable_editors_and_approvers(&town.nodes[0]);
-    town.nodes[0]
-        .run(&["config", "set", "mail.relay", UNREACHABLE_RELAY])
-        .ok();
+    town.nodes[0].set("mail.relay", UNREACHABLE_RELAY);
     start(&mut town.nodes);
 
     let folder = town.folder().join("fixture");
@@ -153,7 +151,7 @@ fn write_fixture_of_this_release() {
     leave(&mut town.nodes[1]);
 
     let uelzen = &mut town.nodes[0];
-    uelzen.run(&["inbox", "clear"]).ok();
+    uelzen.line("inbox clear").ok();
     uelzen.stop();
     fs::rename(&uelzen.home, folder.join("home")).unwrap();
     fs::rename(uelzen.sheet(), folder.join("sheet.txt")).unwrap();
@@ -356,9 +354,7 @@ fn work(uelzen: &Node, luechow: &Node) {
     propose_guide(uelzen);
 
     uelzen.publish_mirror("deichbuch", "Deichbuch");
-    uelzen
-        .run(&["adopt", "deichbuch", "--stage", "operation", "--yes"])
-        .ok();
+    uelzen.line("adopt deichbuch --stage operation --yes").ok();
     uelzen
         .run(&["adopt", USE, "--cost-year", "5200", "--yes"])
         .ok();

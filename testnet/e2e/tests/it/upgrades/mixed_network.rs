@@ -69,7 +69,7 @@ fn earlier_node_passes_on_software_documents_and_services() {
     let service = concat!(env!("CARGO_MANIFEST_DIR"), "/../../config/service.toml");
     publisher.run(&["publish", service, "--yes"]).ok();
     relay.wait_title("uelzen/service", "Raumbuchung für Vereine");
-    relay.run(&["adopt", "uelzen/satzung", "--yes"]).ok();
+    relay.line("adopt uelzen/satzung --yes").ok();
     relay.run(&["adopt", REF, "--yes"]).ok();
     publisher.stop();
 
@@ -78,7 +78,7 @@ fn earlier_node_passes_on_software_documents_and_services() {
     assert_eq!(differences(&source, download(adopter, REF).path()), "");
     assert!(
         adopter
-            .run(&["show", "uelzen/satzung", "--json"])
+            .line("show uelzen/satzung --json")
             .stdout
             .contains("\"words\"")
     );
@@ -86,7 +86,7 @@ fn earlier_node_passes_on_software_documents_and_services() {
         sh(download(adopter, "uelzen/satzung").path(), "cat README.md"),
         sh(&source, "cat README.md")
     );
-    let service = adopter.run(&["show", "uelzen/service"]);
+    let service = adopter.line("show uelzen/service");
     assert_says(&service, &["über mindestens zwei Jahre", "2,400"]);
 }
 
@@ -153,8 +153,8 @@ fn recalls_work_across_an_upgrade() {
         shown(adopter)["unresolved"][0]["unresolved"]["releases"][0]["version"],
         "1.2.1"
     );
-    let adoptions = adopter.run(&["adoptions", "--json"]).ok().json();
-    assert_eq!(adoptions["data"]["items"][0]["version"], "1.2.1");
+    let adoptions = adopter.data("adoptions");
+    assert_eq!(adoptions["items"][0]["version"], "1.2.1");
 }
 
 #[test]
