@@ -24,11 +24,13 @@ use futures::StreamExt;
 use futures::future::BoxFuture;
 use futures::stream::FuturesUnordered;
 use kreisnetz_address::Contact;
-use kreisnetz_identity::Timestamp;
+use kreisnetz_identity::{NetworkId, SecretKey, Timestamp};
 use kreisnetz_protocol::{Config, Engine, Input, Moment, RequestId, StreamToken, View};
 use libp2p::gossipsub::MessageId;
 use libp2p::swarm::{ConnectionId, SwarmEvent};
 use libp2p::{Multiaddr, PeerId, Swarm};
+use rand_chacha::ChaCha8Rng;
+use rand_core::{Rng, SeedableRng};
 use tokio::sync::{broadcast, mpsc, watch};
 use tokio::task::{AbortHandle, JoinError, JoinSet};
 use tokio::time::{Instant, Interval, MissedTickBehavior, interval, sleep_until, timeout};
@@ -46,7 +48,7 @@ use super::handle::{COMMANDS_MAX, Command, EVENTS_MAX, NetworkEvent, NetworkHand
 use super::limits::{LARGE_RESPONSES_TO_GUESTS_MAX, SERVED_FILE_STREAMS_MAX};
 use super::memory::NetworkMemory;
 use super::slots::Slots;
-use super::storing::{FileSource, StoreJob, StoreSource};
+use super::storing::{FileSource, NoCatalogs, NoFiles, StoreJob, StoreSource};
 use super::streams::OpenId;
 use super::swarm::{DialRefused, NetworkSettings, StartError, build, dial_rules};
 use arrivals::Arrivals;
@@ -88,6 +90,39 @@ pub struct DriverSettings {
     pub source: Arc<dyn StoreSource>,
     /// The source of the files served to peers.
     pub files: Arc<dyn FileSource>,
+}
+
+impl DriverSettings {
+    /// Returns the settings of a node that only reads: it has a random transport key, accepts no
+    /// connections, serves nothing and knows no peers yet. Change the fields for anything else.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operating system provides no randomness.
+    pub fn new(
+        network: NetworkId,
+        view: View<PeerId>,
+        store: mpsc::Sender<StoreJob>,
+    ) -> std::io::Result<Self> {
+        let mut key = [0; 32];
+        getrandom::fill(&mut key).map_err(std::io::Error::other)?;
+        let seed = getrandom::u64().map_err(std::io::Error::other)?;
+        let mut jitter =
+            ChaCha8Rng::seed_from_u64(getrandom::u64().map_err(std::io::Error::other)?);
+
+        Ok(Self {
+            network: NetworkSettings::new(SecretKey::from_seed(&key), network),
+            engine: Config::new(network, None, seed),
+            view,
+            contacts: BTreeMap::new(),
+            memory: NetworkMemory::default(),
+            wall: Clock::wall(),
+            entropy: Box::new(move || jitter.next_u64()),
+            store,
+            source: Arc::new(NoCatalogs),
+            files: Arc::new(NoFiles),
+        })
+    }
 }
 
 impl std::fmt::Debug for DriverSettings {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use futures::future::BoxFuture;
 use kreisnetz_catalog::{Chain, Conflict, Delta, Head};
 use kreisnetz_identity::{Identity, PublisherId, Verified};
-use kreisnetz_protocol::{Offence, StoreOutcome, StoreRead};
+use kreisnetz_protocol::{Offence, ResponseFrames, StoreOutcome, StoreRead};
 use libp2p::PeerId;
 use tokio::sync::oneshot;
 
@@ -71,6 +71,25 @@ pub trait StoreSource: Send + Sync {
         reading: StoreRead,
         sink: FrameSink,
     ) -> BoxFuture<'static, Result<(), FrameError>>;
+}
+
+/// A catalog source that serves nothing.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct NoCatalogs;
+
+impl StoreSource for NoCatalogs {
+    fn serve(
+        &self,
+        _: StoreRead,
+        mut sink: FrameSink,
+    ) -> BoxFuture<'static, Result<(), FrameError>> {
+        Box::pin(async move {
+            for frame in ResponseFrames::absent() {
+                sink.send(frame).await?;
+            }
+            sink.finish().await
+        })
+    }
 }
 
 /// Serves files of assets to peers.

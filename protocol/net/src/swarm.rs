@@ -5,7 +5,7 @@ use std::num::{NonZeroU8, NonZeroUsize};
 
 use ipnet::IpNet;
 use kreisnetz_address::{ADDRESSES_PER_DIAL_MAX, Refusal};
-use kreisnetz_identity::SecretKey;
+use kreisnetz_identity::{NetworkId, SecretKey};
 use libp2p::core::upgrade::Version;
 use libp2p::identity::Keypair;
 use libp2p::multiaddr::Protocol;
@@ -15,9 +15,12 @@ use libp2p::{Multiaddr, PeerId, Swarm};
 
 use super::behaviour::{Behaviour, BehaviourSettings};
 use super::dial_rules::DialRules;
-use super::gossip::{GossipError, Topic};
+use super::gossip::{self, GossipError, Topic};
 use super::https::WebServers;
-use super::limits::{EVENT_BUFFER, IDLE_CONNECTION, NEGOTIATING_STREAMS_MAX, NOTIFY_BUFFER};
+use super::limits::{
+    CONNECTIONS_IN_MAX, CONNECTIONS_OUT_MAX, EVENT_BUFFER, IDLE_CONNECTION, MEMORY_BYTES_MAX,
+    NEGOTIATING_STREAMS_MAX, NOTIFY_BUFFER,
+};
 use super::listening::{self, ListenError};
 use super::proxy::Proxy;
 use super::reputation::Reputation;
@@ -50,6 +53,25 @@ pub struct NetworkSettings {
     /// Guests are refused while the process uses more memory than this.
     pub memory_bytes_max: usize,
     pub topic: Topic,
+}
+
+impl NetworkSettings {
+    /// Returns the settings of a node that only dials public addresses, without a proxy.
+    pub fn new(transport_key: SecretKey, network: NetworkId) -> Self {
+        Self {
+            transport_key,
+            listen: Vec::new(),
+            external: Vec::new(),
+            proxy: Proxy::none(),
+            https: None,
+            private_ranges: Vec::new(),
+            inbound: false,
+            connections_in: CONNECTIONS_IN_MAX,
+            connections_out: CONNECTIONS_OUT_MAX,
+            memory_bytes_max: MEMORY_BYTES_MAX,
+            topic: gossip::topic(&network),
+        }
+    }
 }
 
 /// Settings for the listener to which the county's web server forwards requests.

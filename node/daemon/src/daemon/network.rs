@@ -10,24 +10,18 @@ use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_files::FileServer;
 use kreisnetz_home::clock::Clock;
 use kreisnetz_home::config::Config;
-use kreisnetz_home::entropy::Entropy;
 use kreisnetz_home::{Home, read_key};
-use kreisnetz_identity::{Delegation, KeyRole, NetworkId, SecretKey, Signed};
+use kreisnetz_identity::{Delegation, KeyRole, Signed};
 use kreisnetz_lifecycle::connect::invited_contacts;
 use kreisnetz_net::addresses::AddressSource;
 use kreisnetz_net::driver::DriverSettings;
-use kreisnetz_net::gossip;
 use kreisnetz_net::https::WebServers;
-use kreisnetz_net::limits::{CONNECTIONS_IN_MAX, CONNECTIONS_OUT_MAX, MEMORY_BYTES_MAX};
 use kreisnetz_net::listening::{ListenError, ListenReason};
-use kreisnetz_net::proxy::Proxy;
 use kreisnetz_net::storing::StoreJob;
 use kreisnetz_net::swarm::{HttpsSettings, NetworkSettings, StartError};
-use kreisnetz_protocol::Config as EngineConfig;
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::derived::MembershipView;
 use kreisnetz_replica::network_view;
-use rand_core::Rng;
 use tokio::sync::mpsc;
 
 use super::storing;
@@ -44,43 +38,38 @@ pub(super) fn driver_settings(
     files: FileServer,
 ) -> Result<DriverSettings, Failure> {
     let store_view = book.store_view();
-    let mut entropy = Entropy::system().map_err(Failure::internal)?;
     let membership = store_view.snapshot().membership;
     let network = membership.charter.network();
+    let mut settings =
+        DriverSettings::new(network, network_view::read(book), store).map_err(Failure::internal)?;
 
-    let key = match delegation {
-        Some(_) => read_key(&home.transport_key(), KeyRole::Transport)?,
-        None => entropy.secret_key(),
-    };
-    let engine = EngineConfig::new(network, delegation, entropy.next_u64());
+    // A reader keeps the random key.
+    if delegation.is_some() {
+        settings.network.transport_key = read_key(&home.transport_key(), KeyRole::Transport)?;
+    }
+    settings.engine.own = delegation;
 
     Ok(DriverSettings {
-        network: network_settings(config, home, network, key)?,
-        engine,
-        view: network_view::read(book),
+        network: network_settings(config, home, settings.network)?,
         contacts: contacts(config, home, &membership, book)?,
         memory: network_memory::read(&store_view.db),
         wall: kreisnetz_net::clock::Clock::new(move || {
             Duration::from_secs(clock.now().as_seconds())
         }),
-        entropy: Box::new(move || entropy.next_u64()),
-        store,
         source: Arc::new(storing::CatalogServer::new(store_view.clone())),
         files: Arc::new(files),
+        ..settings
     })
 }
 
 fn network_settings(
     config: &Config,
     home: &Home,
-    network: NetworkId,
-    transport_key: SecretKey,
+    defaults: NetworkSettings,
 ) -> Result<NetworkSettings, Failure> {
     Ok(NetworkSettings {
-        transport_key,
         listen: config.network.listen_addresses(),
         external: config.network.external_addresses(),
-        proxy: Proxy::none(),
         https: https_settings(config)?,
         private_ranges: parse_all::<IpNet>(
             "network.private_ranges",
@@ -88,10 +77,7 @@ fn network_settings(
         )?,
         // A reader publishes no address or peer id, so it cannot be dialled.
         inbound: config.network.inbound && !home.is_reader(),
-        connections_in: CONNECTIONS_IN_MAX,
-        connections_out: CONNECTIONS_OUT_MAX,
-        memory_bytes_max: MEMORY_BYTES_MAX,
-        topic: gossip::topic(&network),
+        ..defaults
     })
 }
 
@@ -179,7 +165,7 @@ fn listen_failure(error: ListenError) -> Failure {
 
 #[cfg(test)]
 mod tests {
-    use super::MEMORY_BYTES_MAX;
+    use kreisnetz_net::limits::MEMORY_BYTES_MAX;
 
     #[test]
     fn systemd_unit_sets_expected_memory_limit() {

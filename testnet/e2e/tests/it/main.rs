@@ -36,6 +36,7 @@ mod everyday;
 mod firewalls;
 mod flags;
 mod floods;
+mod follow;
 mod forks;
 mod former_nodes;
 mod forwarder;
