@@ -2,7 +2,7 @@
 //!
 //! Other crates use only libp2p's keys, ids and addresses. The logic lives in I/O-free state machines
 //! ([`reputation`], [`anchors`], `accept_rate`, the dial rules) that take the time as an argument and
-//! are called by thin behaviours. Replication is implemented in `protocol/`; this crate only moves,
+//! are called by thin behaviours. Replication is implemented in `protocol/engine`; this crate only moves,
 //! counts and limits bytes.
 //!
 //! Deliberately absent: Noise, a DHT, mDNS, UPnP, port mapping, relays, an AutoNAT server, and
