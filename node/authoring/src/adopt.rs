@@ -327,13 +327,12 @@ fn add(
         if let Some(refusal) = &target.refusal
             && !request.despite_recall
         {
-            let changes_release = before
+            let existing = before
                 .as_ref()
-                .and_then(|before| existing_release(&planner.snapshot, before))
-                .is_some_and(|(_, held)| {
-                    target.local_release.release.is_some()
-                        && held.digest() != target.local_release.digest()
-                });
+                .and_then(|before| existing_release(&planner.snapshot, before));
+            let is_release_known = target.local_release.release.is_some();
+            let changes_release = is_release_known
+                && existing.is_some_and(|(_, held)| held.digest() != target.local_release.digest());
             if request.update || changes_release || advances(before.as_ref(), &adoption) {
                 return Err(refusal.clone());
             }
@@ -570,8 +569,9 @@ fn select_release(
     let existing = before.and_then(|before| existing_release(snapshot, before));
     let is_pinned = resolved.pin().is_some();
     let state = snapshot.stored_entry(&resolved.key)?;
-    // An existing adoption can still be changed or ended.
-    if !matches!(state, EntryState::Live(_) | EntryState::Damaged)
+    let is_gone = !matches!(state, EntryState::Live(_) | EntryState::Damaged);
+    // Even if the entry is gone, an existing adoption of it can still be changed or ended.
+    if is_gone
         && !is_pinned
         && let Some((about, held)) = existing
     {
@@ -588,7 +588,7 @@ fn select_release(
     let current =
         EntryRef::new(key.publisher, key.slug.clone()).with_ags(live.known.identity.ags());
 
-    let chooses = match &existing {
+    let chooses_release = match &existing {
         Some((about, held)) if !is_pinned => {
             // Mere interest has recorded no release, so there is none to keep.
             let lacks_release = before.and_then(stage_of) == Some(Stage::Interest)
@@ -605,7 +605,9 @@ fn select_release(
         stage == Some(Stage::Interest) && request.no_files && !request.update && !is_pinned;
 
     let mut target = match existing {
-        Some((about, held)) if !chooses => keep_release(snapshot, about, held, current, &live)?,
+        Some((about, held)) if !chooses_release => {
+            keep_release(snapshot, about, held, current, &live)?
+        }
         existing => {
             let chosen = snapshot.require_pinned(resolved, live.clone())?;
             let mut target = AdoptionTarget::load(snapshot, current, chosen.to_local())?;
@@ -616,7 +618,8 @@ fn select_release(
             if target.local_release.is_aside() && !is_pinned && !request.despite_recall {
                 return Err(snapshot.nothing_on_offer(&key));
             }
-            // A successor numbers its releases anew.
+            // A step back to an earlier release can only be recognised within one entry, because a
+            // successor numbers its releases anew.
             if let Some((about, held)) = existing
                 && snapshot.derived.resolve(&about) == key
                 && chosen
@@ -630,7 +633,7 @@ fn select_release(
     };
     target.add_offer(snapshot, &live, request.lang)?;
     // Correcting an adoption must not depend on files that perhaps nobody keeps any more.
-    if !chooses && target.local_release.differs_from(&live.to_local()) {
+    if !chooses_release && target.local_release.differs_from(&live.to_local()) {
         target.files = None;
     }
     Ok(target)

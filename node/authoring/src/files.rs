@@ -70,7 +70,8 @@ pub(crate) fn admit(
 ) -> Result<Vec<ManifestFile>, Failure> {
     let public: BTreeSet<_> = public.iter().map(ManifestFile::sha256).collect();
     let mut listed = draft.files();
-    // A picture may also be in a listed folder.
+    // A picture may also be in a listed folder. The first matching listing counts below, so
+    // pictures come first.
     listed.sort_by_key(|file| !file.is_picture);
 
     let mut remarks = Remarks::default();
@@ -100,7 +101,8 @@ pub(crate) fn admit(
         if ["publiccode.yml", "publiccode.yaml"].contains(&&*file_name) && has_contacts(&start) {
             remarks.warn(Remark::FilesContacts, &name);
         }
-        if !keeps_bytes || !draft.is_software() {
+        let is_verbatim_software = keeps_bytes && draft.is_software();
+        if !is_verbatim_software {
             inspect(&staged, &name, listing.is_picture, keeps_bytes, &mut report)?;
         }
 
@@ -108,11 +110,11 @@ pub(crate) fn admit(
         if !public.contains(file.sha256()) {
             let line = secret_line(&start);
             if is_secret_name(&file_name) || line.is_some() {
-                if input
+                let is_allowed = input
                     .allow_secrets
                     .iter()
-                    .any(|allowed| Path::new(&name).starts_with(allowed))
-                {
+                    .any(|allowed| Path::new(&name).starts_with(allowed));
+                if is_allowed {
                     remarks.warn(Remark::FilesAllowed, &name);
                 } else {
                     let place = line.map_or(name.clone(), |line| format!("{name}:{line}"));

@@ -132,7 +132,9 @@ impl<'a> Planner<'a> {
         if kinds.contains(&Some(Kind::Vouch)) {
             problems.push(Problem::error(draft.file(), msg!("problem-draft_vouch")));
         }
+
         let public = self.sources.published_files(before.as_ref());
+        // These fields describe the current draft. `draft.resolve` gets them through the planner.
         self.supplied = match &folder {
             Some(folder) => files::admit(draft, input, folder, &public, &mut problems)?,
             None => Vec::new(),
@@ -185,6 +187,8 @@ impl<'a> Planner<'a> {
         if has_errors(&problems) {
             entry = None;
         }
+        // If nothing changes, the warnings can go. One about a repeat stays, because it may explain
+        // why nothing changes.
         if entry.is_some() && !is_release_only && parts.iter().all(Part::is_unchanged) {
             problems.retain(|problem| problem.kind == Some(ProblemKind::Repeat));
         }

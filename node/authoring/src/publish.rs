@@ -142,8 +142,8 @@ impl<N: Announce> Authoring<N> {
         let held_by = match (head, before, wait) {
             (Some(head), _, Some(wait)) => self.require_holders(head, wait).await?,
             // A script that repeats a run still needs to know whether the change has been delivered.
-            (None, Some(head), Some(wait @ 1..)) if !dry_run => {
-                self.require_holders(head, wait).await?
+            (None, Some(before), Some(wait @ 1..)) if !dry_run => {
+                self.require_holders(before, wait).await?
             }
             _ => Vec::new(),
         };
@@ -170,10 +170,15 @@ impl<N: Announce> Authoring<N> {
         } else {
             plan.next.seq
         };
-        let (head_digest, profile_contact) = if dry_run {
-            (None, plan.profile_contact(&self.sources))
+        let head_digest = if dry_run {
+            None
         } else {
-            (head.or(before).map(|head| head.digest().to_string()), None)
+            head.or(before).map(|head| head.digest().to_string())
+        };
+        let profile_contact = if dry_run {
+            plan.profile_contact(&self.sources)
+        } else {
+            None
         };
 
         let mut response = self.sources.respond(PublishData {

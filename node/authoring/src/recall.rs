@@ -185,23 +185,19 @@ pub(super) fn plan(
             warnings.push(Warning::new(msg!("warning-backup_advised")));
 
             let about = EntryRef::new(snapshot.own_id(), slug).with_ags(own.identity.ags());
-            let recall = |body| {
-                Ok(new_recall(
-                    open_recall_slug(sources, &about, &body)?,
-                    body,
-                    &today,
-                ))
-            };
-            recall_bodies(&about, &ids, &reason)
-                .into_iter()
-                .map(recall)
-                .collect::<Result<_, Failure>>()?
+            let mut roots = Vec::new();
+            for body in recall_bodies(&about, &ids, &reason) {
+                let recall_slug = open_recall_slug(sources, &about, &body)?;
+                roots.push(new_recall(recall_slug, body, &today));
+            }
+            roots
         }
         (None, Some(text)) => {
             let selected = select(sources, &slug, &listed, &pins, request)?;
             let names_releases = !pins.is_empty() || request.before.is_some();
             let is_meant = |recall: &Recall| match &selected {
                 Some(ids) if names_releases => {
+                    // A recall that names no release would be a subset of every selection.
                     !recall.releases.is_empty() && recall.releases.is_subset(ids)
                 }
                 _ => true,

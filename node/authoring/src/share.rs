@@ -158,7 +158,9 @@ impl Share {
             );
         }
 
-        // A link of the home's owner must not lead to a path that is then read with the user's rights.
+        // Links stay unresolved, because `as_user` decides by the steps of a path whose rights
+        // apply. Otherwise the home's owner could plant a link to a file that only the user may
+        // read. A path such as `.` has no name of its own, so it has to be resolved.
         let path = if path.file_name().is_some() {
             std::path::absolute(path).unwrap_or(absolute)
         } else {
@@ -204,14 +206,17 @@ impl Share {
     fn attach(&mut self, package: Self) -> Result<(), Failure> {
         let name = package.name.to_lowercase();
         let is_own_file = package.parent() == self.path && self.has_file(&package.name);
-        let mut taken = self.files().chain(self.packages.iter().map(Self::name));
-        if !is_own_file && taken.any(|path| Path::new(&path.to_lowercase()).starts_with(&name)) {
+        // The package goes to the top of the release, where a folder can have its name too.
+        let is_taken = self
+            .files()
+            .chain(self.packages.iter().map(Self::name))
+            .any(|path| Path::new(&path.to_lowercase()).starts_with(&name));
+        if is_taken && !is_own_file {
             return Err(
                 failure!("error-import_invalid-package_name", name = package.name)
                     .hint(msg!("hint-import_invalid-package_name")),
             );
         }
-        drop(taken);
         self.packages.push(package);
         Ok(())
     }
@@ -262,24 +267,29 @@ impl Share {
     /// Names this if it is a spreadsheet under any name, or those in a plain folder. A list of software
     /// often has columns that must not become public.
     pub fn spreadsheets(&self) -> Option<String> {
+        if self.checkout.is_some() {
+            return None;
+        }
+
         let mut paths: Vec<String> = match &self.tree {
-            _ if self.checkout.is_some() => Vec::new(),
             Some(_) => self
                 .visible_files()
                 .map(|path| format!("{}/{path}", self.name))
                 .collect(),
             None => vec![self.name.clone()],
         };
+        let has_spreadsheet_format = |path: &str| {
+            let opened = self
+                .home
+                .as_user(&self.path, || open_beneath(self.parent(), path));
+            let Ok(file) = opened else {
+                return false;
+            };
+            FileFormat::from_reader(file)
+                .is_ok_and(|format| format.kind() == FormatKind::Spreadsheet)
+        };
         paths.retain(|path| {
-            has_extension(path, SPREADSHEETS) || {
-                let file = self
-                    .home
-                    .as_user(&self.path, || open_beneath(self.parent(), path));
-                file.is_ok_and(|file| {
-                    FileFormat::from_reader(file)
-                        .is_ok_and(|format| format.kind() == FormatKind::Spreadsheet)
-                })
-            }
+            has_extension(path, SPREADSHEETS) || has_spreadsheet_format(path.as_str())
         });
         (!paths.is_empty()).then(|| enumerate(&paths))
     }
@@ -451,10 +461,11 @@ impl Share {
         let file = self
             .home
             .as_user(&self.path, || open_beneath(self.parent(), &self.name));
-        let reading = file
-            .ok()
-            .and_then(|file| kreisnetz_extract::read(&self.name, file).ok()?)
-            .unwrap_or_default();
+        let reading = match file {
+            Ok(file) => kreisnetz_extract::read(&self.name, file).ok().flatten(),
+            Err(_) => None,
+        };
+        let reading = reading.unwrap_or_default();
         found.guessed = document::suggest(&self.name, &reading);
         found.heading = document::own_title(&reading);
         found
@@ -498,6 +509,8 @@ impl Share {
         ] {
             evidence::suggest(&mut guessed, key, value);
         }
+        // The file may name a git remote, possibly with credentials, where the entry needs a web
+        // address.
         if let Some(address) = text_of(&proposed, "repository").and_then(evidence::web_address) {
             proposed.insert("repository".into(), address.into());
         }
@@ -556,12 +569,14 @@ impl Share {
         let named = |name: &str| {
             only(&|asset, fields| {
                 let present = text_of(fields, "title").unwrap_or_default();
+                // The slug keeps the first title, even if the author has changed the title since.
                 let had_name = asset.slug == Some(stem(name)) && stem(present) != stem(name);
                 let has_name = had_name || present.to_lowercase() == name.trim().to_lowercase();
+                let may_be_any_sort = title.is_some() && !has_extension(&self.name, DOCUMENTS);
                 // A concept does not replace the program of the same name.
                 let is_same_sort = is_software(fields) == is_software(&found.guessed)
                     || self.is_main_file_of(fields)
-                    || (title.is_some() && !has_extension(&self.name, DOCUMENTS));
+                    || may_be_any_sort;
                 has_name && is_same_sort
             })
         };
@@ -575,26 +590,28 @@ impl Share {
             text_of(&found.guessed, "repository").or(text_of(&found.proposed, "repository"));
         let has_repository =
             |fields: &Table| repository.is_some() && text_of(fields, "repository") == repository;
-        only(&|_, fields| self.is_main_file_of(fields) && !is_software(fields))
-            .or_else(|| named(&found.name))
-            // A shallow clone lacks the commit of the last release.
-            .or_else(|| {
-                only(&|asset, fields| is_top && asset.commit.is_some() && has_repository(fields))
-            })
-            // Many repositories keep the README of their template.
-            .filter(|asset| {
-                !checkout
-                    .zip(asset.commit.as_ref())
-                    .is_some_and(|(checkout, commit)| checkout.is_unrelated_to(commit))
-            })
-            .or_else(|| {
-                only(&|asset, _| {
-                    is_top
-                        && checkout
-                            .zip(asset.commit.as_ref())
-                            .is_some_and(|(checkout, commit)| checkout.has_commit(commit))
-                })
-            })
+
+        let by_main_file =
+            || only(&|_, fields| self.is_main_file_of(fields) && !is_software(fields));
+        let by_name = || named(&found.name);
+        // A shallow clone lacks the commit of the last release, but it knows its repository.
+        let by_repository =
+            || only(&|asset, fields| is_top && asset.commit.is_some() && has_repository(fields));
+        if let Some(asset) = by_main_file().or_else(by_name).or_else(by_repository) {
+            // Many repositories keep the README of their template, so unrelated ones share a name.
+            let is_unrelated = match (checkout, &asset.commit) {
+                (Some(checkout), Some(commit)) => checkout.is_unrelated_to(commit),
+                _ => false,
+            };
+            if !is_unrelated {
+                return Some(asset);
+            }
+        }
+
+        only(&|asset, _| match (checkout, &asset.commit) {
+            (Some(checkout), Some(commit)) => is_top && checkout.has_commit(commit),
+            _ => false,
+        })
     }
 
     fn is_main_file_of(&self, fields: &Table) -> bool {
@@ -611,8 +628,10 @@ impl Share {
         let origin = checkout.origin().unwrap_or_default();
         let mut names = vec![self.name.as_str()];
         // A clone may lie in a folder of any name.
-        if self.is_top() {
-            names.extend(origin.trim_end_matches(".git").rsplit(['/', ':']).next());
+        if self.is_top()
+            && let Some(repository_name) = origin.trim_end_matches(".git").rsplit(['/', ':']).next()
+        {
+            names.push(repository_name);
         }
         let tags = checkout.tags().into_iter().filter_map(|tag| {
             let version = names
@@ -687,14 +706,16 @@ impl Share {
             sources.push((name.to_owned(), notes));
         }
         if let Some(checkout) = &self.checkout {
-            let own = self.version_tags(checkout);
+            let version_tags = self.version_tags(checkout);
             for tag in checkout.tags() {
-                let named = match own.iter().find(|(other, _)| *other == tag) {
+                let tag_version = match version_tags.iter().find(|(name, _)| *name == tag) {
                     Some((_, named)) => Some(named.as_str()),
-                    None if own.is_empty() => release::version_at_end(&tag),
+                    // Any other tag may be about another part of the repository, so it is a last
+                    // resort.
+                    None if version_tags.is_empty() => release::version_at_end(&tag),
                     None => None,
                 };
-                if named.is_some_and(|named| named == version || tag == version) {
+                if tag_version.is_some_and(|named| named == version || tag == version) {
                     let message = checkout.tag_message(&tag);
                     sources.push((tag, message));
                 }
@@ -753,6 +774,7 @@ impl Share {
         let commit = self.checkout.as_ref().map(|checkout| &checkout.commit);
         let is_same_commit =
             commit.is_some() && commit == earlier.and_then(|draft| draft.commit.as_ref());
+        // The same commit is no new version, so its packages stay unless the author names others.
         if is_same_commit && self.packages.is_empty() {
             return;
         }
@@ -856,6 +878,7 @@ impl Share {
             .map(|package| (package.parent(), package.name()))
             .collect();
         let problems = stage_only(&self.home, draft, (folder, path), &packages, target)?;
+        // The author has not written the draft, so its lines and columns would mean nothing.
         Ok(problems
             .into_iter()
             .map(|problem| problem.at(None, None))

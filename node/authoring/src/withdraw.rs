@@ -68,8 +68,11 @@ pub(crate) fn plan(
             set.warnings
                 .extend(originals_warning(sources, &snapshot, &slug)?);
         }
+        // The releases go with their asset, which warns those who use them. If the asset is only
+        // replaced, nothing is wrong with its files, so they stay.
         if reason != REPLACED && slug.release_id().is_none() {
             let mut releases = sources.release_leaves(&slug)?;
+            // As above, an erasure also covers releases that are already withdrawn.
             releases
                 .retain(|leaf| leaf.entry().is_some() || (is_erasure(reason) && !leaf.is_erased()));
             leaves.extend(releases.into_iter().map(|leaf| (leaf.slug().clone(), leaf)));
@@ -78,6 +81,7 @@ pub(crate) fn plan(
 
     for (slug, leaf) in &leaves {
         set.withdraw(leaf, sources.signed(slug)?, reason);
+        // The rest of this loop is about a release that is withdrawn without its asset.
         if leaves.contains_key(&slug.asset()) {
             continue;
         }

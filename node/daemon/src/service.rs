@@ -236,6 +236,7 @@ impl Node {
                 sync: sync::SyncState::default(),
                 handover: tokio::sync::Mutex::default(),
             }),
+            // Only the handle of an editing session has a secret URL prefix.
             None,
         )
     }

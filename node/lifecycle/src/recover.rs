@@ -134,6 +134,8 @@ pub fn run(
     clock: Clock,
 ) -> Result<ApiResponse<RecoverData>, Failure> {
     let home = Home::new(loaded.home());
+    // Taking the lock creates its folder. A home that does not exist yet is therefore locked only
+    // after the confirmation, so that a dry run or an error leaves nothing behind.
     let lock = if home.root().exists() {
         Some(HomeLock::acquire(&home)?)
     } else {
@@ -154,11 +156,12 @@ pub fn run(
     let catalogs = Catalogs::fetch(&home, &inputs)?;
     let foreign = catalogs.foreign_changes();
     let is_stolen = request.stolen || (!foreign.is_empty() && operator.was_key_stolen(&foreign)?);
+    let may_be_alone = request.offline || request.from.is_some() || leaves_alone;
     let (source, base) = choose_base(
         &inputs.local_state,
         catalogs.from_file.as_ref(),
         &catalogs.fetched,
-        request.offline || request.from.is_some() || leaves_alone,
+        may_be_alone,
         is_stolen,
     )?;
 

@@ -89,9 +89,12 @@ impl QueryView {
             }
             hits.extend(ranked.into_iter().skip(offset).take(limit));
         }
-        let is_last_page = limit > 0 && (offset..=offset + limit).contains(&selection.hits.len());
+        let is_past_end = offset > selection.hits.len();
+        let has_next_page = offset + limit < selection.hits.len();
+        let is_last_page = limit > 0 && !is_past_end && !has_next_page;
         if is_last_page {
-            related = Ranker::new(self, Order::Relevance, true).rank(&selection.related);
+            let has_words = true;
+            related = Ranker::new(self, Order::Relevance, has_words).rank(&selection.related);
             related.truncate(RELATED_MAX);
         }
 
@@ -101,7 +104,7 @@ impl QueryView {
         };
 
         let with_files = selection.hits.iter().filter(|hit| hit.row.has_files());
-        let signed = || self.searched().filter_map(|(_, known)| known.last_signed());
+        let signed = self.searched().filter_map(|(_, known)| known.last_signed());
         let mut data = SearchData {
             query: request.q.clone(),
             filters: filters.echoed.clone(),
@@ -109,7 +112,7 @@ impl QueryView {
             with_files: with_files.count() as u64,
             task: task.map(|task| task.id().to_owned()),
             hidden_expired: selection.expired,
-            catalogs: signed().count() as u64,
+            catalogs: signed.count() as u64,
             items: self.hits(&hits, offset as u64 + 1, style)?,
             related: self.hits(&related, 1, style)?,
             facets: selection.facets.clone(),

@@ -42,12 +42,13 @@ impl Planner<'_> {
 
         let mut remarks = Remarks::default();
         let mut may_hide_text = Vec::new();
-        let mut lists = Vec::new();
+        let mut word_lists = Vec::new();
         let mut pages = has_content.then_some(0);
         for listed in draft.files().iter().filter(|listed| !listed.is_picture) {
             for file in self.readable_files(draft, listed) {
                 let is_supplied = self.supplied.contains(&file);
                 let reading = self.read_file(&file, if is_supplied { folder } else { None })?;
+                // In a folder of software, `readable_files` has left nothing but the README.
                 let is_readme = draft.is_software() && *file.path() != listed.path;
                 if let Some(reading) = &reading
                     && is_supplied
@@ -61,21 +62,23 @@ impl Planner<'_> {
 
                 let reading = reading.unwrap_or_default();
                 if listed.is_main {
+                    // If one main file has no page count, the total is unknown.
                     pages = pages
                         .zip(reading.pages)
                         .map(|(sum, more)| more.saturating_add(sum));
                 }
                 // The entry itself names only the folder.
                 if *file.path() != listed.path && !is_readme {
-                    lists.push(name_words(&file));
+                    word_lists.push(name_words(&file));
                 }
                 if !listed.is_licence {
-                    lists.push(reading.words);
+                    word_lists.push(reading.words);
                 }
             }
         }
 
         let mut report = |level, message| problems.push(Problem::new(level, draft.file(), message));
+        // A document is published unchanged, so text that is hidden or only covered stays readable.
         if !may_hide_text.is_empty() {
             report(
                 ProblemLevel::Warning,
@@ -87,7 +90,7 @@ impl Planner<'_> {
         }
         let mut content = Content {
             words: if is_searchable {
-                merge_words(&lists)
+                merge_words(&word_lists)
             } else {
                 String::new()
             },

@@ -140,7 +140,7 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
         return Err(kreisnetz_home::reader::needs_identity());
     }
 
-    let is_configured = dir.is_none();
+    let is_configured_folder = dir.is_none();
     let folder = folder(session, dir)?;
     let backend = open(session).await?;
     let request = PublisherRequest {
@@ -172,7 +172,7 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
     let export = export_catalog(&backend, &own.id).await?;
 
     // Only create folders inside the home. Elsewhere, a missing folder may be an unmounted disk.
-    if is_configured && folder.starts_with(session.home()) {
+    if is_configured_folder && folder.starts_with(session.home()) {
         create_folder(&folder, FOLDER_MODE)?;
     }
     let catalog = backup::access(session.loaded, &target, || create_spool(&target))?;

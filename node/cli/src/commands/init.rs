@@ -222,12 +222,10 @@ fn finish(session: &mut Session<'_>, created: Created) -> Result<u8, Failure> {
     let now = moment_of(session.loaded.clock()?.now());
     let mut response = ApiResponse::new(outcome.data, now, AnswerSource::Node);
     response.warnings = warnings;
-    for ip in request
-        .found
-        .iter()
-        .flat_map(|founder| &founder.private_ips)
-    {
-        response = response.warn(msg!("warning-founder_private", where = %ip));
+    if let Some(founder) = &request.found {
+        for ip in &founder.private_ips {
+            response = response.warn(msg!("warning-founder_private", where = %ip));
+        }
     }
     if request.dry_run {
         session.print(&response, |response, screen| {
@@ -236,10 +234,11 @@ fn finish(session: &mut Session<'_>, created: Created) -> Result<u8, Failure> {
         return Ok(exit_code);
     }
 
+    let is_founder = request.found.is_some();
     // The identity exists by now, and its check digits must be printed whatever else fails.
     let mut profile = Profile::Unsigned;
     if !outcome.needs_charter {
-        match sign_profile(session, request.found.is_some()) {
+        match sign_profile(session, is_founder) {
             Ok(state) => profile = state,
             Err(failure) if failure.code() == ErrorCode::Declined => {}
             Err(failure) => {
@@ -248,10 +247,11 @@ fn finish(session: &mut Session<'_>, created: Created) -> Result<u8, Failure> {
             }
         }
     }
-    if request.found.is_some() {
+    let is_network_founded = response.data.network.trustees > 0;
+    if is_founder {
         let invited = block_on(async { open(session).await?.call(&InvitationRequest {}).await });
         response.data.invitation = invited.ok().map(|invited| invited.data.invitation);
-    } else if response.data.network.trustees > 0 {
+    } else if is_network_founded {
         match apply(session, &response.data) {
             Ok(application) => response.data.application = application,
             Err(failure) => {
@@ -261,19 +261,21 @@ fn finish(session: &mut Session<'_>, created: Created) -> Result<u8, Failure> {
     }
 
     let home = Home::new(session.home());
+    // The parent process starts the service when this one exits with `service::START`.
     let starts_service =
         profile == Profile::SignedNow && exit_code == 0 && service::is_supervised(&home);
     let needs_start =
         !starts_service && (home.expects_service() || response.data.invitation.is_some());
-    let next = match profile {
-        _ if outcome.needs_charter => SuggestedCommand::new(["charter", "take", "FILE"]),
-        Profile::Unsigned => repetition(session, &request),
-        Profile::SignedNow if needs_start => home.start_command(),
-        Profile::SignedNow if request.found.is_some() => {
-            SuggestedCommand::new(["publish", "konzept.pdf"])
+    let next = if outcome.needs_charter {
+        SuggestedCommand::new(["charter", "take", "FILE"])
+    } else {
+        match profile {
+            Profile::Unsigned => repetition(session, &request),
+            Profile::SignedNow if needs_start => home.start_command(),
+            Profile::SignedNow if is_founder => SuggestedCommand::new(["publish", "konzept.pdf"]),
+            // It names whatever is still missing, such as vouches or a running node.
+            Profile::SignedNow | Profile::SignedBefore => SuggestedCommand::new(["status"]),
         }
-        // It names whatever is still missing, such as vouches or a running node.
-        Profile::SignedNow | Profile::SignedBefore => SuggestedCommand::new(["status"]),
     };
     response.data.next = Some(next.clone());
 
@@ -428,12 +430,10 @@ fn build_request(session: &mut Session<'_>, args: &InitArgs) -> Result<InitReque
     // Fail before asking any questions.
     if let Some(invitation) = args.invitation() {
         Input::of(&home, &invitation)?;
-    } else if !args.found
-        && network.is_none()
-        && home.charter().try_exists().is_ok_and(|exists| !exists)
-    {
+    } else if !args.found && network.is_none() && matches!(home.charter().try_exists(), Ok(false)) {
         return Err(init::no_network());
     }
+    // A home that already has an identity gets no new recovery sheet.
     if let Some(sheet) = &args.sheet
         && (home.is_reader() || !home.is_initialised())
     {

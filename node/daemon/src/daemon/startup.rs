@@ -115,7 +115,7 @@ impl Startup {
         let server = FileServer::new(files, &self.loaded);
 
         let (jobs, store_jobs) = mpsc::channel(STORE_JOBS_MAX);
-        let mut driver = network::driver_settings(
+        let mut settings = network::driver_settings(
             config,
             &home,
             &book,
@@ -124,12 +124,15 @@ impl Startup {
             jobs,
             server.clone(),
         )?;
-        driver.network.proxy = self.proxy;
-        driver.network.memory_bytes_max = self.memory_bytes_max;
-        let contacts = driver.contacts.entry(AddressSource::Settings).or_default();
+        settings.network.proxy = self.proxy;
+        settings.network.memory_bytes_max = self.memory_bytes_max;
+        let contacts = settings
+            .contacts
+            .entry(AddressSource::Settings)
+            .or_default();
         contacts.extend(self.contacts);
-        let rules = dial_rules(&driver.network);
-        let (net, driver) = driver::start(driver).map_err(network::start_failure)?;
+        let rules = dial_rules(&settings.network);
+        let (net, driver) = driver::start(settings).map_err(network::start_failure)?;
         let listeners = Listeners::bind(&self.loaded, &home).await?;
 
         let own = identity.as_ref().map(|identity| identity.publisher());

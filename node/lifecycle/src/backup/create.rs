@@ -43,6 +43,7 @@ pub fn create(
 
     let home = Home::new(loaded.home());
     let own = identity_file::read(&home.identity())?.publisher();
+    // The caller has just written the bundle, so the file may be positioned at its end.
     catalog
         .rewind()
         .map_err(|error| io_failure(target, &error))?;
@@ -51,15 +52,16 @@ pub fn create(
     // `catalog` is on the disk of `target`.
     let disk = rustix::fs::fstatvfs(&catalog).map_err(|error| io_failure(target, &error.into()))?;
     let own_bytes: u64 = assets.iter().map(|(asset, _)| asset.summary.bytes).sum();
+    // The archive holds the manifest of each asset in addition to its files.
     let own_members: u64 = assets
         .iter()
         .map(|(asset, _)| asset.summary.files + 1)
         .sum();
+    let free_bytes = disk.f_bavail * disk.f_frsize;
+    let free_members = MEMBERS_MAX.saturating_sub(members.files.len() + FIXED_MEMBERS) as u64;
     let room = Room {
-        bytes: (disk.f_bavail * disk.f_frsize)
-            .saturating_sub(own_bytes + loaded.config.assets.free_min.bytes()),
-        members: (MEMBERS_MAX.saturating_sub(members.files.len() + FIXED_MEMBERS) as u64)
-            .saturating_sub(own_members),
+        bytes: free_bytes.saturating_sub(own_bytes + loaded.config.assets.free_min.bytes()),
+        members: free_members.saturating_sub(own_members),
     };
     let (foreign, left_out) = select(&home.blobs(), kept, room)?;
 

@@ -82,6 +82,7 @@ impl QueryView {
         lang: Language,
     ) -> Result<AdoptionItem, Failure> {
         let live = self.live_entry(entry_key)?;
+        // For an outside product, the target is an entry of the adopter itself, not of a maker.
         let upstream = if adoption.names_product() {
             None
         } else {
@@ -148,6 +149,7 @@ impl QueryView {
                 .and_then(|entry| crate::solutions::costs::stated(entry, lang))
                 .unwrap_or_default(),
             effort_days: view.as_ref().and_then(AdoptionView::effort_days),
+            // The list of adoptions fills this in later, by asking the node for its files.
             held_bytes: 0,
             total_bytes: upstream.and_then(total_bytes).unwrap_or_default(),
             silent_since: silent_since.map(moment_of),

@@ -113,6 +113,8 @@ impl QueryView {
         for (id, kept) in &files.kept {
             let Kept { set, retention, .. } = kept;
             let is_adopted = retention.purpose == Purpose::Adopted || adopted.contains(id);
+            // The node only hides adopted files that were erased. The county has to delete them
+            // itself, by ending the adoption.
             if is_adopted && retention.is_erased {
                 fail(FileCheck::FilesToDelete, set);
             }
@@ -138,7 +140,12 @@ impl QueryView {
                 && self.is_on_offer(set)
             {
                 fail(FileCheck::NoKeeper, set);
-                without_room.extend(visit.without_room.iter().map(|id| self.derived.slug_of(id)));
+                without_room.extend(
+                    visit
+                        .without_room
+                        .iter()
+                        .map(|keeper| self.derived.slug_of(keeper)),
+                );
             }
         }
 
@@ -148,7 +155,8 @@ impl QueryView {
             }
         }
         for set in &files.unsupplied {
-            // A recall can put a release among those to keep that nobody has had to keep until then.
+            // After a recall, an older release can become one of those that have to be kept. Nobody
+            // had to keep it until then, so a missing copy counts only if we have adopted it.
             if adopted.contains(&set.id()) || !self.is_earlier_release(set) {
                 figures.no_copy += 1;
                 fail(FileCheck::NoCopy, set);

@@ -319,26 +319,23 @@ impl QueryView {
         {
             let last_day = until.into();
             let other_users = other_users()?;
-            let (event, days) = if until < today {
-                (
-                    InboxEvent::MaintenanceEnded {
-                        last_day,
-                        other_users,
-                    },
-                    1,
-                )
+            let (event, first_day) = if until < today {
+                let event = InboxEvent::MaintenanceEnded {
+                    last_day,
+                    other_users,
+                };
+                (event, until.saturating_add(1_i32.days()))
             } else {
-                (
-                    InboxEvent::MaintenanceEnding {
-                        last_day,
-                        other_users,
-                    },
-                    -WARNING_DAYS,
-                )
+                let event = InboxEvent::MaintenanceEnding {
+                    last_day,
+                    other_users,
+                };
+                (event, until.saturating_sub(WARNING_DAYS.days()))
             };
             losses.push(SupportLoss {
                 event,
-                at: midnight(until.saturating_add(days.days())).max(changed),
+                // The publisher may have stated the date only after that day.
+                at: midnight(first_day).max(changed),
                 day: Some(until),
             });
         }

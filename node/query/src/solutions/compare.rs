@@ -210,15 +210,17 @@ impl QueryView {
             Some(asset_type) => term(&ASSET_TYPE, asset_type.value()),
             None => FactValue::Kind(item.kind.to_string()),
         };
-        let mut body = asset
-            .and(found.entry.body())
-            .map(|body| self.body(body))
-            .unwrap_or_default();
+        let mut body = match found.entry.body() {
+            Some(body) if asset.is_some() => self.body(body),
+            _ => Default::default(),
+        };
         let mut field = |key: CompareKey| {
             let value = body.remove(key.name()).map(Json);
             (key, value)
         };
 
+        // A mirror is not the work of its publisher, who is named only if lists show another
+        // description of the same product.
         let names_publisher = item.author().is_some() || item.is_contested();
         let publisher = names_publisher.then_some(&item.publisher.name);
         let vendor = item
@@ -234,16 +236,16 @@ impl QueryView {
 
         let costs = usage.costs;
         let stated = costs.publisher.unwrap_or_default();
-        let yearly = Costs {
+        let stated_year = Costs {
             once_cents: None,
             ..stated.clone()
         };
-        let one_off = Costs {
+        let stated_once = Costs {
             year_cents: None,
             ..stated
         };
-        let year = price(costs.year, yearly);
-        let once = price(costs.once, one_off);
+        let year = price(costs.year, stated_year);
+        let once = price(costs.once, stated_once);
 
         let text = |text: &UntrustedText| FactValue::Text(text.clone());
         Ok(vec![

@@ -167,6 +167,7 @@ impl QueryView {
             files: entry.manifest().map(|manifest| FileCounts {
                 count: manifest.files(),
                 bytes: manifest.bytes(),
+                // Only `show` fills this in, from its list of files.
                 held_bytes: 0,
             }),
         }

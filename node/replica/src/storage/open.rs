@@ -78,7 +78,8 @@ pub fn open_with_lag(
     let backlog = Backlog::default();
     let updater = open_index_if_possible(&home.index(), &snapshot, lag_max)?;
     let pending = updater.as_ref().map_or(0, IndexUpdater::pending);
-    // The local policy may have changed while the node was off.
+    // The local policy may have changed while the node was off. One extra change makes the index
+    // thread run even if nothing is pending.
     backlog.record(1 + pending as u64);
 
     let (view, index) = watch::channel(IndexView::new(updater.as_ref(), backlog.clone()));
@@ -86,6 +87,7 @@ pub fn open_with_lag(
     let (snapshot, snapshots) = watch::channel(snapshot);
     let indexer = Indexer {
         folder: home.index(),
+        // An index that could not be opened above counts as the first failure.
         failures: if updater.is_some() { 0 } else { 1 },
         updater,
         view,
@@ -113,7 +115,9 @@ pub fn open_with_lag(
         files: OpenFiles::new([home.store()]),
     };
     storage.expire_losers()?;
-    storage.sweep(false)?;
+    // Membership is not stable yet at the start, so the catalogs of former members stay for now.
+    let is_settled = false;
+    storage.sweep(is_settled)?;
     storage.warn_at_start()?;
 
     let store_view = StoreView {

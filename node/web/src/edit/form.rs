@@ -142,6 +142,7 @@ pub(super) fn page(
     let ui = editor.ui;
     let summary = &proposal.summary;
     let action = &summary.action;
+    // A short form gives way to the full one if it lacks a field that has a mistake.
     let (mut layout, is_short) = layout(proposal, is_short || is_reuse(ui, action), mistakes)?;
     let fields = layout.names();
 
@@ -166,11 +167,13 @@ pub(super) fn page(
     let releases = about.as_ref().map_or(&[][..], |data| &data.releases);
     layout.first.retain(|field| match field.name {
         "versions" => !releases.is_empty(),
+        // This box says that the county has upgraded, so it needs a use that is already published.
         "update" => (has_version || is_short || !releases.is_empty()) && proposal.slug.is_some(),
         "despite_recall" => has_recall || mistakes.iter().any(|mistake| mistake.key == field.name),
         _ => true,
     });
 
+    // The stage of a reused document only serves to end the reuse, so a new one does not need it.
     if is_short && proposal.slug.is_none() {
         layout.more.retain(|field| field.name != "stage");
     }
@@ -192,6 +195,7 @@ pub(super) fn page(
     }
     let errors_title = match status {
         200 | 422 => ui.say(msg!("edit-mistakes", value = errors.len())),
+        // Any other status comes from a failure to save the input.
         _ => ui.say(msg!("edit-unsaved")),
     };
     let has_upload = controls

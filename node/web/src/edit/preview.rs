@@ -194,11 +194,18 @@ pub(super) fn page(
         return form::page(editor, &proposal, is_short, &mistakes, 200);
     }
 
-    let (digest, approval_request) = match &preview.digest {
-        Some(digest) if !needs_revision && preview.may_approve => (Some(digest.clone()), None),
-        Some(_) if !needs_revision => (None, approval_request(editor, &proposal)),
-        _ => (None, None),
+    let is_ready = preview.digest.is_some() && !needs_revision;
+    let digest = if is_ready && preview.may_approve {
+        preview.digest.clone()
+    } else {
+        None
     };
+    let approval_request = if is_ready && !preview.may_approve {
+        approval_request(editor, &proposal)
+    } else {
+        None
+    };
+
     let lead = if !needs_revision {
         ui.say(next_step(&preview, user.is_approver))
     } else if is_author {
@@ -257,6 +264,7 @@ pub(super) fn page(
         digest,
         approve: ui.say(approve_label),
         approval_request,
+        // The author declines the search words, not the proposal, and does so in the full form.
         decline: editor.form_href(id, false, &[("at", "searchable")]),
         form: is_author.then(|| editor.form_href(id, is_short, &[])),
     };

@@ -89,7 +89,9 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
 
     let profile = county.profile.as_ref();
     let hits = &county.offers.items;
-    let (shared, others) = hits.split_at(hits.len().min(county.offers.reusable as usize));
+    // The reusable entries are ranked first. Their count includes those that are not on this page.
+    let shared_count = hits.len().min(county.offers.reusable as usize);
+    let (shared, others) = hits.split_at(shared_count);
 
     let entries = hits
         .iter()

@@ -111,6 +111,7 @@ pub(crate) fn page(ui: &Ui<'_>, id: &str) -> Result<Response, Failure> {
     };
     let reused = table(reusable);
     let mut products = table(bought);
+    // The kinds are ordered as they are shown. The two that come first have the tables above.
     let others = data
         .sections
         .iter()
@@ -128,6 +129,7 @@ pub(crate) fn page(ui: &Ui<'_>, id: &str) -> Result<Response, Failure> {
         None => ui.overview.own.as_ref().and_then(county_of),
     };
     let own_size = compared.map(|county| county.population());
+    // This also gives each product the mark by which the plot shows its prices.
     let plot = plot(&prices, &mut products, own_size);
 
     let has_more = data.sections.iter().any(TaskSection::has_more);
@@ -136,10 +138,10 @@ pub(crate) fn page(ui: &Ui<'_>, id: &str) -> Result<Response, Failure> {
         Link::new(ui.say(msg!("task-everything")), href)
     });
     let comparison = (data.used().count() > 1 && !ui.is_static()).then(|| {
-        let compared = data.used().take(COMPARED_MAX);
+        let solutions = data.used().take(COMPARED_MAX);
         ui.href(
             "/compare",
-            compared.map(|solution| ("ref", solution.entry.reference.as_str())),
+            solutions.map(|solution| ("ref", solution.entry.reference.as_str())),
         )
     });
 

@@ -56,6 +56,7 @@ impl Fields {
         if !data.releases.is_empty() {
             body.remove(FieldName::ReleaseNotes.as_str());
         }
+        // The first screen shows this date too, but for a mirror it shows the day of the listing.
         if !entry.is_outside() {
             body.remove(FieldName::Released.as_str());
         }
@@ -82,12 +83,10 @@ impl Fields {
         let main = linker.details(&main_facts);
         explain_licence(ui, entry, &mut aside);
         let expected = costs::expected(language, &data.costs, &entry.publisher.name);
-        if expected.is_some()
-            && aside
-                .iter()
-                .all(|detail| detail.name != ui.say(msg!("web-costs")))
-        {
-            aside.push(Detail::new(ui.say(msg!("web-costs")), expected));
+        let costs_label = ui.say(msg!("web-costs"));
+        let shows_costs = aside.iter().any(|detail| detail.name == costs_label);
+        if expected.is_some() && !shows_costs {
+            aside.push(Detail::new(costs_label, expected));
         }
         if let Some(contact) = &data.contact {
             aside.push(Detail::contact(ui.say(msg!("heading-contact")), contact));
