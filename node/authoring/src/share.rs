@@ -192,9 +192,9 @@ impl Share {
             return Ok(shares);
         }
 
-        let (packages, mut others): (Vec<_>, Vec<_>) = shares
-            .into_iter()
-            .partition(|share| share.tree.is_none() && !is_document(&share.name));
+        let (packages, mut others): (Vec<_>, Vec<_>) = shares.into_iter().partition(|share| {
+            share.tree.is_none() && !is_document(&share.name) && share.spreadsheets().is_none()
+        });
         if let Some(source) = others.iter_mut().find(|share| is_source(share)) {
             for package in packages {
                 source.attach(package)?;
