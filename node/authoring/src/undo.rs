@@ -85,7 +85,9 @@ impl<N: Announce> Authoring<N> {
 
 fn plan(sources: &PlanSources, next: Position) -> Result<Plan, Failure> {
     let snapshot = sources.snapshot();
-    let record = load(&sources.home)?;
+    let record = load(&sources.home)?.ok_or_else(|| {
+        failure!("error-not_found-undo_damaged").hint(msg!("hint-not_found-undo_damaged"))
+    })?;
     if record.is_recall && record.replaced.is_empty() {
         return Err(
             failure!("error-not_found-undo_recall").hint(msg!("hint-not_found-undo_recall"))
@@ -217,14 +219,17 @@ pub fn erase(
     home: &Home,
     is_erased: impl Fn(Slug) -> Result<bool, Failure>,
 ) -> Result<(), Failure> {
-    for slug in load(home)?
-        .replaced
-        .iter()
-        .filter_map(|replaced| replaced.slug.parse().ok())
-    {
-        if is_erased(slug)? {
-            return std::fs::remove_file(home.undo())
-                .map_err(|error| io_failure(&home.undo(), &error));
+    let delete =
+        || std::fs::remove_file(home.undo()).map_err(|error| io_failure(&home.undo(), &error));
+    // A damaged record may still contain the erased text.
+    let Some(record) = load(home)? else {
+        return delete();
+    };
+    for replaced in &record.replaced {
+        if let Ok(slug) = replaced.slug.parse()
+            && is_erased(slug)?
+        {
+            return delete();
         }
     }
     Ok(())
@@ -235,10 +240,11 @@ fn write(home: &Home, record: &Record) -> Result<(), Failure> {
     replace(&home.undo(), SECRET_MODE, &bytes)
 }
 
-fn load(home: &Home) -> Result<Record, Failure> {
+/// Returns `None` if the record is damaged.
+fn load(home: &Home) -> Result<Option<Record>, Failure> {
     match read_file(&home.undo(), 3 * CATALOG_BYTES_MAX) {
-        Ok(bytes) => Ok(serde_json::from_slice(&bytes).unwrap_or_default()),
-        Err(error) if is_absent(&home.undo(), &error) => Ok(Record::default()),
+        Ok(bytes) => Ok(serde_json::from_slice(&bytes).ok()),
+        Err(error) if is_absent(&home.undo(), &error) => Ok(Some(Record::default())),
         Err(error) => Err(io_failure(&home.undo(), &error)),
     }
 }

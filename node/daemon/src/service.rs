@@ -244,11 +244,13 @@ impl Node {
     /// Verifies and stores a publisher's hex-encoded inception.
     async fn add_identity(&self, inception: &str) -> Result<(), Failure> {
         let network = self.store_view.snapshot().membership.charter.network();
-        let bytes = hex::decode(inception).unwrap_or_default();
-        let identity = kreisnetz_identity::Identity::verify(&bytes, network).map_err(|_| {
+        let invalid = || {
             failure!("error-import_invalid-application")
                 .hint(msg!("hint-import_invalid-application"))
-        })?;
+        };
+        let bytes = hex::decode(inception).map_err(|_| invalid())?;
+        let identity =
+            kreisnetz_identity::Identity::verify(&bytes, network).map_err(|_| invalid())?;
 
         self.lookups.add(identity.publisher());
         let stored = self.storage.put_identity(Arc::new(identity)).await;

@@ -62,10 +62,12 @@ pub fn parse(argument: &str) -> Result<Option<Identity>, Failure> {
         return Ok(None);
     };
     let digits: String = text.chars().filter(char::is_ascii_hexdigit).collect();
-    let identity = Identity::verify_in_any_network(&hex::decode(digits).unwrap_or_default());
-    identity.map(Some).map_err(|_| {
+    let invalid = || {
         failure!("error-import_invalid-application").hint(msg!("hint-import_invalid-application"))
-    })
+    };
+    let bytes = hex::decode(digits).map_err(|_| invalid())?;
+    let identity = Identity::verify_in_any_network(&bytes).map_err(|_| invalid())?;
+    Ok(Some(identity))
 }
 
 fn mail(identity: &Identity, data: &InitData, contact: &str, vouchers: &[AskedMember]) -> String {

@@ -131,7 +131,9 @@ impl QueryView {
     }
 
     fn decode(&self, contents: &str) -> Result<Chain, Failure> {
-        let chain = charter_file::parse("-", &hex::decode(contents).unwrap_or_default())?;
+        let bytes = hex::decode(contents)
+            .map_err(|error| failure!("error-import_invalid-charter", file = "-", why = %error))?;
+        let chain = charter_file::parse("-", &bytes)?;
         charter_file::require_network(&chain, self.membership.charter.network())
             .map_err(|failure| failure.hint(msg!("hint-network_mismatch-charter")))?;
         Ok(chain)

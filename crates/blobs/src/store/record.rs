@@ -194,12 +194,17 @@ pub(super) fn path(folder: &Path, id: &Digest) -> PathBuf {
     folder.join("kept").join(id.to_string())
 }
 
-/// Reads all records, except for damaged ones.
+/// Reads all records, except for damaged ones. A store that does not exist yet has none.
 pub fn read_all(folder: &Path) -> Result<BTreeMap<Digest, Kept>, WriteError> {
     let records = folder.join("kept");
     let mut all = BTreeMap::new();
     let failed = |error| WriteError::at(&records, error);
-    for file in fs::read_dir(&records).map_err(failed)? {
+    let files = match fs::read_dir(&records) {
+        Ok(files) => files,
+        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(all),
+        Err(error) => return Err(failed(error)),
+    };
+    for file in files {
         if let Ok(id) = file.map_err(failed)?.file_name().to_string_lossy().parse()
             && let Some((kept, _)) = read(folder, &id)?
         {

@@ -240,6 +240,7 @@ error-not_found-task = Die Aufgabe „{ $task }“ gibt es nicht; alle zeigt: { 
 error-not_found-task_words = Zu „{ $words }“ passt keine Aufgabe
 error-not_found-topic = Ein Hilfethema „{ $topic }“ gibt es nicht
 error-not_found-undo = Es gibt nichts rückgängig zu machen; möglich ist das nur einmal und nur für die letzte Veröffentlichung
+error-not_found-undo_damaged = Ihre letzte Veröffentlichung lässt sich nicht rückgängig machen, weil die Aufzeichnung dazu beschädigt ist
 error-not_found-undo_recall = Ihre letzte Veröffentlichung betraf einen Rückruf und lässt sich nicht rückgängig machen
 error-not_found-unknown_version = Auf diesem Rechner ist nicht vermerkt, welche Version von { $ref } Sie einsetzen. Vermerken: { $kreisnetz } nachnutzen { QUOTE($ref) }@VERSION
     .form = Auf diesem Rechner ist nicht vermerkt, welche Version von { $ref } Sie einsetzen.

@@ -245,6 +245,7 @@ hint-not_found-sync = Stand der Daten auf diesem Rechner: { $as_of }; aktualisie
 hint-not_found-task_words = versuchen Sie ein anderes Stichwort, oder wählen Sie „Sonstiges“
 hint-not_found-topic = kreisnetz hilfe
 hint-not_found-undo = Endgültig sind Rücknahmen aus rechtlichen Gründen oder wegen personenbezogener Daten sowie Übernahmen mit --from
+hint-not_found-undo_damaged = Berichtigen Sie den Eintrag mit `{ $kreisnetz } edit`, oder ziehen Sie ihn zurück
 hint-not_found-undo_recall = wie Sie Entwarnung geben oder erneut zurückrufen, erklärt: kreisnetz hilfe rückruf
 hint-not_found-unlisted = Eine zurückgezogene Version lässt sich nur über ihre Kennung angeben; zuletzt zurückgezogen: { $last }
 hint-not_found-unpublished = zuerst veröffentlichen: { $kreisnetz } publish

@@ -240,6 +240,7 @@ error-not_found-task = there is no task "{ $task }"; { $kreisnetz } list tasks -
 error-not_found-task_words = no task fits "{ $words }"
 error-not_found-topic = there is no help topic "{ $topic }"
 error-not_found-undo = There is nothing to undo; only the last publication can be undone, and only once
+error-not_found-undo_damaged = Your last publication cannot be undone, because the record of it is damaged
 error-not_found-undo_recall = Your last publication concerned a recall, and cannot be undone
 error-not_found-unknown_version = this machine has no record of the version of { $ref } that you use; to record it: { $kreisnetz } adopt { QUOTE($ref) }@VERSION
     .form = This machine has no record of the version of { $ref } that you use.

@@ -245,6 +245,7 @@ hint-not_found-sync = this machine has data as of { $as_of }; to refresh it: { $
 hint-not_found-task_words = try another keyword, or choose "Other"
 hint-not_found-topic = kreisnetz help
 hint-not_found-undo = a withdrawal for legal reasons or for personal data is final, and so is a copy with publish --from
+hint-not_found-undo_damaged = correct the entry with `{ $kreisnetz } edit`, or withdraw it
 hint-not_found-undo_recall = to give the all-clear, or to recall again, see: kreisnetz help recall
 hint-not_found-unlisted = a withdrawn release is named only by its ID; the last one that you withdrew is { $last }
 hint-not_found-unpublished = backups begin after the first: { $kreisnetz } publish

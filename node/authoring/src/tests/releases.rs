@@ -402,6 +402,18 @@ async fn undo_unlists_a_new_release() {
 }
 
 #[tokio::test]
+async fn damaged_undo_record_is_reported_and_erased() {
+    let node = maker_of(&["1.0"]).await;
+    let home = &node.authoring.sources.home;
+    std::fs::write(home.undo(), "{\"replaced\": [\"Erika Muster").unwrap();
+
+    let refusal = node.undo().await.unwrap_err();
+    assert_eq!(*refusal.message(), msg!("error-not_found-undo_damaged"));
+    crate::undo::erase(home, |_| Ok(true)).unwrap();
+    assert!(!home.undo().exists());
+}
+
+#[tokio::test]
 async fn undo_of_a_correction_keeps_the_release() {
     let node = maker_of(&["1.0", "2.0"]).await;
     publish_files(&node, "Ahorn", "3.0").await.unwrap();

@@ -244,13 +244,23 @@ fn connection_error(cause: MailCause, error: &lettre::transport::smtp::Error) ->
 }
 
 fn read_certificate(path: &Path) -> Result<CertificateDer<'static>, MailError> {
-    let text = read_text(path, CERTIFICATE_BYTES_MAX).unwrap_or_default();
+    let text = read_text(path, CERTIFICATE_BYTES_MAX).map_err(|error| {
+        MailError::new(
+            MailCause::CertificateFile,
+            format!("{} ({error})", path.display()),
+        )
+    })?;
     CertificateDer::from_pem_slice(text.as_bytes())
         .map_err(|_| MailError::new(MailCause::CertificateFile, path.display()))
 }
 
 fn read_login(path: &Path) -> Result<Credentials, MailError> {
-    let text = read_text(path, PASSWORD_BYTES_MAX).unwrap_or_default();
+    let text = read_text(path, PASSWORD_BYTES_MAX).map_err(|error| {
+        MailError::new(
+            MailCause::PasswordFile,
+            format!("{} ({error})", path.display()),
+        )
+    })?;
     let (name, password) = text
         .lines()
         .next()

@@ -233,13 +233,15 @@ impl TermsBuilder<'_> {
 
     /// Decodes and verifies an identity that is given in hex.
     fn decode_identity(&self, contents: &str) -> Result<Arc<Identity>, Failure> {
-        let bytes = hex::decode(contents).unwrap_or_default();
-        let identity = Identity::verify(&bytes, self.network).map_err(|error| {
+        let invalid = |why: String| {
             usage(
-                msg!("error-usage-charter_identity", why = %error),
+                msg!("error-usage-charter_identity", why),
                 msg!("hint-usage-charter_identity"),
             )
-        })?;
+        };
+        let bytes = hex::decode(contents).map_err(|error| invalid(error.to_string()))?;
+        let identity =
+            Identity::verify(&bytes, self.network).map_err(|error| invalid(error.to_string()))?;
         Ok(Arc::new(identity))
     }
 

@@ -3,12 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::KeptFiles;
+use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_blobs::{FileSet, Kept, Purpose};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::Digest;
 use kreisnetz_replica::derived::visits::{self, Visit};
+use kreisnetz_replica::files::write_failure;
 
 use crate::QueryView;
 use crate::sources::running_node::FilesStatus;
@@ -90,11 +92,15 @@ impl Survey {
 
 impl QueryView {
     /// `running` is `None` for a stopped node, whose records are read from its home.
-    pub(crate) fn survey_files(&self, running: Option<&FilesStatus>) -> Survey {
-        let files = running.cloned().unwrap_or_else(|| FilesStatus {
-            kept: kreisnetz_blobs::read_all(&self.blobs).unwrap_or_default(),
-            ..FilesStatus::default()
-        });
+    pub(crate) fn survey_files(&self, running: Option<&FilesStatus>) -> Result<Survey, Failure> {
+        let files = match running {
+            Some(files) => files.clone(),
+            None => FilesStatus {
+                kept: kreisnetz_blobs::read_all(&self.blobs)
+                    .map_err(|error| write_failure(&error))?,
+                ..FilesStatus::default()
+            },
+        };
         let visits = visits::read(&self.db);
         let mut without_room = BTreeSet::new();
         let mut failed: BTreeMap<FileCheck, BTreeSet<String>> = BTreeMap::new();
@@ -168,11 +174,11 @@ impl QueryView {
                 fail(FileCheck::CopiesRefused, set);
             }
         }
-        Survey {
+        Ok(Survey {
             figures,
             failed,
             without_room,
-        }
+        })
     }
 
     /// Returns the files of the releases that our own assets offer.

@@ -43,7 +43,7 @@ impl QueryView {
         let keys = keys.transpose()?.unwrap_or_default();
         let proposals = proposals::list(home.root());
         let node = context.node;
-        let files = self.survey_files(node.map(|node| &node.files));
+        let files = self.survey_files(node.map(|node| &node.files))?;
 
         let mut checks = self.checks(known, context, disk, &keys, &home, &proposals.damaged);
         files.report(&mut checks);

@@ -398,7 +398,13 @@ impl QueryView {
 
     /// Warns about adopted entries that may become unsupported.
     pub(crate) fn check_upkeep(&self, checks: &mut Checks) {
-        let notices = self.unread_notices().unwrap_or_default();
+        let notices = match self.unread_notices() {
+            Ok(notices) => notices,
+            Err(failure) => {
+                let hint = failure.code().hint();
+                return checks.report(CheckId::SupportEnding, failure.message().clone(), hint);
+            }
+        };
         let mut names: Vec<Value> = notices
             .iter()
             .filter(|item| item.event.is_loss_of_support())

@@ -45,7 +45,8 @@ impl LocalReleases {
         }
 
         // After an erasure or a restore, only the blob store knows which files were adopted.
-        let kept = kreisnetz_blobs::read_all(&home.blobs()).unwrap_or_default();
+        let kept = kreisnetz_blobs::read_all(&home.blobs())
+            .map_err(|error| crate::files::write_failure(&error))?;
         for kept in kept.into_values() {
             let entry_key = EntryKey::new(kept.set.publisher, kept.set.slug);
             if kept.retention.purpose != Purpose::Adopted || !used.contains(&entry_key) {
