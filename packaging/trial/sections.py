@@ -287,10 +287,14 @@ def static_site(text):
 
 @section("A live page")
 def public_page(text):
-    with settings_put_back(), shipped_nginx("proxy_pass") as address:
-        text.run()
+    with shipped_nginx("proxy_pass") as address:
+        sh("sed -i s/:8482/:8582/ /etc/nginx/conf.d/public.conf; systemctl reload nginx")
+        text.run(INVITATION=invitation())
+        expect("celle/heidehelfer", f"{CURL} {address}/katalog/entries")
+        sh("! ls /var/lib/kreisnetz@portal/keys/*; systemctl start kreisnetz-backup@portal")
         for path, status in ("", 200), ("join", 200), ("sitemap.xml", 200), ("status", 404):
             expect(f"HTTP/1.1 {status}", f"{CURL} {address}/katalog/{path}")
+    sh("kreisnetz-instance remove portal")
 
 @section("Without a network")
 def bundles(text):
