@@ -278,10 +278,7 @@ pub(super) async fn require_node(session: &Session<'_>) -> Result<Client, Failur
         }
         _ => {
             let socket = session.loaded.read_socket();
-            Err(Failure::new(
-                NodeNotRunning,
-                msg!("error-node_not_running-socket", socket),
-            ))
+            Err(failure!("error-node_not_running-socket", socket))
         }
     }
 }

@@ -123,15 +123,14 @@ pub fn io_failure(path: &Path, error: &std::io::Error) -> Failure {
         None => {}
     }
 
-    let at_path = |code, message| Failure::new(code, message).with_cause(Cause::LocalFile);
+    let local = |failure: Failure| failure.with_cause(Cause::LocalFile);
     match error.kind() {
-        ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem => at_path(
-            ErrorCode::PermissionDenied,
-            msg!("error-permission_denied-path", path),
-        ),
-        ErrorKind::AlreadyExists => at_path(ErrorCode::Exists, msg!("error-exists-path", path)),
+        ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem => {
+            local(failure!("error-permission_denied-path", path))
+        }
+        ErrorKind::AlreadyExists => local(failure!("error-exists-path", path)),
         ErrorKind::StorageFull | ErrorKind::QuotaExceeded => {
-            at_path(ErrorCode::DiskFull, msg!("error-disk_full-path", path))
+            local(failure!("error-disk_full-path", path))
         }
         ErrorKind::NotFound => not_found(path),
         _ => Failure::internal(format!("{}: {error}", path.display())),

@@ -225,14 +225,16 @@ impl Replica {
     }
 }
 
-/// Returns the title of an entry, or the reason of a recall. docs/entries.md lists all fields.
+/// Returns the title of an entry, or the text of a recall. Releases and adoptions have neither.
+/// docs/entries.md lists all fields.
 fn describe(bytes: &[u8]) -> Option<String> {
     // A publisher can sign bytes that are no entry.
     let entry = Entry::parse(bytes).ok()?;
-    let translations = match entry.recall() {
-        Some(recall) => recall.reason()?,
-        None => entry.title()?,
+    let (prefix, translations) = match entry.recall() {
+        Some(recall) if recall.all_clear().is_some() => ("(lifted) ", recall.all_clear()?),
+        Some(recall) => ("", recall.reason()?),
+        None => ("", entry.title()?),
     };
     let (_, text) = translations.best("en")?;
-    Some(text.to_owned())
+    Some(format!("{prefix}{text}"))
 }
