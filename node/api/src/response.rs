@@ -96,6 +96,8 @@ pub enum WarningKind {
     Unresolved,
     /// No other node has the published files, and a keeper has refused them.
     NoRoom,
+    /// An adoption assumes another release than the one that was saved here.
+    SavedInstead,
     /// A kind that a later version has added.
     #[serde(other)]
     Other,

@@ -11,7 +11,7 @@ use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{
     AdoptData, AdoptRequest, ApiResponse, HeldRelease, PublishData, ReleaseLabel, UntrustedText,
-    Warning,
+    Warning, WarningKind,
 };
 use kreisnetz_catalog::Position;
 use kreisnetz_entries::entry::{Entry, EntryRef, ManifestSummary};
@@ -55,6 +55,8 @@ pub(crate) struct AdoptionTarget {
     is_ahead: bool,
     /// The release that was in use, if this one precedes it.
     given_up: Option<ReleaseLabel>,
+    /// The last release that was saved here, if a first adoption assumes one that was not.
+    saved_instead: Option<ReleaseLabel>,
     /// The files to fetch before signing.
     files: Option<ManifestSummary>,
     licence: Option<String>,
@@ -149,6 +151,7 @@ impl AdoptionTarget {
             offered: None,
             is_ahead: false,
             given_up: None,
+            saved_instead: None,
             files: entry.as_ref().and_then(Entry::manifest),
             licence: entry.as_ref().and_then(Entry::licence).map(str::to_owned),
             needs: None,
@@ -193,6 +196,17 @@ impl AdoptionTarget {
         {
             warnings.push(Warning::new(
                 msg!("warning-other_offer", where = name, release = offered.name()),
+            ));
+        }
+        if let Some(saved) = &self.saved_instead {
+            warnings.push(Warning::of_kind(
+                WarningKind::SavedInstead,
+                msg!(
+                    "warning-saved_instead",
+                    release = self.label.name(),
+                    saved = saved.name(),
+                    ref = format!("{name}@{}", saved.pin())
+                ),
             ));
         }
         if let Some(later) = &self.given_up {
@@ -618,6 +632,9 @@ fn select_release(
             if target.local_release.is_aside() && !is_pinned && !request.despite_recall {
                 return Err(snapshot.nothing_on_offer(&key));
             }
+            if !is_pinned && !request.update {
+                target.saved_instead = saved_instead(snapshot, &key, &target.local_release)?;
+            }
             // A step back to an earlier release can only be recognised within one entry, because a
             // successor numbers its releases anew.
             if let Some((about, held)) = existing
@@ -637,6 +654,26 @@ fn select_release(
         target.files = None;
     }
     Ok(target)
+}
+
+/// Returns the last release of `key` that was saved here, unless `chosen` was saved too.
+fn saved_instead(
+    snapshot: &Snapshot,
+    key: &EntryKey,
+    chosen: &LocalRelease,
+) -> Result<Option<ReleaseLabel>, Failure> {
+    let mut saved = snapshot
+        .derived
+        .local_releases
+        .of_entry(key, &snapshot.derived);
+    saved.retain(|held| held.has_files && held.release.is_some());
+    if chosen.release.is_none() || saved.iter().any(|held| held.digest() == chosen.digest()) {
+        return Ok(None);
+    }
+    saved
+        .last()
+        .map(|held| snapshot.label(key, held))
+        .transpose()
 }
 
 fn entry_key_of(about: &EntryRef) -> EntryKey {

@@ -278,17 +278,22 @@ impl PlanSources {
             return Ok(id);
         }
 
-        let mut withdrawn = self.release_leaves(slug)?;
-        withdrawn.retain(|leaf| leaf.entry().is_none() && !leaf.is_erased());
-        let last = withdrawn.iter().max_by_key(|leaf| leaf.rev());
         let failure = listed.not_found(pin);
-        Err(match last.and_then(|leaf| leaf.slug().release_id()) {
+        Err(match self.last_withdrawn(slug)? {
             Some(id) => failure.hint(msg!(
                 "hint-not_found-unlisted",
                 last = format!("{slug}@{id}")
             )),
             None => failure,
         })
+    }
+
+    /// Returns the release of our asset `slug` that was withdrawn last, among those that are not erased.
+    fn last_withdrawn(&self, slug: &Slug) -> Result<Option<ReleaseId>, Failure> {
+        let mut withdrawn = self.release_leaves(slug)?;
+        withdrawn.retain(|leaf| leaf.entry().is_none() && !leaf.is_erased());
+        let last = withdrawn.iter().max_by_key(|leaf| leaf.rev());
+        Ok(last.and_then(|leaf| leaf.slug().release_id()))
     }
 
     /// Returns the entry that our catalog has under `slug`.

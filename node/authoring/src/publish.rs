@@ -11,6 +11,7 @@ use kreisnetz_api::{ApiResponse, PublishData, PublishRequest, Publisher, Warning
 use kreisnetz_blobs::FileSet;
 use kreisnetz_catalog::{Head, Position, SILENT_AFTER_SECONDS};
 use kreisnetz_entries::Slug;
+use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_identity::Verified;
 use kreisnetz_replica::derived::visits::{self, Visit};
 use kreisnetz_replica::storage::{PublishCommand, PublishedHead};
@@ -211,7 +212,7 @@ impl<N: Announce> Authoring<N> {
         loop {
             let mut all = visits::read(&self.sources.store_view.db);
             let mut visits = BTreeMap::new();
-            for (slug, (manifest, _)) in &plan.set.files {
+            for (slug, manifest) in new_files(plan) {
                 let set = FileSet {
                     publisher: plan.snapshot.own_id(),
                     slug: slug.asset(),
@@ -223,7 +224,7 @@ impl<N: Announce> Authoring<N> {
             }
 
             let held = visits.values().filter(|visit| !visit.holders.is_empty());
-            if held.count() == plan.set.files.len() || tokio::time::Instant::now() >= deadline {
+            if held.count() == new_files(plan).count() || tokio::time::Instant::now() >= deadline {
                 return visits;
             }
             tokio::time::sleep(POLL_INTERVAL).await;
@@ -284,11 +285,27 @@ impl<N: Announce> Authoring<N> {
     }
 }
 
+/// Returns the files that keepers have yet to fetch. Those of a corrected release are not new, and
+/// nobody fetches them if the release is old.
+fn new_files(plan: &Plan) -> impl Iterator<Item = (&Slug, &Manifest)> {
+    let is_corrected = |slug: &Slug| {
+        let mut changes = plan.set.changes.iter();
+        slug.release_id().is_some()
+            && changes.any(|change| change.slug() == slug && change.before.is_some())
+    };
+    let files = plan
+        .set
+        .files
+        .iter()
+        .map(|(slug, (manifest, _))| (slug, manifest));
+    files.filter(move |(slug, _)| !is_corrected(slug))
+}
+
 /// Returns how many other members have the new files of `asset`, if it has any. After a refusal it
 /// returns `None` too, since the warning says more than a count of zero.
 fn holder_count(plan: &Plan, asset: &Slug, visits: &BTreeMap<Slug, Visit>) -> Option<u64> {
     let mut counts = Vec::new();
-    for slug in plan.set.files.keys().filter(|slug| slug.asset() == *asset) {
+    for (slug, _) in new_files(plan).filter(|(slug, _)| slug.asset() == *asset) {
         match visits.get(slug) {
             Some(visit) if visit.is_refused() => return None,
             Some(visit) => counts.push(visit.holders.len() as u64),

@@ -50,7 +50,7 @@ pub(crate) fn plan(
     let snapshot = sources.snapshot();
 
     let mut set = ChangeSet::default();
-    let named = select(sources, &snapshot, request)?;
+    let named = select(sources, &snapshot, request, is_erasure(reason))?;
     let mut leaves = named.clone();
     for (slug, leaf) in named {
         // A withdrawn entry can still be erased. Otherwise an attacker with a stolen key could
@@ -189,13 +189,35 @@ pub(crate) fn unlisting_warnings(
 }
 
 /// Returns the leaf of the entry or the release `name`.
-fn named_leaf(sources: &PlanSources, snapshot: &Snapshot, name: &str) -> Result<Leaf, Failure> {
+fn named_leaf(
+    sources: &PlanSources,
+    snapshot: &Snapshot,
+    name: &str,
+    erases: bool,
+) -> Result<Leaf, Failure> {
     let resolved = snapshot.resolve_text(name, Scope::Own)?;
     let slug = &resolved.key.slug;
     let Some(pin) = resolved.pin() else {
         return snapshot.require_leaf(&resolved);
     };
     let id = sources.release_id(slug, &sources.releases_with_blocked(slug)?, &pin)?;
+
+    // A withdrawn release no longer has a version, so it may have had this one too.
+    if erases
+        && pin.parse() != Ok(id)
+        && let Some(withdrawn) = sources.last_withdrawn(slug)?
+        && withdrawn != id
+    {
+        let listed = format!("{slug}@{id}");
+        let last = format!("{slug}@{withdrawn}");
+        return Err(
+            failure!("error-ambiguous-erasure", version = pin).hint(msg!(
+                "hint-ambiguous-erasure",
+                listed,
+                last
+            )),
+        );
+    }
     Ok(sources
         .leaf(&slug.of_release(id))?
         .ok_or(ErrorCode::NotFound)?)
@@ -205,6 +227,7 @@ fn select(
     sources: &PlanSources,
     snapshot: &Snapshot,
     request: &WithdrawRequest,
+    erases: bool,
 ) -> Result<BTreeMap<Slug, Leaf>, Failure> {
     let db = &sources.store_view.db;
     let leaves = db.leaves(&snapshot.own_id()).map_err(read_failure)?;
@@ -212,7 +235,7 @@ fn select(
     let mut selected = Vec::new();
     for name in &request.slugs {
         if !name.contains('*') {
-            let leaf = named_leaf(sources, snapshot, name)?;
+            let leaf = named_leaf(sources, snapshot, name, erases)?;
             vouch::require_no_vouch(snapshot, leaf.slug())?;
             selected.push(leaf);
             continue;

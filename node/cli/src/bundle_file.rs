@@ -1,5 +1,6 @@
 //! Bundle file I/O. Exports are written under a temporary name until they are complete.
 
+use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::{self, BufReader, Read, Seek, SeekFrom, Write};
 use std::path::Path;
@@ -49,6 +50,8 @@ pub(crate) struct Download {
     _scratch: Scratch,
     /// The day on which the newest catalog of a site was signed.
     pub(crate) newest: Option<Day>,
+    /// The ids of the publishers whose catalogs a site has.
+    pub(crate) publishers: BTreeSet<String>,
 }
 
 impl Download {
@@ -74,6 +77,7 @@ impl Download {
             file,
             _scratch: scratch,
             newest: None,
+            publishers: BTreeSet::new(),
         })
     }
 
@@ -90,7 +94,16 @@ impl Download {
             Ok(report) if report.is_valid() => {
                 let issued = report.catalogs.iter().map(|catalog| catalog.head.issued);
                 let newest = issued.max().map(|issued| moment_of(issued).day());
-                Ok(Self { newest, ..bundle })
+                let publishers = report
+                    .catalogs
+                    .iter()
+                    .map(|catalog| catalog.head.publisher.to_string())
+                    .collect();
+                Ok(Self {
+                    newest,
+                    publishers,
+                    ..bundle
+                })
             }
             _ => {
                 Err(failure!("error-hash_mismatch-site", %url)

@@ -265,7 +265,7 @@ pub(super) async fn try_open(client: &Client, loaded: &LoadedConfig) -> Result<B
 
 /// Connects to the node. Fails if it is not running.
 pub(super) async fn require_node(session: &Session<'_>) -> Result<Client, Failure> {
-    use ErrorCode::{NodeNotRunning, NodeStarting, NotInitialised, PermissionDenied};
+    use ErrorCode::{NodeStarting, NotInitialised, PermissionDenied};
     match open(session).await {
         Ok(Backend::Node(client, _)) => Ok(client),
         Err(failure)

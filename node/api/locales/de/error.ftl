@@ -16,6 +16,7 @@ error-already_initialised-restore = { $home } ist nicht leer
 error-ambiguous = Der Name ist nicht eindeutig
 error-ambiguous-candidates = „{ $name }“ ist nicht eindeutig; infrage kommen { $candidates }
 
+error-ambiguous-erasure = Eine Löschung ist endgültig, und auch eine bereits zurückgezogene Version kann die Nummer { $version } getragen haben
 error-blocked = Der Eintrag oder sein Herausgeber ist gesperrt
 error-blocked-charter = { $publisher } wurde von den Treuhändern des Netzes gesperrt
 error-blocked-copy = { $ref } oder sein Herausgeber ist gesperrt

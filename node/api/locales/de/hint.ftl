@@ -16,6 +16,7 @@ hint-already_initialised-other_sheet = das passende Blatt verwenden oder mit --h
 hint-already_initialised-replace = --replace legt das Vorhandene beiseite; --home ORDNER spielt anderswohin zurück
 
 hint-ambiguous = nehmen Sie einen der genannten Namen oder die Kennung
+hint-ambiguous-erasure = Geben Sie die Version über ihre Kennung an. Die aufgeführte ist { $listed }, die zuletzt zurückgezogene { $last }
 hint-ambiguous-identities = lassen Sie sich am Telefon die Kennung vorlesen; Kennungen und Prüfziffern zeigt { $kreisnetz } pending
 
 hint-blocked = { $kreisnetz } satzung nennt die Sperren der Treuhänder; erfragen Sie den Grund bei einem von ihnen

@@ -6,6 +6,7 @@ recall-dated = Version vom { $day }
 recall-disowned = { $name } verwendet neue Schlüssel und führt diese Version von { $entry } nicht mehr auf. Bitte fragen Sie nach, ob sie wirklich von dort stammt. Unbefugte könnten sie mit einem entwendeten Schlüssel veröffentlicht haben.
 recall-erased = Der Herausgeber hat { $entry } aus Rechts- oder Datenschutzgründen zurückgezogen.
 recall-go-on = Alle Mitglieder können das lesen; wer den Eintrag nachnutzt, wird benachrichtigt. Signieren? [j/n]
+recall-identified = { $name } mit der Kennung { $id }
 recall-marked = { $name } (zurückgerufen)
 recall-no-release = ohne Angabe einer Version
 recall-numbered = { $name }, Nr. { $number }

@@ -16,6 +16,7 @@ error-already_initialised-restore = { $home } is not empty
 error-ambiguous = the name is ambiguous
 error-ambiguous-candidates = "{ $name }" stands for { $candidates }
 
+error-ambiguous-erasure = an erasure is final, and a release that you have withdrawn may also have been version { $version }
 error-blocked = the entry or its publisher is blocked
 error-blocked-charter = { $publisher } was blocked by the trustees of the network
 error-blocked-copy = { $ref } or its publisher is blocked

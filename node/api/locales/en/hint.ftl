@@ -16,6 +16,7 @@ hint-already_initialised-other_sheet = use this home's sheet, or another home wi
 hint-already_initialised-replace = --replace moves what is there aside; --home DIR restores elsewhere
 
 hint-ambiguous = use one of these names, or the id
+hint-ambiguous-erasure = name the release by its ID. The listed one is { $listed }; the last one that you withdrew is { $last }
 hint-ambiguous-identities = ask for the id by telephone; { $kreisnetz } pending shows ids and check digits
 
 hint-blocked = { $kreisnetz } charter lists what the trustees have blocked; ask one of them for the reason

@@ -6,6 +6,7 @@ recall-dated = version of { $day }
 recall-disowned = { $name } has new keys and no longer lists this release of { $entry }; ask whether it was theirs. The files may have come from somebody who had stolen the old keys.
 recall-erased = Its publisher withdrew { $entry } for legal or data protection reasons.
 recall-go-on = All members can read this, and every adopter is notified. Sign? [y/n]
+recall-identified = { $name } with the ID { $id }
 recall-marked = { $name } (recalled)
 recall-no-release = no particular version named
 recall-numbered = { $name }, no. { $number }

@@ -19,6 +19,9 @@ pub struct ReleaseLabel {
     /// Its place in the order of publication. Omitted unless another release has the same name.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub number: Option<u64>,
+    /// Whether another release has the same number too, so that only the IDs differ. Omitted if false.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub needs_id: bool,
 }
 
 impl ReleaseLabel {
@@ -50,9 +53,10 @@ impl ReleaseLabel {
             (None, None, Some(_)) => msg!("recall-unlisted-version"),
             (None, None, None) => msg!("recall-unknown-version"),
         };
-        match self.number {
-            Some(number) => msg!("recall-numbered", name, number),
-            None => name,
+        match (self.number, &self.release_id) {
+            (_, Some(id)) if self.needs_id => msg!("recall-identified", name, id),
+            (Some(number), _) => msg!("recall-numbered", name, number),
+            (None, _) => name,
         }
     }
 }

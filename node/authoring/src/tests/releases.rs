@@ -365,8 +365,8 @@ async fn replaced_asset_leaves_its_releases_listed() {
 #[tokio::test]
 async fn erasing_an_asset_erases_unlisted_releases_too() {
     let node = maker_of(&["1.0", "2.0", "3.0"]).await;
-    withdraw(&node, "plan@1.0", "mistake").await;
     withdraw(&node, "plan@2.0", "legal").await;
+    withdraw(&node, "plan@1.0", "mistake").await;
     withdraw(&node, SLUG, "legal").await;
     let erased: Vec<_> = release_leaves(&node).iter().map(Leaf::is_erased).collect();
     assert_eq!(erased, [true; 3]);

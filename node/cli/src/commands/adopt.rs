@@ -6,7 +6,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Value, msg, size};
 use kreisnetz_api::{
     AdoptData, AdoptRequest, ApiResponse, ApiResult, FetchData, FetchRequest, HeldRelease,
-    Resolution, ResolveRequest, ShowData, Update, terminal,
+    Resolution, ResolveRequest, ShowData, Update, Warning, WarningKind, terminal,
 };
 use kreisnetz_entries::vocabulary::{OPERATING_MODEL, STAGE, Stage};
 use kreisnetz_wording::adopters;
@@ -70,6 +70,8 @@ struct Fetched {
     /// Digest of the planned adoption for which the files were fetched.
     shown: String,
     files: FetchData,
+    /// What the node can no longer warn of once it has these files.
+    warnings: Vec<Warning>,
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: AdoptArgs) -> Result<u8, Failure> {
@@ -159,7 +161,12 @@ impl Dialogue<AdoptRequest> for Adoption {
         }
         let mut response = client.call(&request).await?;
         response.data.update = self.update_of(&response.data).cloned();
-        if let Some(Fetched { files, .. }) = fetched {
+        if let Some(Fetched {
+            files,
+            warnings: earlier_warnings,
+            ..
+        }) = fetched
+        {
             response.data.to = match &self.to {
                 Some(to) if files.manifest.is_some() => Some(to.display().to_string()),
                 _ => None,
@@ -167,7 +174,7 @@ impl Dialogue<AdoptRequest> for Adoption {
             if response.data.to.is_some() {
                 self.saved = show_saved(session, client, &files).await;
             }
-            for warning in warnings(&files) {
+            for warning in earlier_warnings.into_iter().chain(warnings(&files)) {
                 if !response.warnings.contains(&warning) {
                     response.warnings.push(warning);
                 }
@@ -271,7 +278,10 @@ async fn fetch_files(
         dry_run: true,
         ..adoption.clone()
     };
-    let plan = client.call(&preview).await?.data;
+    let planned = client.call(&preview).await?;
+    let plan = planned.data;
+    let mut warnings = planned.warnings;
+    warnings.retain(|warning| warning.kind == Some(WarningKind::SavedInstead));
 
     if to.is_some() {
         require_exportable(&plan)?;
@@ -300,6 +310,7 @@ async fn fetch_files(
     Ok(Some(Fetched {
         shown: plan.publication.shown,
         files: fetched,
+        warnings,
     }))
 }
 

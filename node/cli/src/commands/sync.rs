@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
-use kreisnetz_api::i18n::{Message, msg};
+use kreisnetz_api::i18n::{Message, Value, msg};
 use kreisnetz_api::{ApiResponse, ApiResult, Document, InboxRequest, SyncData};
-use kreisnetz_api::{SyncProgressRequest, Warning, WarningKind};
+use kreisnetz_api::{OverviewRequest, SyncProgressRequest, Warning, WarningKind};
 use kreisnetz_home::config::LoadedConfig;
 
 use super::import;
@@ -36,7 +36,8 @@ pub(super) async fn run(session: &mut Session<'_>, _: SyncArgs) -> Result<u8, Fa
                 session.print(&imported, import::render)?;
                 return Ok(ErrorCode::HashMismatch.exit());
             }
-            from_site(node.call(&SyncProgressRequest {}).await?, site, &bundle)
+            let response = from_site(node.call(&SyncProgressRequest {}).await?, site, &bundle);
+            name_omitted(response, &node, &bundle).await?
         }
         result => result?,
     };
@@ -91,6 +92,27 @@ pub(super) fn from_site<T: Document>(
         Some(day) => response.warn(msg!("warning-site_date", where = %day)),
         None => response,
     }
+}
+
+/// Names the members whose catalogs the site lacks. A site omits a whole catalog if its host hides
+/// one entry of it, and the recalls in it then do not arrive.
+async fn name_omitted(
+    mut response: ApiResponse<SyncData>,
+    node: &Node,
+    bundle: &Download,
+) -> ApiResult<SyncData> {
+    let overview = node.call(&OverviewRequest::default()).await?.data;
+    let mut omitted = overview.members;
+    omitted.retain(|member| {
+        !bundle.publishers.contains(&member.id) && overview.own.as_ref() != Some(member)
+    });
+    if omitted.is_empty() {
+        return Ok(response);
+    }
+
+    response.data.missing = omitted.len() as u64;
+    let names = Value::list(omitted.iter().map(|member| &member.slug));
+    Ok(response.warn(msg!("warning-sync_undelivered", where = names)))
 }
 
 /// Syncs with peers and shows the progress.

@@ -70,22 +70,25 @@ impl KnownReleases {
     /// version and the same date, also get their numbers.
     pub fn labeller(&self) -> impl Fn(&Release) -> ReleaseLabel + use<> {
         let name = |release: &Release| release.version.clone().ok_or(release.date);
-        let mut namesakes: BTreeMap<_, Vec<Digest>> = BTreeMap::new();
+        let mut namesakes: BTreeMap<_, Vec<(Digest, u64)>> = BTreeMap::new();
         for release in &self.all {
             namesakes
                 .entry(name(release))
                 .or_default()
-                .push(release.manifest);
+                .push((release.manifest, release.number));
         }
 
         move |release| {
-            let mut others = namesakes.get(&name(release)).into_iter().flatten();
-            let has_namesake = others.any(|other| *other != release.manifest);
+            let same_name = namesakes.get(&name(release)).into_iter().flatten();
+            let others = same_name.filter(|(other, _)| *other != release.manifest);
+            let numbers: Vec<u64> = others.map(|(_, number)| *number).collect();
             ReleaseLabel {
                 release_id: Some(release.id().to_string()),
                 version: release.version.as_deref().map(Into::into),
                 released: Some(release.date.into()),
-                number: has_namesake.then_some(release.number),
+                number: (!numbers.is_empty()).then_some(release.number),
+                // The number of a withdrawn release can be given out again.
+                needs_id: numbers.contains(&release.number),
             }
         }
     }

@@ -41,6 +41,8 @@ pub(super) struct NewsItem {
     day: String,
     pub(super) label: String,
     pub(super) is_recall: bool,
+    /// Whether it stays until an administrator resolves it.
+    is_open_warning: bool,
     pub(super) title: String,
     pub(super) href: String,
     pub(super) text: String,
@@ -72,6 +74,7 @@ impl NewsItem {
                 _ => utc_day(ui.language, item.at),
             },
             label: ui.say(item.what().heading()),
+            is_open_warning: item.unresolved.is_some(),
             is_recall: item.unresolved.is_some()
                 || matches!(
                     item.what(),

@@ -646,3 +646,44 @@ fn recall_must_name_its_releases() {
         ],
     );
 }
+
+#[test]
+fn first_adoption_names_another_saved_release() {
+    let town = Town::started(2);
+    let (maker, user) = (&town.nodes[0], &town.nodes[1]);
+    release(maker, "1.0").ok();
+    wait_version(user, GUIDE, "1.0");
+    saved_text(user, GUIDE);
+    release(maker, "2.0").ok();
+    wait_version(user, GUIDE, "2.0");
+
+    let adopted = user.line(&format!("adopt {GUIDE} --yes")).ok();
+    assert_says(
+        &adopted,
+        &["have saved version 1.0", &format!("{GUIDE}@1.0")],
+    );
+    let corrected = user.line(&format!("adopt {GUIDE}@1.0 --yes")).ok();
+    assert!(!corrected.stderr.contains("have saved"), "{corrected:?}");
+}
+
+#[test]
+fn reused_version_is_told_apart_from_the_withdrawn_one() {
+    let town = adopted(&["1.0", "2.0"]);
+    let (maker, user) = (&town.nodes[0], &town.nodes[1]);
+    let id = |node| {
+        shown(node)["releases"][0]["release_id"]
+            .as_str()
+            .unwrap()
+            .to_owned()
+    };
+    let leaked = id(maker);
+    maker.line("undo --yes").ok();
+    share(maker, "bereinigt", "--version 2.0").ok();
+    settle(&town);
+
+    let refused = maker.line("withdraw leitfaden@2.0 --reason legal --yes");
+    assert_refused(&refused, &[&leaked, &id(maker)]);
+    assert_says(&user.line("inbox"), &[&leaked]);
+    maker.withdraw(&format!("leitfaden@{leaked}"), "legal");
+    maker.withdraw("leitfaden@2.0", "legal");
+}

@@ -258,6 +258,47 @@ fn serve(mut command: Command, port: u16) -> Running {
 }
 
 #[test]
+#[ignore = "needs Python"]
+fn sync_names_the_catalogs_that_a_site_omits() {
+    let mut town = Town::started(2);
+    town.nodes[0].publish_service("bus", "Rufbus");
+    town.nodes[1].publish_service("laden", "Dorfladen");
+    town.nodes[0].wait_title("luechow-dannenberg/laden", "Dorfladen");
+    let site = town.folder().join("www");
+    export(&town.nodes[0], &site);
+
+    let port = free_port();
+    let mut server = Command::new(python());
+    server
+        .args([
+            "-m",
+            "http.server",
+            "--bind",
+            "127.0.0.1",
+            &port.to_string(),
+        ])
+        .current_dir(town.folder());
+    let _server = serve(server, port);
+    let reader = town.visitor("reader");
+    reader
+        .line(&format!("connect http://127.0.0.1:{port}/www/"))
+        .ok();
+
+    town.nodes[0]
+        .line("trust luechow-dannenberg/laden --block --yes")
+        .ok();
+    export(&town.nodes[0], &site);
+    for node in &mut town.nodes {
+        node.stop();
+    }
+    let synced = reader.line("sync");
+    assert!(
+        synced.stderr.contains("delivered them: luechow-dannenberg"),
+        "{synced:?}"
+    );
+}
+
+#[test]
 #[ignore = "needs Python, nginx and wget"]
 fn any_web_server_serves_a_site_that_others_can_connect_to() {
     let town = Town::unfounded(0);
