@@ -195,7 +195,13 @@ pub(super) fn plan(
         (None, Some(text)) => {
             let selected = select(sources, &slug, &listed, &pins, request)?;
             let names_releases = !pins.is_empty() || request.before.is_some();
+            let key = EntryKey::new(snapshot.own_id(), slug.clone());
+            let mut recalls = snapshot.derived.recalls_of(&key, &snapshot.membership);
+            let has_exact_match = recalls
+                .any(|recall| !recall.is_cleared && Some(&recall.releases) == selected.as_ref());
             let is_meant = |recall: &Recall| match &selected {
+                // A narrower recall may be the correction of the one that is named.
+                Some(ids) if names_releases && has_exact_match => recall.releases == *ids,
                 Some(ids) if names_releases => {
                     // A recall that names no release would be a subset of every selection.
                     !recall.releases.is_empty() && recall.releases.is_subset(ids)

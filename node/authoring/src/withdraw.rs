@@ -85,7 +85,11 @@ pub(crate) fn plan(
         if leaves.contains_key(&slug.asset()) {
             continue;
         }
-        clear_words(sources, slug, &mut set)?;
+        let had_words = clear_words(sources, slug, &mut set)?;
+        if had_words && !is_erasure(reason) {
+            let message = msg!("warning-words_withdrawn", where = %slug.asset());
+            set.warnings.push(Warning::new(message));
+        }
         // Other nodes keep earlier versions of the asset, with the words of any of its releases.
         if is_erasure(reason) {
             set.warnings.push(Warning::new(
@@ -112,8 +116,12 @@ pub(crate) fn plan(
     Plan::new(sources, snapshot, next, set)
 }
 
-/// Removes the search words of an asset if they come from its `release`.
-fn clear_words(sources: &PlanSources, release: &Slug, set: &mut ChangeSet) -> Result<(), Failure> {
+/// Removes the search words of an asset if they come from its `release`. Returns whether they did.
+fn clear_words(
+    sources: &PlanSources,
+    release: &Slug,
+    set: &mut ChangeSet,
+) -> Result<bool, Failure> {
     let slug = release.asset();
     // The words of a blocked release stay until another one is published.
     let is_latest = [
@@ -130,8 +138,9 @@ fn clear_words(sources: &PlanSources, release: &Slug, set: &mut ChangeSet) -> Re
         && let Some(cleared) = asset.without(FieldName::Words)
     {
         set.put(&cleared, Some(&asset));
+        return Ok(true);
     }
-    Ok(())
+    Ok(false)
 }
 
 /// Names the other releases of the assets that `set` erases releases of, and other assets with the same

@@ -128,8 +128,6 @@ pub(crate) trait Dialogue<R: SigningRequest> {
 /// How a change was signed and passed on.
 pub(crate) struct Outcome {
     pub(crate) was_previewed: bool,
-    /// Whether the node ran only for this command.
-    pub(crate) is_temporary: bool,
     handover: Option<Handover>,
     /// Whether others are known to lack the change or its files.
     pub(crate) is_incomplete: bool,
@@ -181,7 +179,6 @@ pub(crate) async fn preview_and_sign<R: SigningRequest, D: Dialogue<R>>(
 
     let mut outcome = Outcome {
         was_previewed: session.needs_confirmation(),
-        is_temporary: handover::is_temporary(session, &node),
         handover: handover::run(session, &node).await,
         is_incomplete: response
             .warnings

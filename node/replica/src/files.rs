@@ -189,7 +189,9 @@ pub fn open_store(home: &Home, settings: &Settings) -> Result<Arc<BlobStore>, Fa
 
 pub fn write_failure(error: &WriteError) -> Failure {
     match error {
-        WriteError::DiskFull => Failure::from(ErrorCode::DiskFull),
+        WriteError::DiskFull => {
+            failure!("error-disk_full-files").hint(msg!("hint-disk_full-files"))
+        }
         WriteError::Io { .. } => {
             failure!("error-store_damaged-why", why = %error).hint(msg!("hint-store_damaged-why"))
         }

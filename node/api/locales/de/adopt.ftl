@@ -5,11 +5,6 @@ adopt-files =
     { $count ->
         [one] 1 Datei
        *[other] { $count } Dateien
-    }, { $size } geprüft; dieser Knoten hält sie nun auch bereit
-adopt-files-local =
-    { $count ->
-        [one] 1 Datei
-       *[other] { $count } Dateien
     }, { $size } geprüft und auf diesem Rechner gespeichert
 adopt-go-on = Diese Angaben zur Nachnutzung werden im Namen Ihres Kreises veröffentlicht. Signieren? [j/n]
 adopt-is-gone = Bei Ihnen ist außerdem { $version } vermerkt. Ist sie bereits überall entfernt? [j/N]

@@ -54,6 +54,7 @@ error-declined = Abgebrochen; es wurde nichts geändert
 error-degraded = Der Knoten läuft, meldet aber Warnungen
 
 error-disk_full = Der Datenträger ist voll
+error-disk_full-files = Der Datenträger ist voll, abgesehen von dem Platz, den assets.free_min freihält
 error-disk_full-not_saved = In { $folder } wurde nichts gespeichert: { $why }
 error-disk_full-others = Auf dem Datenträger ist zu wenig Platz für Kataloge anderer Kreise
 error-disk_full-path = Der Datenträger ist voll: { $path }

@@ -10,7 +10,7 @@ help-check-clock_off = Der Knoten arbeitet weiter, aber seine Veröffentlichunge
 help-check-copies_full = Der Knoten soll mehr Dateien für andere verwahren, als `assets.total` erlaubt. Er behält diejenigen, für die er an erster Stelle zuständig ist. Ihre eigenen und die nachgenutzten Dateien sind nicht betroffen.
 help-check-copies_refused = Andere volle Knoten verlassen sich darauf, dass dieser die Dateien aufbewahrt. Fehlt auch dort der Platz und nimmt der Herausgeber keine Verbindungen an, kann niemand sie abrufen.
 help-check-disk_full = { help-slug-disk_full }
-help-check-disk_low = Der Knoten warnt, wenn weniger als 2 GiB frei sind oder assets.free_min unterschritten ist. Wird der Platz knapper, holt er zunächst keine Kopien fremder Dateien mehr und lehnt dann Kataloge von Nichtmitgliedern ab. Änderungen von Mitgliedern, etwa Rückrufe, nimmt er an, bis noch 16 MiB frei sind. Auch danach können Sie veröffentlichen und zurückziehen. Kopien löscht er erst, wenn Sie assets.total senken. Sobald wieder Platz ist, holt der Knoten das Fehlende von selbst nach.
+help-check-disk_low = Der Knoten warnt, wenn weniger als 2 GiB frei sind oder assets.free_min unterschritten ist. Wird der Platz knapper, holt er zunächst keine Kopien fremder Dateien mehr und lehnt dann Kataloge von Nichtmitgliedern ab. Änderungen von Mitgliedern, etwa Rückrufe, nimmt er an, bis noch 16 MiB frei sind. Auch danach können Sie zurückrufen, zurückziehen und Einträge ohne Dateien veröffentlichen. Kopien löscht er erst, wenn Sie assets.total senken. Sobald wieder Platz ist, holt der Knoten das Fehlende von selbst nach.
 help-check-disputed = Zwei Mitglieder haben denselben AGS: nach einem Wechsel der Identität oder weil sich jemand als der Kreis ausgibt. Beide sind überall als umstritten gekennzeichnet. Beenden können das nur die Treuhänder: Sie rufen den Kreis an und sperren die alte oder falsche Identität in der Satzung. Vor der Sperre seiner alten Identität übernimmt der Kreis deren Einträge. Bis zur Sperre erreichen seine Rückrufe niemanden, der die Dateien der alten Identität hat.
 help-check-entry_blocked = Eine Mehrheit der Treuhänder hat diese Einträge gesperrt; die anderen Knoten haben sie gelöscht. Ihr Knoten und seine Sicherungen bewahren sie verborgen auf, und sie erscheinen wieder, wenn die Treuhänder die Sperre aufheben. Fragen Sie einen Treuhänder nach dem Grund. Ist die Sperre berechtigt, ziehen Sie die Einträge zurück; damit sind sie auch hier gelöscht.
 help-check-erasure_overdue = Um gelöschte Einträge zu vernichten, kopiert der Knoten seine Datenbank in eine neue Datei. Das ist fehlgeschlagen, meist aus Platzmangel. Der Grund steht im Protokoll unter erasure_overdue.
@@ -320,7 +320,8 @@ help-command-recall =
                            höher sind
       --all                alle bisherigen Versionen
       --all-clear TEXT     Entwarnung: hebt die Rückrufe des Eintrags auf, mit
-                           Versionen nur die, die keine weitere nennen
+                           Versionen nur den Rückruf genau dieser, sonst alle,
+                           die keine weitere nennen
 help-command-recover =
     kreisnetz recover: veröffentlicht Ihren Katalog mit neuen Schlüsseln
 

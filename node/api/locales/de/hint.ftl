@@ -52,6 +52,7 @@ hint-degraded = { $kreisnetz } status
 
 hint-disk_full = Platz schaffen, dann wiederholen
 
+hint-disk_full-files = Platz schaffen oder assets.free_min senken und den Knoten neu starten, dann wiederholen
 hint-disk_full-not_saved = wählen Sie einen Ort mit Schreibrecht und genug Platz: --to ORDNER
 hint-draft_invalid = korrigieren Sie die Angaben und wiederholen Sie den Befehl
 
@@ -182,6 +183,7 @@ hint-network_mismatch-invitation =
     für einen Wechsel ein Mitglied jenes Netzes um eine Einladung bitten, dann: { $kreisnetz } verbinden EINLADUNG
     um beide Netze zu lesen, mit --home einen anderen Datenordner wählen
 hint-no_holder = später wiederholen, wenn mehr Knoten erreichbar sind
+hint-no_holder-adoption = Um die Nutzung ohne die Dateien zu melden, wiederholen Sie den Befehl mit --no-files
 hint-no_holder-no_room = bei { $names } fehlt der Platz für diese Dateien; bitten Sie die dortige IT, assets.total zu erhöhen (ein Herausgeber erhält davon ein Viertel und kann am Tag doppelt so viel übertragen) oder Speicherplatz freizugeben
 hint-no_holder-past = bei { $publisher } nach dieser Version fragen oder die aktuelle laden: { $kreisnetz } download { QUOTE($ref) }
 hint-no_holder-site = später wiederholen oder die Dateien von der Seite des Eintrags laden: { $url }

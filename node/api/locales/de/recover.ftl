@@ -13,7 +13,7 @@ recover-entries =
     }
 recover-foreign = Diese Änderungen wurden in Ihrem Namen signiert, aber nicht auf diesem Rechner. Nach dem Einspielen einer Sicherung sind es in der Regel Ihre eigenen aus der Zeit danach:
 recover-go-on = Dieser Katalog wird mit einem neuen Schlüssel signiert; alle bisherigen Schlüssel werden ungültig. Signieren? [j/n]
-recover-ignored = Ein neuerer Katalog enthält diese Änderungen. Sie werden rückgängig gemacht, sofern Sie sie nicht mit --keep NAME übernehmen:
+recover-ignored = Ein neuerer Katalog enthält diese Änderungen. Sie werden rückgängig gemacht, sofern Sie sie nicht mit --keep NAME übernehmen. Zurückgezogene Einträge kehren nur zurück, wenn Ihr eigener Stand sie enthält; andere müssen Sie erneut veröffentlichen:
 recover-key =
     { $number ->
         [one] Wiederherstellungsschlüssel (8 Gruppen):

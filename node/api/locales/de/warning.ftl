@@ -85,3 +85,4 @@ warning-undo_recalled = Eine wiederhergestellte Version von { $where } ist zurü
 warning-unknown_kind = { $where }: eine Art, die diese Version nicht kennt
 warning-unresolved = Bei Ihnen liegt eine Version von { $where }, die ZURÜCKGERUFEN, zurückgezogen oder gesperrt wurde. Was zu tun ist: { $kreisnetz } posteingang
 warning-unsigned_copy = Der signierte Eintrag zu dieser Version von { $where } liegt nicht mehr vor; die Echtheit der Dateien lässt sich daher nicht feststellen
+warning-words_withdrawn = Über den Text seiner Dateien wird der Eintrag ({ $where }) erst wieder gefunden, wenn Sie die richtige Datei erneut hochladen. Titel und Beschreibungen bleiben unverändert und können Text aus der zurückgezogenen Datei enthalten; bitte prüfen Sie das

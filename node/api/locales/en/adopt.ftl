@@ -5,11 +5,6 @@ adopt-files =
     { $count ->
         [one] 1 file
        *[other] { $count } files
-    }, { $size } verified; this node now holds them for others
-adopt-files-local =
-    { $count ->
-        [one] 1 file
-       *[other] { $count } files
     }, { $size } verified and stored on this machine
 adopt-go-on = This adoption will be published on behalf of your county. Sign it? [y/n]
 adopt-is-gone = You also had { $version }. Have you already removed it everywhere? [y/N]

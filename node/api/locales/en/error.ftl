@@ -54,6 +54,7 @@ error-declined = declined; nothing was done
 error-degraded = the node works, with warnings
 
 error-disk_full = the disk is full
+error-disk_full-files = the disk is full, apart from the space that assets.free_min keeps free
 error-disk_full-not_saved = nothing was saved in { $folder }: { $why }
 error-disk_full-others = there is not enough disk space for catalogs of other counties
 error-disk_full-path = the disk is full: { $path }

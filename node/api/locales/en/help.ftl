@@ -10,7 +10,7 @@ help-check-clock_off = The node keeps working, but what it publishes carries a w
 help-check-copies_full = The node should keep more copies for others than `assets.total` allows. It keeps those for which it is the first choice. Your own and adopted files are not affected.
 help-check-copies_refused = Other full nodes rely on this one to keep these files. If they have no room either, and the publisher accepts no connections, nobody can download them.
 help-check-disk_full = { help-slug-disk_full }
-help-check-disk_low = The node warns if less than 2 GiB are free, or less than assets.free_min. As the disk fills up, it first stops fetching copies of others' files, and then refuses the catalogs of strangers. It accepts members' changes, such as recalls, until 16 MiB are left. You can still publish and withdraw after that. Copies are dropped only if you lower assets.total. The node catches up by itself once there is space again.
+help-check-disk_low = The node warns if less than 2 GiB are free, or less than assets.free_min. As the disk fills up, it first stops fetching copies of others' files, and then refuses the catalogs of strangers. It accepts members' changes, such as recalls, until 16 MiB are left. After that, you can still recall, withdraw, and publish entries without files. Copies are dropped only if you lower assets.total. The node catches up by itself once there is space again.
 help-check-disputed = Two members have one AGS, after a change of identity or because somebody poses as the county. Both are marked as disputed everywhere. Only the trustees can end that: they call the county, and block the old or false identity in the charter. A county copies its entries before its old identity is blocked. Until then, its recalls do not reach those who have the files of the old identity.
 help-check-entry_blocked = A majority of the trustees has blocked these entries, and the other nodes have deleted them. Your node and its backups keep them, hidden, and they return when the trustees lift the block. Ask a trustee for the reason. If the block is justified, withdraw the entries, which deletes them here too.
 help-check-erasure_overdue = To destroy deleted entries, the node copies its database into a new file. This has failed, usually for lack of space. The log gives the reason under erasure_overdue.
@@ -309,8 +309,9 @@ help-command-recall =
       --before VERSION     the releases with a lower version, and earlier ones
                            with none that is higher
       --all                all releases so far
-      --all-clear TEXT     lift the entry's recalls; with versions, only those
-                           that name no other release
+      --all-clear TEXT     lift the entry's recalls; with versions, only the
+                           recall of exactly those, or else all that name no
+                           other release
 help-command-recover =
     kreisnetz recover: revoke your keys and publish your catalog under new ones
 

@@ -52,6 +52,7 @@ hint-degraded = { $kreisnetz } status
 
 hint-disk_full = free some space, then run it again
 
+hint-disk_full-files = free some space, or lower assets.free_min and restart the node; then run it again
 hint-disk_full-not_saved = choose a place where you may write and that has room: --to DIR
 hint-draft_invalid = correct them and run the command again
 
@@ -182,6 +183,7 @@ hint-network_mismatch-invitation =
     to change to that network, ask one of its members for an invitation, then: { $kreisnetz } connect INVITATION
     to read both networks, choose another folder with --home
 hint-no_holder = run it again when more nodes are online
+hint-no_holder-adoption = to report the use without the files, repeat the command with --no-files
 hint-no_holder-no_room = there is no room for these files at { $names }; ask the administrators there to raise assets.total (one publisher gets a quarter of it, and can send twice that much in a day), or to free disk space
 hint-no_holder-past = ask { $publisher } for this version, or take the current one: { $kreisnetz } download { QUOTE($ref) }
 hint-no_holder-site = try again later, or get the files from the entry's page: { $url }

@@ -13,7 +13,7 @@ recover-entries =
     }
 recover-foreign = These changes were signed in your name, but not on this machine. After a restore, they are usually your own work since the backup:
 recover-go-on = This catalog will be signed with a new key, and all earlier keys will stop counting. Sign it? [y/n]
-recover-ignored = A newer catalog has these changes. They are undone, unless you name them with --keep SLUG:
+recover-ignored = A newer catalog has these changes. They are undone, unless you name them with --keep SLUG. A withdrawn entry comes back only if your own copy has it; publish any other again:
 recover-key =
     { $number ->
         [one] Recovery key (8 groups):

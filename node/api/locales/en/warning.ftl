@@ -85,3 +85,4 @@ warning-undo_recalled = a restored version of { $where } has been recalled, and 
 warning-unknown_kind = { $where }: a kind that this version does not know
 warning-unresolved = you have a version of { $where } that was RECALLED, withdrawn or blocked. What to do: { $kreisnetz } inbox
 warning-unsigned_copy = the signed entry of this version of { $where } is no longer here, so the files could not be compared with its signature
+warning-words_withdrawn = { $where } is no longer found by the text of its documents, until you publish its files again. Its title, summary and description stay, and may quote the withdrawn files

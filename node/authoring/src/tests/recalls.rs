@@ -100,6 +100,29 @@ fn lifting(name: &str) -> RecallRequest {
 }
 
 #[tokio::test]
+async fn all_clear_spares_a_narrower_recall() {
+    let node = maker_of(&["1.0", "2.0"]).await;
+    let both = vec!["plan@1.0".to_owned(), "plan@2.0".to_owned()];
+    let wrong = RecallRequest {
+        slugs: both.clone(),
+        ..request("plan")
+    };
+    node.authoring.recall(wrong).await.unwrap();
+    let right = RecallRequest {
+        reason: Some("Echte Lücke".to_owned()),
+        ..request("plan@2.0")
+    };
+    node.authoring.recall(right).await.unwrap();
+
+    let all_clear = RecallRequest {
+        slugs: both,
+        ..lifting("plan")
+    };
+    node.authoring.recall(all_clear).await.unwrap();
+    assert_eq!(recalled(&node), [2]);
+}
+
+#[tokio::test]
 async fn asset_without_files_is_recalled_as_a_whole() {
     let uelzen = maker().await;
     let refusal = uelzen

@@ -303,7 +303,7 @@ async fn withdraws_one_release_and_erases_it_later() {
     let by_id = format!("plan@{}", listed(&node)[1].id());
     assert_eq!(
         try_withdraw(&node, "plan@2.0", "mistake").await.unwrap(),
-        ["holders_warned"]
+        ["words_withdrawn", "holders_warned"]
     );
     assert_eq!(numbered(&node), ["1: 1.0"]);
     assert_eq!(own_entry(&node, SLUG).content_version(), Some("1.0"));

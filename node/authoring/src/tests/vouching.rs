@@ -228,6 +228,18 @@ async fn publisher_cannot_impersonate_a_county_by_name() {
 }
 
 #[tokio::test]
+async fn partner_cannot_capture_the_short_name_of_a_county() {
+    use kreisnetz_replica::Scope;
+
+    let [uelzen] = network(["uelzen"]);
+    add_identity(&uelzen, "", "Lüchow").await;
+    vouch(&uelzen, "luechow").await.unwrap();
+    let snapshot = uelzen.authoring.sources.snapshot();
+    assert!(snapshot.resolve_text("luechow/fff", Scope::Browse).is_ok());
+    assert!(snapshot.resolve_text("luechow/fff", Scope::Exact).is_err());
+}
+
+#[tokio::test]
 async fn endorsement_omits_the_name_of_the_endorsed_organisation() {
     let [uelzen] = network(["uelzen"]);
     let partner = add_identity(&uelzen, "", "Büro Mustermann").await;

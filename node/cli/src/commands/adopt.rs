@@ -204,13 +204,8 @@ impl Dialogue<AdoptRequest> for Adoption {
                 ),
             );
         }
-        text + &render(
-            data,
-            self.saved.as_ref(),
-            !outcome.was_previewed,
-            outcome.is_temporary,
-            screen,
-        ) + &outcome.render_handover(screen)
+        text + &render(data, self.saved.as_ref(), !outcome.was_previewed, screen)
+            + &outcome.render_handover(screen)
     }
 }
 
@@ -314,8 +309,13 @@ async fn fetch_files(
     }))
 }
 
-/// Adds what incomplete files mean for an adoption. The node does not know why it fetches them.
+/// Adds what missing files mean for an adoption. The node does not know why it fetches them.
 fn explain_unsigned(failure: Failure, reference: &str) -> Failure {
+    if failure.code() == ErrorCode::NoHolder {
+        let mut hints = failure.hints().to_vec();
+        hints.push(msg!("hint-no_holder-adoption"));
+        return failure.with_hints(hints);
+    }
     if failure.code() != ErrorCode::FilesIncomplete {
         return failure;
     }
@@ -335,12 +335,11 @@ fn require_exportable(plan: &AdoptData) -> Result<(), Failure> {
 }
 
 /// Renders the signed adoption, the undo command and the next step. Its values are left out unless
-/// `has_values`. The files of a node that `is_temporary` are not available to others.
+/// `has_values`.
 pub(super) fn render(
     data: &AdoptData,
     saved: Option<&ShowData>,
     has_values: bool,
-    is_temporary: bool,
     screen: &Screen,
 ) -> String {
     let mut out = match &data.update {
@@ -355,11 +354,7 @@ pub(super) fn render(
     if !data.files.is_empty() {
         let count = data.files.len();
         let size = Value::size(data.total_bytes);
-        let message = if is_temporary {
-            msg!("adopt-files-local", count, size)
-        } else {
-            msg!("adopt-files", count, size)
-        };
+        let message = msg!("adopt-files", count, size);
         out.push_str(&marked_line(screen, Mark::Success, message));
     }
     if let Some(to) = &data.to {

@@ -94,10 +94,19 @@ impl Snapshot {
     pub fn resolve(&self, reference: &Reference, scope: Scope) -> Result<Resolved, ResolveError> {
         let slug = reference.slug();
         let named = match reference.publisher() {
-            Some(name) => EntryKey::new(
-                self.resolve_publisher(name, scope)?.identity.publisher(),
-                slug.clone(),
-            ),
+            Some(name) => {
+                let known = self.resolve_publisher(name, scope)?;
+                let publisher = known.identity.publisher();
+                // A partner chooses its own name, which could be what people call a county.
+                if scope != Scope::Browse
+                    && publisher != self.own_id()
+                    && known.claim().is_short_name(name)
+                {
+                    let nearest = Some(known.slug());
+                    return Err(NamingError::Unknown { nearest }.into());
+                }
+                EntryKey::new(publisher, slug.clone())
+            }
             None => self.resolve_bare(slug, scope)?,
         };
         if scope == Scope::Own && named.publisher != self.own_id() {

@@ -207,13 +207,11 @@ fn renders_adopt_command_output_in_both_languages() {
         &adoption().data,
         None,
         false,
-        false,
         &screen(Language::English)
     ));
     assert_snapshot!(adopt::render(
         &adoption().data,
         None,
-        false,
         false,
         &screen(Language::German)
     ));
@@ -233,10 +231,10 @@ fn renders_dry_run_of_the_adopt_command() {
         is_terminal: false,
         ..screen(Language::German)
     };
-    assert_snapshot!(adopt::render(&plan.data, None, true, false, &screen));
+    assert_snapshot!(adopt::render(&plan.data, None, true, &screen));
     plan.data.fetched_bytes = 0;
     assert!(
-        adopt::render(&plan.data, None, true, false, &screen)
+        adopt::render(&plan.data, None, true, &screen)
             .contains("\n1 Datei, 148 MB: bereits vorhanden.\n")
     );
 }
@@ -255,7 +253,7 @@ fn adopted_document_is_reused_rather_than_in_operation() {
 
     for (is_document, stage) in [(false, ": in operation\n"), (true, ": reused\n")] {
         data.publication.changes[0].adopts_document = is_document;
-        let text = adopt::render(&data, None, true, false, &screen(Language::English));
+        let text = adopt::render(&data, None, true, &screen(Language::English));
         assert!(text.contains(stage), "{text}");
     }
 }
