@@ -165,6 +165,10 @@ impl<N: Announce> Authoring<N> {
             no_room = no_room_warning(&plan, &visits);
         }
 
+        // On a full disk, a withdrawal is signed even though nothing can be saved for an undo.
+        let is_recorded = dry_run || self.sources.home.undo().exists();
+        let can_undo = undo::is_possible(&plan.set) && is_recorded;
+
         let seq_before = before.map_or(0, |head| head.seq);
         let seq_planned = if changes.is_empty() {
             seq_before
@@ -193,7 +197,7 @@ impl<N: Announce> Authoring<N> {
             contact_details: plan.contact_details(),
             root: head.map_or(plan.root, |head| head.root.to_string()),
             count: head.map_or(plan.count, |head| head.count),
-            undo: undo::is_possible(&plan.set).then(|| SuggestedCommand::new(["undo"])),
+            undo: can_undo.then(|| SuggestedCommand::new(["undo"])),
             changes,
             offers: plan.offers,
             shown: plan.digest,

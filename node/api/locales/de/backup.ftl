@@ -31,6 +31,7 @@ backup-restored =
         [one] 1 Datensatz
        *[other] { $records } Datensätzen
     }
+backup-restored-downloads = Was nach dieser Sicherung heruntergeladen wurde, ist hier nicht vermerkt. Laden Sie es erneut herunter; sonst werden Sie bei einem Rückruf nicht gewarnt.
 backup-restored-next = Weiter: { $kreisnetz } recover, mit dem Wiederherstellungsblatt. Der Befehl erzeugt die Schlüssel und lädt Ihren neuesten Katalog.
 backup-review = Nur der Katalog ist signiert. Wer Zugriff auf diese Sicherung hatte, kann die Vorschläge und die folgenden Angaben verändert haben. Prüfen Sie diese, bevor Sie den Knoten starten.
 backup-without = Sie enthält keine Schlüssel; Kataloge anderer Kreise werden erneut aus dem Netz geladen.

@@ -31,6 +31,7 @@ backup-restored =
         [one] 1 record
        *[other] { $records } records
     }
+backup-restored-downloads = What was downloaded after this backup is not recorded here. Download it again, or its recalls will not warn you.
 backup-restored-next = Next: { $kreisnetz } recover, with the recovery sheet. It creates the keys and fetches your newest catalog.
 backup-review = Only the catalog is signed. Anybody who had access to this backup could have changed its proposals and the following. Check them before the node runs.
 backup-without = It holds no key; other counties' catalogs come back from the network.

@@ -488,6 +488,7 @@ fn render_restored(data: &BackupRestoreData, screen: &Screen) -> String {
     );
     outcome(&data.contents, done, screen)
         + &facts(screen, &details)
+        + &message_line(screen, msg!("backup-restored-downloads"))
         + &next_hint(screen, msg!("backup-restored-next"))
 }
 
