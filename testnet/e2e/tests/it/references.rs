@@ -21,13 +21,13 @@ const READ: [&str; 5] = ["ok", "withdrawn", "withdrawn", "blocked", "not_admitte
 const BROWSING: &[Row] = &[
     ("show REF", READ),
     ("show REF --files", READ),
-    ("show REF --file data.txt -o - -n", READ),
-    ("download REF -n", READ),
     ("new --answer REF", READ),
     ("compare REF uelzen/anderes", READ),
 ];
 #[rustfmt::skip]
 const EXACT: &[Row] = &[
+    ("show REF --file data.txt -o - -n", READ),
+    ("download REF -n", READ),
     ("adopt REF --no-files -n", READ),
     // An entry can be blocked as long as its name is in a catalog, but not twice.
     ("trust REF", ["ok", "ok", "ok", "ok", "not_admitted"]),
