@@ -172,6 +172,7 @@ pub struct SyncRequest {}
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct SiteRequest {
+    /// The setting `web.lang`, which may also be `auto`.
     pub lang: String,
     pub legal_notice: String,
     pub privacy_statement: String,

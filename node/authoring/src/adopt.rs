@@ -1,6 +1,6 @@
 //! `adopt`: declares that this county uses another publisher's entry, or a mirror.
 //!
-//! This module only signs the adoption. The node fetches the files beforehand.
+//! This module only signs the adoption. The command `adopt` fetches the files beforehand.
 //!
 //! An adoption in the browser does not wait for the files, because a clerk's declaration of
 //! interest must not fail while a holder is offline.

@@ -189,6 +189,7 @@ pub(crate) fn initial(sources: &PlanSources, kind: Kind) -> Option<Table> {
 
 /// Returns the fields of `entry` as a draft has them.
 pub(crate) fn fields(db: &StoreReader, entry: &Entry) -> Table {
+    // `of` writes the text with a TOML library, so it always parses.
     of(db, entry).parse().unwrap_or_default()
 }
 

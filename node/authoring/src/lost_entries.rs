@@ -128,8 +128,8 @@ fn free_subfolder(folder: &Path, slug: &Slug, digest: &str, file_name: &str) -> 
 /// Whether the first line of a saved draft names `digest`.
 fn starts_with_digest(path: &Path, digest: &str) -> bool {
     let length = "# ".len() + digest.len();
-    let start = kreisnetz_home::read_prefix(path, length as u64).unwrap_or_default();
-    String::from_utf8_lossy(&start).contains(digest)
+    kreisnetz_home::read_prefix(path, length as u64)
+        .is_ok_and(|start| String::from_utf8_lossy(&start).contains(digest))
 }
 
 fn copy_files(home: &Home, set: &Digest, to: &Path) -> Result<(), Box<dyn std::error::Error>> {

@@ -58,8 +58,9 @@ impl Download {
     pub(crate) async fn start(loaded: &LoadedConfig, url: &str) -> Result<Self, Failure> {
         require_no_login(url)?;
         let to_failure = |cause: io::Error| {
+            let hint = outbound::download_hint(&cause);
             failure!("error-import_invalid-download", %url, why = %cause)
-                .hint(msg!("hint-import_invalid-download"))
+                .hint(hint.unwrap_or_else(|| msg!("hint-import_invalid-download")))
                 .with_cause(Cause::Download {
                     url: url.to_owned(),
                     why: cause.to_string(),

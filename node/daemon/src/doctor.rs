@@ -143,6 +143,7 @@ fn https_address(text: &str) -> Option<String> {
     if !name.contains('.') {
         return None;
     }
+    let name = kreisnetz_net::dial_rules::ascii_domain(name)?;
     Some(format!("/dns/{name}/tcp/{port}/https"))
 }
 

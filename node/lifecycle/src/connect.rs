@@ -81,6 +81,14 @@ pub fn base_url(url: &str) -> &str {
         .fold(url, |url, end| url.strip_suffix(end).unwrap_or(url))
 }
 
+/// Returns `url` with a host name such as `lüneburg.de` in its ASCII form (RFC 5891).
+pub fn ascii_url(url: &str) -> String {
+    match url::Url::parse(url) {
+        Ok(parsed) if !url.is_ascii() => parsed.into(),
+        _ => url.to_owned(),
+    }
+}
+
 /// Returns the base URL of the page to which `url` redirects, if it is another one.
 pub async fn moved_to(loaded: &LoadedConfig, url: &str) -> Option<String> {
     let target = final_url(outbound::proxy(loaded).ok()?, url).await.ok()?;
@@ -142,9 +150,12 @@ impl Network {
             Ok(size) => size,
             Err(error) => {
                 let why = error.to_string();
+                let hint = outbound::download_hint(&error);
                 return Err(
                     failure!("error-import_invalid-invitation_download", url, why)
-                        .hint(msg!("hint-import_invalid-invitation_download"))
+                        .hint(
+                            hint.unwrap_or_else(|| msg!("hint-import_invalid-invitation_download")),
+                        )
                         .with_cause(Cause::Download { url, why }),
                 );
             }

@@ -59,6 +59,15 @@ pub fn proxy_scheme_hint(mut failures: impl Iterator<Item = DialFailure>) -> Opt
         .then(|| msg!("doctor-proxy-password-hint-scheme"))
 }
 
+/// Returns the advice for a failed download, if a certificate or the proxy's login is the cause.
+pub fn download_hint(error: &std::io::Error) -> Option<Message> {
+    match DialFailure::from(error) {
+        // Unlike a node, an ordinary page may simply not exist.
+        DialFailure::NoNode(_) => None,
+        failure => web_server_hint([failure]).or_else(|| proxy_scheme_hint([failure].into_iter())),
+    }
+}
+
 /// Adds a line to `summary` for each address, which says why it was not reached.
 pub fn list_unreached(
     summary: Message,

@@ -551,6 +551,7 @@ fn negotiate_language(accept_language: &str) -> Language {
         let language = Language::from_locale(tag.trim())?;
         (weight > 0.0).then_some((language, weight))
     });
+    // The pages are for German offices, so German is the default here, unlike in the API.
     weighted
         .max_by(|(_, a), (_, b)| a.total_cmp(b))
         .map_or(Language::German, |(language, _)| language)

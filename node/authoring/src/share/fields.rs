@@ -84,6 +84,7 @@ pub fn apply_stated(fields: &mut Table, stated: &Table) {
     }
 }
 
+/// Returns the fields of a published entry, as suggestions. The node has written the text, so it parses.
 pub fn fields_of(draft: &DraftText) -> Table {
     draft.text.parse().unwrap_or_default()
 }

@@ -13,7 +13,7 @@ use kreisnetz_catalog::Chain;
 use kreisnetz_home::config::{LoadedConfig, load};
 use kreisnetz_home::{Home, charter_file};
 use kreisnetz_lifecycle::connect::{
-    Network, NewHome, Origin, base_url, is_invitation, moved_to, parse_invitation,
+    Network, NewHome, Origin, ascii_url, base_url, is_invitation, moved_to, parse_invitation,
 };
 use kreisnetz_wording::charter::change;
 
@@ -48,7 +48,7 @@ impl Input {
     pub(super) fn of(home: &Home, text: &str) -> Result<Self, Failure> {
         if is_url(text) {
             require_no_login(text)?;
-            Ok(Self::Page(base_url(text).to_owned()))
+            Ok(Self::Page(base_url(&ascii_url(text)).to_owned()))
         } else if home.as_user(text.as_ref(), || Path::new(text).exists()) {
             Ok(Self::Bundle(text.into()))
         } else if is_invitation(text) {

@@ -494,12 +494,14 @@ fn connect_blames_no_password_for_an_unsupported_login() {
     assert!(founded.trim_end().ends_with("regenerated"), "{founded}");
 
     let invitation = founded.lines().find(|line| line.starts_with("kreisnetz:"));
-    let connect = ["connect", invitation.unwrap(), "--yes"];
-    let refused = town
-        .visitor("reader")
-        .run_with(&connect, &[("KREISNETZ_PROXY__URL", &proxy)]);
-    assert!(refused.stderr.contains("(Basic)"), "{refused:?}");
-    assert!(!refused.stderr.contains("missing or wrong"), "{refused:?}");
+    for source in [invitation.unwrap(), &address, "https://lüneburg.de"] {
+        let connect = ["connect", source, "--yes"];
+        let refused = town
+            .visitor("reader")
+            .run_with(&connect, &[("KREISNETZ_PROXY__URL", &proxy)]);
+        assert!(refused.stderr.contains("(Basic)"), "{refused:?}");
+        assert!(!refused.stderr.contains("missing or wrong"), "{refused:?}");
+    }
 }
 
 #[test]
