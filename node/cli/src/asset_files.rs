@@ -112,6 +112,10 @@ pub(crate) fn warnings(fetched: &FetchData) -> Vec<Warning> {
     }
     if fetched.behind {
         warnings.push(Warning::new(msg!("warning-behind", where = reference)));
+    } else if fetched.refuses_changes {
+        warnings.push(Warning::new(
+            msg!("warning-refuses_changes", where = reference),
+        ));
     }
     if fetched.origin != FileOrigin::Entry {
         warnings.push(Warning::new(

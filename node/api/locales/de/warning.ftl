@@ -71,6 +71,7 @@ warning-recover_no_copy = Es liegt keine Kopie Ihres Katalogs von einem anderen 
 warning-recover_offline = Kein anderer Knoten hat geantwortet; im Netz kann es einen neueren Katalog geben
 warning-recover_store = Die Datenbank war beschädigt und wurde ersetzt; die alte liegt unter { $where }
 warning-recover_trustee = Die Satzung nennt die alte Peer-ID dieses Treuhänders. Mitglieder erfahren die neue automatisch. Schlagen Sie sie für neue Mitglieder vor; nach einem Umzug passen Sie dabei die Adresse an: { $kreisnetz } satzung vorschlagen -o satzung-neu.cbor { $where }
+warning-refuses_changes = Der Datenträger ist für neue Kataloge zu voll; ein Rückruf von { $where } käme hier nicht an
 warning-renew_credential = Der Knoten erhält seinen Signierschlüssel als Credential von systemd. Erneuern Sie es jetzt: sudo systemd-creds encrypt --name=signing.key { $where } { $settings_folder }/signing.key.cred && sudo systemctl restart { $service_unit } && sudo shred -u { $where }
 warning-same_files = Ihre anderen Einträge mit denselben Dateien bleiben unverändert: { $where }
 warning-saved_instead = Gespeichert haben Sie die { $saved }, als genutzt vermerkt wird aber die { $release }. Falls Sie die gespeicherte nutzen: { $kreisnetz } nachnutzen { QUOTE($ref) }

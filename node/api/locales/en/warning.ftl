@@ -71,6 +71,7 @@ warning-recover_no_copy = No other member's copy of your catalog was found. What
 warning-recover_offline = no other node answered, so the network may have a newer catalog than this one
 warning-recover_store = the store was damaged and has been replaced; the old one is { $where }
 warning-recover_trustee = the charter names the old peer id of this trustee. Members learn the new one by themselves. For new members, propose it, and correct the host if the node has moved: { $kreisnetz } charter propose -o next.cbor { $where }
+warning-refuses_changes = the disk is too full for new catalogs, so this node would not learn of a recall of { $where }
 warning-renew_credential = the node gets its signing key as a credential from systemd. Renew that now: sudo systemd-creds encrypt --name=signing.key { $where } { $settings_folder }/signing.key.cred && sudo systemctl restart { $service_unit } && sudo shred -u { $where }
 warning-same_files = your other entries with the same files stay as they are: { $where }
 warning-saved_instead = you have saved { $saved }, but this records { $release } as the one in use. If you use the saved one: { $kreisnetz } adopt { QUOTE($ref) }

@@ -23,6 +23,9 @@ pub struct FetchData {
     /// Whether the node knows of a change by the publisher that it has not received. It may be a recall.
     #[serde(default)]
     pub behind: bool,
+    /// Whether the disk is too full for the publisher's changes, so that a recall would not arrive.
+    #[serde(default)]
+    pub refuses_changes: bool,
     pub origin: FileOrigin,
     /// SHA-256 of the list of files; `null` for an entry without files.
     pub manifest: Option<String>,

@@ -13,6 +13,7 @@ use kreisnetz_api::{
 use kreisnetz_entries::readme;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_files::{Archive, FileSelection};
+use kreisnetz_home::disk_space::SpaceLevel;
 use kreisnetz_query::{PermittedAsset, Requester};
 use kreisnetz_replica::Scope;
 use tokio::sync::watch;
@@ -86,7 +87,10 @@ impl Node {
         let fetching = self
             .assets
             .handle_fetch(&asset, selection, request.dry_run, &progress);
-        let data = fetching.await?;
+        let mut data = fetching.await?;
+        // A node that refuses all catalogs may not even know that it is behind.
+        let is_foreign = asset.entry_key.publisher != self.store_view.snapshot().own_id();
+        data.refuses_changes = is_foreign && self.disk_space.level() >= SpaceLevel::OwnOnly;
 
         // The command saves the files next. Anonymous users of the pages must not be able to fill
         // the record, or to cause warnings that only the administrator can end.

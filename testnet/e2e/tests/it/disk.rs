@@ -146,6 +146,8 @@ fn low_disk_keeps_no_recall_out() {
 
     // The last megabytes are for our own publications.
     leave_free(12);
+    let planned = run_line(hub, "download uelzen/zwei --to kopie --dry-run");
+    assert_says(&planned, &["would not learn of a recall"]);
     uelzen.publish_service("bus", "Rufbus");
     wait_for("the warning", || {
         let planned = run_line(hub, "download uelzen/zwei --to kopie --dry-run");
