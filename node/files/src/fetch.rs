@@ -183,7 +183,8 @@ impl Assets {
             if has_no_holder && self.is_past(asset).await? {
                 return Err(self.only_at_publisher(asset));
             }
-            if !has_no_holder || Instant::now() >= deadline || search.is_refused() {
+            let is_hopeless = search.is_refused() || self.candidates().is_empty();
+            if !has_no_holder || is_hopeless || Instant::now() >= deadline {
                 return result;
             }
             // Without a connection, there is no keeper to wait for. Any peer counts, because the

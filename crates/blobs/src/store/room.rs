@@ -153,6 +153,13 @@ impl BlobStore {
         let Some(retention) = records.get(id).map(|kept| kept.retention) else {
             return Ok(());
         };
+
+        // What the disk lacks beyond this set's bytes was taken by another program.
+        let lacking = self.disk(self.limits.free_min)?.lacking;
+        if retention.purpose != Purpose::Own && lacking > records[id].size() {
+            return Err(WriteError::DiskFull.into());
+        }
+
         if !retention.is_evictable() {
             drop(records);
             // Only the disk limits a user's download, even if the set is also a copy.
@@ -168,11 +175,6 @@ impl BlobStore {
             let copies = copies(&records);
             let room = self.room(&copies)?;
             let new = occupant(id, &records[id]);
-
-            // What the disk lacks beyond this copy's bytes was taken by another program.
-            if self.disk(self.limits.free_min)?.lacking > new.size {
-                return Err(WriteError::DiskFull.into());
-            }
 
             // The copy was admitted, so a quota that has shrunk since then does not stop it.
             let mut victims =
@@ -214,8 +216,12 @@ impl BlobStore {
         }
     }
 
-    /// Checks that [`Self::make_room`] could succeed, without evicting anything.
+    /// Checks that there is room for `bytes`, or that copies could give way to them. Evicts nothing.
     pub fn check_room(&self, purpose: Purpose, bytes: u64) -> Result<(), RoomError> {
+        // As in `admit_copy`, no copy gives way to another program.
+        if purpose != Purpose::Own {
+            self.require_free_space(0)?;
+        }
         self.displaced(&lock(&self.kept), purpose, bytes).map(drop)
     }
 

@@ -52,7 +52,7 @@ hint-degraded = { $kreisnetz } status
 
 hint-disk_full = Platz schaffen, dann wiederholen
 
-hint-disk_full-files = Platz schaffen oder assets.free_min senken und den Knoten neu starten, dann wiederholen
+hint-disk_full-files = Platz schaffen oder assets.total bzw. assets.free_min senken und den Knoten neu starten; dann den Befehl wiederholen
 hint-disk_full-not_saved = wählen Sie einen Ort mit Schreibrecht und genug Platz: --to ORDNER
 hint-draft_invalid = korrigieren Sie die Angaben und wiederholen Sie den Befehl
 
@@ -351,7 +351,9 @@ hint-timeout-unreachable =
 hint-timeout-web_certificate =
     diese Meldung an den Kreis mit dieser Adresse senden; sein Webserver muss ein gültiges, öffentlich anerkanntes Zertifikat mit vollständiger Kette senden
     falls Ihr Proxy TLS aufbricht, sein Zertifikat nach /usr/local/share/ca-certificates legen, dann: sudo update-ca-certificates
-hint-timeout-web_server = diese Meldung an den Kreis mit dieser Adresse senden: Sein Knoten ist angehalten, oder sein Webserver gibt /kreisnetz/ nicht an ihn weiter
+hint-timeout-web_server =
+    diese Meldung an den Kreis mit dieser Adresse senden: Sein Knoten ist angehalten, oder sein Webserver gibt /kreisnetz/ nicht an ihn weiter
+    falls Ihr Proxy TLS aufbricht, sperrt womöglich er /kreisnetz/; fragen Sie Ihr Rechenzentrum
 hint-too_large = kürzen; große Texte gehören in eine angehängte Datei
 hint-too_large-file = prüfen Sie, ob es die richtige Datei ist
 hint-too_large-response = fragen Sie weniger Einträge auf einmal ab

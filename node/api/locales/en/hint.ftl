@@ -52,7 +52,7 @@ hint-degraded = { $kreisnetz } status
 
 hint-disk_full = free some space, then run it again
 
-hint-disk_full-files = free some space, or lower assets.free_min and restart the node; then run it again
+hint-disk_full-files = free some space, or lower assets.total or assets.free_min and restart the node; then run it again
 hint-disk_full-not_saved = choose a place where you may write and that has room: --to DIR
 hint-draft_invalid = correct them and run the command again
 
@@ -351,7 +351,9 @@ hint-timeout-unreachable =
 hint-timeout-web_certificate =
     send this message to the county with that address; its web server must send a valid, publicly trusted certificate with the whole chain
     if your proxy intercepts TLS, put its certificate into /usr/local/share/ca-certificates, then: sudo update-ca-certificates
-hint-timeout-web_server = send this message to the county with that address: its node is stopped, or its web server does not pass /kreisnetz/ on to it
+hint-timeout-web_server =
+    send this message to the county with that address: its node is stopped, or its web server does not pass /kreisnetz/ on to it
+    if your proxy inspects TLS, it may refuse /kreisnetz/ itself; ask your data centre
 hint-too_large = make it smaller; large texts belong in a file of an asset
 hint-too_large-file = check that it is the right file
 hint-too_large-response = request fewer entries at a time

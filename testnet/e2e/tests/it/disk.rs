@@ -142,6 +142,8 @@ fn low_disk_keeps_no_recall_out() {
     assert_refused(&refused, &["recalled"]);
     wait_check(hub, "copies_refused");
     assert_says(&hub.line("status"), &["lower assets.total"]);
+    let refused = run_line(hub, "download uelzen/drei --to kopie");
+    assert_refused(&refused, &["lower assets.total"]);
     assert_eq!([50_000, 50_001, 50_002].map(has_copy), [true, true, false]);
 
     // The last megabytes are for our own publications.
