@@ -72,7 +72,7 @@ fn save(home: &Home, db: &StoreReader, entry: &Entry) -> Result<(), Failure> {
     let text = format!(
         "# {digest}\n\
          # Dieser Eintrag wurde beim Zusammenführen zweier Stände Ihres Katalogs verdrängt. Er kann von\n\
-         # einem anderen Rechner stammen; bitte prüfen Sie sie. So veröffentlichen Sie sie wieder:\n\
+         # einem anderen Rechner stammen; bitte prüfen Sie ihn. So veröffentlichen Sie ihn wieder:\n\
          # This version lost when two states of your catalog were merged. It may come from another\n\
          # machine, so check it. To publish it again:\n\
          #   {}\n\n{}",

@@ -314,7 +314,8 @@ impl Share {
             .map(|name| (name.to_owned(), self.read(name).unwrap_or_default()))
             .collect();
         match &self.checkout {
-            Some(checkout) if own.is_empty() => checkout.texts_at_top(is_licence),
+            // Without the texts, no licence is suggested, and the author is asked.
+            Some(checkout) if own.is_empty() => checkout.texts_at_top(is_licence).unwrap_or(own),
             _ => own,
         }
     }
@@ -633,12 +634,12 @@ impl Share {
         {
             names.push(repository_name);
         }
-        let tags = checkout.tags().into_iter().filter_map(|tag| {
+        let tags = checkout.tags.iter().filter_map(|tag| {
             let version = names
                 .iter()
-                .find_map(|name| release::version_of_tag(&tag, name))?
+                .find_map(|name| release::version_of_tag(tag, name))?
                 .to_owned();
-            Some((tag, version))
+            Some((tag.clone(), version))
         });
         tags.collect()
     }
@@ -671,8 +672,8 @@ impl Share {
         }
         if versions.is_empty() {
             if can_be_asked {
-                let tags = checkout.tags();
-                let guesses = tags.iter().filter_map(|tag| release::version_at_end(tag));
+                let tags = checkout.tags.iter();
+                let guesses = tags.filter_map(|tag| release::version_at_end(tag));
                 versions.extend(guesses.map(str::to_owned));
             }
             versions.push(format!("git-{:.8}", checkout.commit));
@@ -707,17 +708,17 @@ impl Share {
         }
         if let Some(checkout) = &self.checkout {
             let version_tags = self.version_tags(checkout);
-            for tag in checkout.tags() {
-                let tag_version = match version_tags.iter().find(|(name, _)| *name == tag) {
+            for tag in &checkout.tags {
+                let tag_version = match version_tags.iter().find(|(name, _)| name == tag) {
                     Some((_, named)) => Some(named.as_str()),
                     // Any other tag may be about another part of the repository, so it is a last
                     // resort.
-                    None if version_tags.is_empty() => release::version_at_end(&tag),
+                    None if version_tags.is_empty() => release::version_at_end(tag),
                     None => None,
                 };
                 if tag_version.is_some_and(|named| named == version || tag == version) {
-                    let message = checkout.tag_message(&tag);
-                    sources.push((tag, message));
+                    let message = checkout.tag_message(tag);
+                    sources.push((tag.clone(), message));
                 }
             }
         }

@@ -29,6 +29,8 @@ pub(crate) struct Checkout {
     home: Home,
     folder: PathBuf,
     pub(crate) commit: String,
+    /// The commit's tags, the highest version first.
+    pub(crate) tags: Vec<String>,
 }
 
 /// A line of `git ls-tree`.
@@ -100,6 +102,7 @@ impl Checkout {
         ])?;
         if !checkout.commit.is_empty() && !checkout.run(&["ls-tree", &checkout.commit])?.is_empty()
         {
+            checkout.tags = checkout.read_tags()?;
             Ok(Some(checkout))
         } else if depth > 0 {
             Ok(None)
@@ -120,6 +123,7 @@ impl Checkout {
             home: home.clone(),
             folder: folder.to_owned(),
             commit: String::new(),
+            tags: Vec::new(),
         };
         Some((checkout, depth))
     }
@@ -152,17 +156,20 @@ impl Checkout {
     }
 
     /// Returns the names and texts of the wanted files at the top of the repository.
-    pub(crate) fn texts_at_top(&self, is_wanted: impl Fn(&str) -> bool) -> Vec<(String, String)> {
+    pub(crate) fn texts_at_top(
+        &self,
+        is_wanted: impl Fn(&str) -> bool,
+    ) -> Result<Vec<(String, String)>, Failure> {
         let mut texts = Vec::new();
-        for object in self.list("--full-tree").unwrap_or_default() {
+        for object in self.list("--full-tree")? {
             let name = decode_leniently(&object.path);
             let is_small_file = object.mode.starts_with("100") && object.size <= TEXT_BYTES_MAX;
             if is_small_file && is_wanted(&name) {
-                let text = self.text(&["cat-file", "blob", &object.id]);
-                texts.push((name, text.unwrap_or_default()));
+                let text = self.text(&["cat-file", "blob", &object.id])?;
+                texts.push((name, text));
             }
         }
-        texts
+        Ok(texts)
     }
 
     fn list(&self, scope: &str) -> Result<Vec<Object>, Failure> {
@@ -220,8 +227,7 @@ impl Checkout {
         Ok(listing.split_terminator('\0').map(str::to_owned).collect())
     }
 
-    /// Returns the commit's tags, the highest version first.
-    pub(crate) fn tags(&self) -> Vec<String> {
+    fn read_tags(&self) -> Result<Vec<String>, Failure> {
         let tags = self.text(&[
             "-c",
             "versionsort.suffix=-",
@@ -231,11 +237,8 @@ impl Checkout {
             "--points-at",
             &self.commit,
             "refs/tags",
-        ]);
-        tags.unwrap_or_default()
-            .lines()
-            .map(str::to_owned)
-            .collect()
+        ])?;
+        Ok(tags.lines().map(str::to_owned).collect())
     }
 
     /// Returns the day of the commit, in its committer's time zone.

@@ -277,7 +277,7 @@ impl Tree {
         };
         checkout.read_blobs(&blobs, |path, content| copy(content, &target.join(path)))?;
 
-        self.name_attributes(checkout, remarks);
+        self.name_attributes(checkout, remarks)?;
         let sparse = checkout.sparse_paths()?;
         for file in self.files() {
             let name = self.name_of(file);
@@ -293,10 +293,10 @@ impl Tree {
     }
 
     /// Names the attributes that the author may expect to apply.
-    fn name_attributes(&self, checkout: &Checkout, remarks: &mut Remarks) {
+    fn name_attributes(&self, checkout: &Checkout, remarks: &mut Remarks) -> Result<(), Failure> {
         let is_attributes = |path: &str| Path::new(path).ends_with(".gitattributes");
         // Those at the top also cover a subfolder that is published alone.
-        let at_top = checkout.texts_at_top(is_attributes);
+        let at_top = checkout.texts_at_top(is_attributes)?;
         let mut texts: Vec<String> = at_top.into_iter().map(|(_, text)| text).collect();
         for path in self.files().map(|file| file.path().as_str()) {
             if is_attributes(path)
@@ -316,6 +316,7 @@ impl Tree {
                 remarks.warn(Remark::FilesAttributes, attribute);
             }
         }
+        Ok(())
     }
 
     /// Whether the working tree has `file` as it was committed and `staged`. Asking git would run the

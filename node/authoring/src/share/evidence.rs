@@ -11,11 +11,12 @@ const SUMMARY_CHARS_MAX: usize = 150;
 /// A shorter paragraph is a row of links or a slogan.
 const SUMMARY_WORDS_MIN: usize = 4;
 
-const ABBREVIATION_CHARS_MAX: usize = 4;
-/// The ends of longer abbreviations, such as "einschl.", "öffentl." and "insbes.".
-const ABBREVIATION_ENDS: [&str; 8] = [
-    "chl", "tl", "ndl", "gl", "insbes", "versch", "entspr", "approx",
-];
+/// Words that have a capital only at the start of a sentence. A noun proves nothing, because it may
+/// follow an abbreviation, as in "städt. Gebäude".
+const SENTENCE_STARTS: &str = "\
+    Alle Als Am Auch Auf Außerdem Bei Dabei Dadurch Dafür Damit Das Dazu Der Die Dies Diese Dieser Dieses \
+    Durch Ein Eine Er Es Für Hier Im In Man Mit Sie So Über Um Wir Zudem \
+    A All An As By For If It Its The There These They This To We When With You";
 
 /// Frequent words that only one of the two languages has.
 const GERMAN_WORDS: &str = "der die das den dem des ein eine einer einen und oder für mit von zu zum zur \
@@ -179,37 +180,26 @@ pub(super) fn title_and_summary(source: &str) -> (Option<String>, Option<String>
 /// since a summary that is too long is left out, whereas one that is cut says something else.
 fn first_sentence(paragraph: &str) -> &str {
     let is_end = |at: &usize| {
-        let word = paragraph[..*at]
-            .rsplit([' ', '('])
-            .next()
-            .unwrap_or_default();
-        let next = paragraph[at + 1..].trim_start();
-        !may_be_abbreviation(word) && next.starts_with(char::is_uppercase)
+        let next = paragraph[at + 1..].split_whitespace().next();
+        SENTENCE_STARTS.split(' ').any(|start| next == Some(start))
     };
     let mut stops = paragraph.match_indices(". ").map(|(at, _)| at);
     stops.find(is_end).map_or(paragraph, |at| &paragraph[..=at])
 }
 
-/// Whether `word` may stand for a longer one, as in "ggf.", "z.B.", "einschl." or "3.".
-fn may_be_abbreviation(word: &str) -> bool {
-    let word = word.to_lowercase();
-    word.chars().count() <= ABBREVIATION_CHARS_MAX
-        || word.contains('.')
-        || ABBREVIATION_ENDS.iter().any(|end| word.ends_with(end))
-}
-
-/// Returns a licence text without the years in its copyright notices.
+/// Returns a licence text without the years and the punctuation in its copyright notices.
 pub(super) fn without_years(text: &str) -> String {
+    let is_year = |word: &str| word.len() == 4 && word.bytes().all(|byte| byte.is_ascii_digit());
     let lines = text.lines().map(|line| {
-        let lower = line.trim_start().to_lowercase();
+        let lower = line.to_lowercase();
         let is_notice = ["copyright", "©", "(c)"]
             .iter()
-            .any(|start| lower.starts_with(start));
-        if is_notice {
-            line.replace(|c: char| c.is_ascii_digit() || "-–, ".contains(c), "")
-        } else {
-            line.to_owned()
+            .any(|mark| lower.contains(mark));
+        if !is_notice {
+            return line.to_owned();
         }
+        let words = line.split(|c: char| !c.is_alphanumeric());
+        words.filter(|word| !is_year(word)).collect()
     });
     lines.collect::<Vec<_>>().join("\n")
 }
@@ -285,12 +275,26 @@ mod tests {
         for sentence in [
             "Erfasst Schäden und ggf. Fotos am Deich.",
             "Erfasst Schäden, z. B. Risse, einschl. Fotos vom 3. Abschnitt.",
+            "Zeigt alle städt. Gebäude und ihre techn. Anlagen.",
         ] {
             let (_, summary) = title_and_summary(&format!("{sentence} {rest}"));
             assert_eq!(summary.as_deref(), Some(sentence));
         }
         let long = format!("Erfasst ggf. {}am Deich.", "Schäden und ".repeat(15));
         assert_eq!(title_and_summary(&long).1, None);
+    }
+
+    #[test]
+    fn only_years_of_a_copyright_are_ignored() {
+        let is_same = |text: &str| {
+            let [old, new] = ["2025", "2025-2026"].map(|years| text.replace("YEARS", years));
+            without_years(&old) == without_years(&new)
+        };
+        assert!(is_same("**Copyright © YEARS** Kreis"));
+        assert!(is_same("Deichapp, Copyright (C) YEARS Kreis"));
+        assert!(is_same("SPDX-FileCopyrightText: YEARS Kreis"));
+        assert!(!is_same("Free of charge in YEARS"));
+        assert_ne!(without_years("(c) 10 users"), without_years("(c) 5 users"));
     }
 
     #[test]

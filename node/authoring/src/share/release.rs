@@ -64,13 +64,15 @@ impl Heading {
         let words = self
             .text
             .split(|c: char| !c.is_alphanumeric() && !".-+".contains(c));
-        words.filter(|word| !word.is_empty())
+        words
+            .map(|word| word.trim_end_matches('.'))
+            .filter(|word| !word.is_empty())
     }
 
     /// Whether the heading ends the section of the release `version`, whose heading has the level `own`.
     fn ends_section(&self, own: HeadingLevel, version: &str) -> bool {
         // A bare number, as in "PHP 8", is a version only where releases are named like that.
-        let has_parts = |version: &str| version.trim_end_matches('.').contains(['.', '-']);
+        let has_parts = |version: &str| version.contains(['.', '-']);
         let is_version =
             |word| bare_version(word).is_some_and(|other| has_parts(other) || !has_parts(version));
         if self.level <= own {
@@ -106,10 +108,10 @@ impl Heading {
     }
 }
 
-/// Whether `word` has three numbers, of which the first or the last is a year.
+/// Whether `word` looks like `2026-12-14`, `14.12.2026`, `14.12.26` or `12.2026`.
 fn is_date(word: &str) -> bool {
-    let parts: Vec<&str> = word.split(['.', '-']).collect();
-    matches!(parts[..], [first, _, last] if first.len() == 4 || last.len() == 4)
+    let lengths: Vec<usize> = word.split(['.', '-']).map(str::len).collect();
+    matches!(lengths[..], [4, _, _] | [_, _, 4] | [2, 2, 2] | [_, 4])
 }
 
 fn headings(text: &str) -> Vec<Heading> {
@@ -183,6 +185,9 @@ mod tests {
             "14.12.2026 – Version 2.7",
             "14.12.26 Version 2.7",
             "14.12.2026: 2.7",
+            "14.12.26 – 2.7",
+            "12.2026 – Release 2.7",
+            "14.12.2026 – Version 2.7.",
         ] {
             let changelog = format!("## {heading}\na\n## 01.11.2026 – Version 2.6\nb");
             assert_eq!(notes(&changelog, "2.7").unwrap(), "a", "{heading}");
