@@ -13,7 +13,7 @@ recall-numbered = { $name }, Nr. { $number }
 recall-of-base = Dieser Eintrag unseres Kreises baut auf { $entry } auf.
 recall-offer = Angeboten wird die { $release }.
 recall-other = Der Rückruf nennt keine der bei Ihnen vermerkten Versionen. Bitte prüfen Sie, ob Sie weitere einsetzen.
-recall-reversed = Das gilt inzwischen nicht mehr; bitte erfragen Sie den Grund.
+recall-reversed = Das wurde inzwischen rückgängig gemacht; bitte erfragen Sie auch dafür den Grund.
 recall-row-offered = { $version } wird angeboten
 recall-row-saved = { $count ->
         [one] Sie haben diese Version gespeichert

@@ -13,7 +13,7 @@ recall-numbered = { $name }, no. { $number }
 recall-of-base = This entry of ours builds on { $entry }.
 recall-offer = On offer is { $release }.
 recall-other = It names no version that is recorded here. Please check that you use no other one.
-recall-reversed = That no longer applies; please find out why.
+recall-reversed = That has since been reversed; please find out the reason for that too.
 recall-row-offered = { $version } is on offer
 recall-row-saved = { $count ->
         [one] You have saved this version

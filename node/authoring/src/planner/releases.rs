@@ -101,7 +101,7 @@ impl Planner<'_> {
             return self.without_release(draft, asset, resolved, &history, input);
         };
         let mut problems = Vec::new();
-        let release_entry = self.keep_name(draft, release_entry, input, &mut problems)?;
+        let release_entry = self.keep_name(draft, release_entry, &history, input, &mut problems)?;
         let release = Release::from_entry(&release_entry).ok_or(ErrorCode::Internal)?;
 
         let mut listed = history.releases().iter();
@@ -152,11 +152,13 @@ impl Planner<'_> {
     /// Returns the drafted `release`, unless that would take a good name from published files.
     ///
     /// They keep their version if the draft has none. A final release stays as it is if the draft is for a
-    /// pre-release, because one commit often has both tags, and scripts publish them in either order.
+    /// pre-release, because one commit often has both tags, and scripts publish them in either order. So
+    /// does one that others have followed, because the draft probably comes from an outdated checkout.
     fn keep_name(
         &self,
         draft: &Draft,
         release: Entry,
+        history: &History,
         input: &DraftText,
         problems: &mut Vec<Problem>,
     ) -> Result<Entry, Failure> {
@@ -164,13 +166,17 @@ impl Planner<'_> {
             return Ok(release);
         };
         let version_of = |entry: &Entry| Release::from_entry(entry)?.version;
+        let is_last = history.releases().last().map(Release::id) == release.slug().release_id();
+        let is_doubtful = |before: &str, actual: &str| {
+            before != actual && !is_pre_release(before) && (is_pre_release(actual) || !is_last)
+        };
         match (version_of(&published), version_of(&release)) {
             (Some(before), None) => {
                 let named = release.with_field(FieldName::Version, Some(before.into()));
                 named.map_err(Failure::internal)
             }
             (Some(before), Some(actual))
-                if is_pre_release(&actual) && !is_pre_release(&before) && !input.allow_repeat =>
+                if is_doubtful(&before, &actual) && !input.allow_repeat =>
             {
                 let message = msg!("problem-files_final", before, actual);
                 let problem = Problem::new(ProblemLevel::Warning, "", message);
@@ -199,9 +205,22 @@ impl Planner<'_> {
         let part = self.part(entry, resolved.manifest().or(resolved.pictures()))?;
         if let Some(files) = part.entry.manifest()
             && part.before.as_ref().and_then(Entry::manifest) != Some(files)
-            && let Some(message) = self.retraction(draft.slug(), ReleaseId::of(&files.digest()))?
         {
-            problems.push(at(draft, "files", repeat(message, input)));
+            let id = ReleaseId::of(&files.digest());
+
+            // The slug of a withdrawn asset can be used again, for an entry of another kind.
+            let release = EntryKey::new(self.snapshot.own_id(), draft.slug().of_release(id));
+            let leaf = self.sources.leaf(&release.slug)?;
+            if leaf.is_some() {
+                self.snapshot.require_unblocked(&release)?;
+            }
+
+            if leaf.is_some_and(|leaf| leaf.is_erased()) {
+                let problem = Problem::error("", msg!("problem-files_erased"));
+                problems.push(at(draft, "files", problem));
+            } else if let Some(message) = self.retraction(draft.slug(), id)? {
+                problems.push(at(draft, "files", repeat(message, input)));
+            }
         }
         Ok(Split {
             joined: part.entry.clone(),

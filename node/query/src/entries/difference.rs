@@ -29,6 +29,8 @@ impl QueryView {
         let (signed_as, held) = self.compared_release(found)?;
         let before = self
             .recorded_entry(signed_as, held)?
+            // After an erasure, only the asset is left, and all fields of a release would seem new.
+            .filter(|before| held.release.is_none() || before.manifest().is_some())
             .ok_or_else(|| failure!("error-not_found-adopted_version", ref = found.reference()))?;
 
         let files = held.manifest();

@@ -332,6 +332,21 @@ fn adopter_of_a_mistyped_version_hears_of_later_releases() {
 }
 
 #[test]
+fn erased_download_is_not_compared() {
+    let town = Town::started(2);
+    let [maker, user] = &town.nodes[..] else {
+        unreachable!()
+    };
+    release(maker, "1.0").ok();
+    settle(&town);
+    saved_text(user, GUIDE);
+    release(maker, "1.1").ok();
+    maker.withdraw("leitfaden@1.0", "personal-data");
+    settle(&town);
+    assert_refused(&user.run(&["show", GUIDE, "--diff"]), &["not stored"]);
+}
+
+#[test]
 fn download_is_told_of_the_next_release_once() {
     let town = Town::started(2);
     let [maker, user] = &town.nodes[..] else {

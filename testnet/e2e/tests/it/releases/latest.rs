@@ -359,6 +359,18 @@ fn candidate_does_not_rename_its_final_release() {
 }
 
 #[test]
+fn outdated_checkout_does_not_become_the_next_release() {
+    let town = Town::founded(1);
+    let maker = &town.nodes[0];
+    release(maker, "1.0").ok();
+    release(maker, "2.0").ok();
+
+    let repeated = share(maker, "1.0", "--version 2.1").ok();
+    assert_says(&repeated, &["stays as it is", "--allow-repeat"]);
+    assert_eq!(shown(maker)["version"], "2.0");
+}
+
+#[test]
 fn erasing_a_blocked_release_clears_its_words() {
     let mut town = Town::unfounded(0);
     found(&mut town, &["uelzen"]);

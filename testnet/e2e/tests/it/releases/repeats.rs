@@ -144,3 +144,18 @@ fn recalled_files_do_not_return_as_an_attachment() {
     let preview = run_line(node, "withdraw leitfaden --reason legal --dry-run").ok();
     assert_says(&preview, &["same files", "bus"]);
 }
+
+#[test]
+fn erased_files_do_not_return_under_another_kind() {
+    let town = Town::founded(1);
+    let node = &town.nodes[0];
+    release(node, "1.0").ok();
+    node.withdraw("leitfaden@1.0", "personal-data");
+    node.withdraw("leitfaden", "replaced");
+
+    let files = "files = [{ path = 'leitfaden.txt', role = 'documentation' }]";
+    node.write_draft("leitfaden", &format!("{files}\n{}", service("Rufbus")));
+    std::fs::write(format!("{}/leitfaden.txt", node.drafts()), "1.0").unwrap();
+    let refused = node.publish_draft("leitfaden", &["--yes", "--allow-repeat"]);
+    assert_refused(&refused, &["erased"]);
+}
