@@ -133,7 +133,7 @@ const clara = await Clerk.signIn('clara', adopterOrigin)
 async function sendAndApprove (button = 'Freigeben und veröffentlichen') {
   await bernd.page.goto(await anna.page.getByLabel('Adresse dieser Seite').inputValue())
   await bernd.press(button)
-  await bernd.sees(button === 'Jetzt zurückziehen' ? 'Die Rücknahme ist veröffentlicht' : 'ist veröffentlicht')
+  await bernd.sees(button === 'Jetzt zurückziehen' ? 'ist zurückgezogen' : 'ist veröffentlicht')
 }
 
 async function publish () {

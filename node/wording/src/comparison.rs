@@ -55,6 +55,7 @@ fn prices(language: Language, all: &[FactValue], entry: &Entry) -> String {
 
 fn availability(language: Language, has_files: bool, entry: &Entry) -> String {
     language.say(match &entry.version {
+        _ if entry.recalled => msg!("compare-available-recalled"),
         _ if !has_files => msg!("compare-available-link"),
         Some(version) => msg!("compare-available-version", version),
         None => msg!("compare-available-files"),

@@ -4,6 +4,7 @@ compare-assets = Lösungen und Unterlagen
 compare-available = Erhältlich
 compare-available-files = Dateien
 compare-available-link = nur als Link
+compare-available-recalled = nein, zurückgerufen
 compare-available-version = Dateien, { $version }
 compare-changed = Geändert
 compare-contact = Kontakt

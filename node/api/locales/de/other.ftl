@@ -32,7 +32,7 @@ adoptions-count =
        *[other] , { $newer } mit einer anderen Version beim Herausgeber
     }.
 adoptions-next-none = Weiter: { $kreisnetz } suche WORT
-adoptions-none = Ihr Kreis hat noch keine Nachnutzung gemeldet.
+adoptions-none = Es wurde keine Nachnutzung gefunden.
 
 adoptions-services = Außerdem für Ihre eigenen Dienste im Einsatz: { $names }
 ago-days =
@@ -179,7 +179,7 @@ document-repository = Öffentliche Adresse des Repositorys, oder - für keine [{
 document-requirements = Was braucht ein Kreis für den Betrieb? Nennen Sie Server, Datenbank und weitere Software sowie die nötigen Kenntnisse.
 document-requirements-open = Voraussetzungen (mit der Eingabetaste überspringen):
 document-requirements-stated = Voraussetzungen, oder - für keine [{ $default }]:
-document-searchable = Der Text wird für alle durchsuchbar: Seine Wörter werden als Suchwörter veröffentlicht (insgesamt { $value }), bei langen Texten nur die häufigsten Hauptwörter.
+document-searchable = Der Text wird für alle durchsuchbar: Seine Wörter werden als Suchwörter veröffentlicht (insgesamt { $value }), bei langen Texten nur die häufigsten Substantive.
 document-searchable-how = Mit --dry-run sehen Sie die Suchwörter. Um ohne Suchwörter zu veröffentlichen, geben Sie --searchable=nein an oder schreiben Sie searchable = false in den Entwurf.
 document-summary = Kurzbeschreibung, oder - für keine [{ $default }]:
 document-summary-foreign = In den Dateien steht dazu: { $text }
@@ -411,7 +411,7 @@ next-answer = Antworten: { $kreisnetz } neu --answer { QUOTE($ref) }
 next-details = Näheres: { $kreisnetz } zeige { QUOTE($ref) }
 next-download = Speichern: { $kreisnetz } herunterladen { QUOTE($ref) }
 next-join = Interesse melden: { $kreisnetz } nachnutzen { QUOTE($ref) }
-next-publisher = Mehr von dort: { $kreisnetz } zeige { QUOTE($ref) }
+next-publisher = Weitere Einträge: { $kreisnetz } zeige { QUOTE($ref) }
 next-request = Andere fragen: { $kreisnetz } neu Frage --title { QUOTE($words) }
 next-request-task = Andere fragen: { $kreisnetz } neu Frage --task { QUOTE($id) } --title "…"
 next-similar = Ähnliches: { $kreisnetz } zeige { QUOTE($ref) }

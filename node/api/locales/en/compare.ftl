@@ -4,6 +4,7 @@ compare-assets = Assets
 compare-available = Available
 compare-available-files = files
 compare-available-link = link only
+compare-available-recalled = no, recalled
 compare-available-version = files, { $version }
 compare-changed = Changed
 compare-contact = Contact

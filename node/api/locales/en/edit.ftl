@@ -50,7 +50,7 @@ edit-done-published = The change has been published.
 edit-done-recalled = The recall has been published. All counties that reported using the solution are warned automatically.
 edit-done-released = The new version has been published. The counties that use it are notified.
 edit-done-reported = The report has been published.
-edit-done-withdrawn = The withdrawal has been published.
+edit-done-withdrawn = The entry or the chosen version has been withdrawn.
 
 edit-expiry = An unpublished proposal is deleted { $value } days after it was last saved.
 edit-failed = A technical error occurred. Please tell the IT department.
@@ -62,7 +62,7 @@ edit-file-withdraw = Removed file ({ $value }):
 edit-gone = This proposal is not open. It has been published or discarded, or it was deleted after 30 days or together with its entry. If you have just had to sign in again, go back in your browser and send the form once more.
 
 edit-hint-adoption-experience = What works well, and what was difficult?
-edit-hint-adoption-since = The day on which the introduction or the operation began, or on which the use ended.
+edit-hint-adoption-since = The day on which the introduction or the operation began, or on which the use ended. If you change only the stage, today is used.
 edit-hint-adoption-summary = What does it do for us? One sentence is enough.
 edit-hint-all-clear-versions = If left empty, the all-clear applies to all recalls of this solution.
 edit-hint-asset-summary = What does it do? One sentence of up to 150 characters.
@@ -85,6 +85,8 @@ edit-hint-searchable = Unless you choose “No”, others also find the document
 edit-hint-stage = Interest, or a use that has ended, helps other counties too.
 edit-hint-summary = One sentence of up to 150 characters. It appears in search results.
 edit-hint-tasks = Choose from the list, or type a keyword.
+edit-hint-update = A warning about the earlier version stays until your IT marks it as resolved.
+edit-hint-withdraw-reason = Only for personal data or legal reasons do all counties delete their copies at once. Afterwards, only your IT can have them deleted.
 edit-hint-withdraw-versions = If you choose none, the whole entry is withdrawn.
 
 edit-hits = Please choose a hit:

@@ -32,7 +32,7 @@ adoptions-count =
        *[other] , { $newer } with another version at the publisher
     }.
 adoptions-next-none = Next: { $kreisnetz } search WORD
-adoptions-none = This county has adopted nothing yet.
+adoptions-none = No adoption was found.
 
 adoptions-services = Also in use, because your services run on it: { $names }
 ago-days =
@@ -390,7 +390,7 @@ next-answer = Add yours: { $kreisnetz } new --answer { QUOTE($ref) }
 next-details = Details: { $kreisnetz } show { QUOTE($ref) }
 next-download = Save it: { $kreisnetz } download { QUOTE($ref) }
 next-join = Report your interest: { $kreisnetz } adopt { QUOTE($ref) }
-next-publisher = More from there: { $kreisnetz } show { QUOTE($ref) }
+next-publisher = More entries: { $kreisnetz } show { QUOTE($ref) }
 next-request = Ask the others: { $kreisnetz } new request --title { QUOTE($words) }
 next-request-task = Ask the others: { $kreisnetz } new request --task { QUOTE($id) } --title "…"
 next-similar = More like it: { $kreisnetz } show { QUOTE($ref) }

@@ -237,7 +237,7 @@ web-hits =
         [one] 1 hit
        *[other] { $value } hits
     }
-web-hits-word = hits
+web-hits-word = found
 
 web-index = A to Z
 web-index-lead = All solutions, products and tasks. To search this list, press Ctrl+F.

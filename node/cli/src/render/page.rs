@@ -49,6 +49,15 @@ impl Page {
         page
     }
 
+    /// Renders `rows` without numbers, so that those of the previous list stay valid.
+    pub(crate) fn unnumbered(screen: &Screen, above: String, rows: &[Row]) -> Self {
+        let mut page = Self::from(above);
+        for row in rows {
+            page.text += &row.render(screen, "  - ");
+        }
+        page
+    }
+
     /// In a pipe, replaces the text with the tab-separated `records`.
     pub(crate) fn or_records(
         mut self,

@@ -370,6 +370,7 @@ fn pointers(editor: &Editor<'_>, proposal: &Proposal, is_recalled: bool) -> Vec<
     }
 
     if editor.about(action).is_some() {
+        // The form works without this pointer. The overview of proposals reports the failure.
         let mut open = editor.service.list().unwrap_or_default().into_iter();
         if let Some(other) = open.find(|other| other.action == *action) {
             pointers.push(pointer(

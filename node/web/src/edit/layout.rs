@@ -124,7 +124,8 @@ impl Layout {
 
     fn release() -> Self {
         let mut fields = editable(Kind::Asset);
-        let first = take(&mut fields, "files version release_notes");
+        // The licence belongs to a release, so there is none to keep after the only one is withdrawn.
+        let first = take(&mut fields, "files version release_notes licence");
         Self {
             form: "release",
             first,

@@ -170,6 +170,20 @@ fn list_commands_show_replicated_entries() {
 }
 
 #[test]
+fn row_numbers_outlast_an_entry_with_reports() {
+    let town = Town::founded(1);
+    let node = &town.nodes[0];
+    node.publish_service("bus", "Rufbus");
+    let report = "kind = 'report'\ntype = 'evaluation'\ntitle = 'Bericht'\nabout = ['uelzen/bus']";
+    node.write_draft("bericht", report);
+    node.publish();
+
+    let line = "export PAGER=cat; kreisnetz search Rufbus --kind service; kreisnetz show 1; kreisnetz show 1";
+    let shown = on_terminal(node, line);
+    assert_eq!(shown.matches("uelzen/bus · service").count(), 2, "{shown}");
+}
+
+#[test]
 fn terminal_gets_a_thousand_rows_and_a_pipe_all() {
     let town = Town::founded(2);
     let [uelzen, neighbour] = &town.nodes[..] else {

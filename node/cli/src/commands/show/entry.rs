@@ -52,7 +52,8 @@ pub fn render(data: &ShowData, all: bool, window: Window, screen: &Screen) -> Pa
         _ => screen.say(msg!("view-reports", count = total)),
     };
 
-    let mut page = Page::new(screen, text, rows);
+    // A user who browses a list opens one of its rows after another.
+    let mut page = Page::unnumbered(screen, text, &rows);
     if all {
         for adopter in data.all_adopters() {
             page.text += &users::section(screen, adopter);
@@ -136,7 +137,6 @@ fn rows(language: Language, data: &ShowData, all: bool) -> Vec<Row> {
 
 fn answer_row(language: Language, answer: &Related) -> Row {
     Row {
-        reference: answer.reference.to_string(),
         title: line(&answer.title),
         sort: language.say(msg!("row-answer", files = answer.files)),
         texts: answer.text.iter().map(line).collect(),
@@ -157,7 +157,6 @@ fn report_row(language: Language, report: &ReportInfo, all: bool) -> Row {
         details.push(labels::inline(&RECOMMENDATION, language, value));
     }
     Row {
-        reference: report.reference.to_string(),
         title: line(&report.title),
         sort: findings::origin(language, report),
         texts,

@@ -284,6 +284,14 @@ fn restored_copy_of_an_unlisted_release_is_not_called_verified() {
 }
 
 #[test]
+fn comparison_does_not_call_recalled_files_available() {
+    let town = recalled();
+    publish_asset(&town.nodes[0], "zwei", "2.0");
+    let compared = town.nodes[0].line("compare uelzen/kuubu uelzen/zwei").ok();
+    assert_says(&compared, &["no, recalled", "files, 2.0"]);
+}
+
+#[test]
 fn reader_is_warned_of_a_download() {
     let town = published(1);
     let reader = town.visitor("reader");
