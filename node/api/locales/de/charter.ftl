@@ -36,6 +36,7 @@ charter-still-listed =
        *[other] { $count } weitere Mitglieder bleiben aufgeführt.
     }
 charter-take-go-on = Diese Satzung ist Ihre erste, oder es fehlen Unterschriften der bisherigen Treuhänder. Rufen Sie einen ihrer Treuhänder unter der Nummer von dessen amtlicher Internetseite an. Stimmen die Prüfziffern der Satzung überein? [j/n]
+charter-take-lapsing = Diese Fassung in Kraft setzen und die genannten Mitgliedschaften beenden? [j/n]
 charter-taken = Fassung { $version } ist auf diesem Knoten in Kraft.
 charter-trustees = Treuhänder
 charter-unfounded = Das Netz ist noch nicht gegründet. Weiter: kreisnetz hilfe charter

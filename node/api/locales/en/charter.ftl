@@ -36,6 +36,7 @@ charter-still-listed =
        *[other] { $count } further members stay listed.
     }
 charter-take-go-on = The trustees of this node's charter have not approved this one, or it lacks signatures, or it is your first. Call one of its trustees on the number from their official website. Are the digits of the charter equal? [y/n]
+charter-take-lapsing = Put this version into force, and end these memberships? [y/n]
 charter-taken = Version { $version } is in force on this node.
 charter-trustees = Trustees
 charter-unfounded = The network is not founded yet. Next: kreisnetz help charter

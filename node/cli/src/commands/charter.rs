@@ -255,10 +255,19 @@ async fn take(
             },
         )?;
         request.replaces = Some(effect.held.clone());
+    } else if ends_unblocked_membership(&plan.data) {
+        // That county may have become a member after the trustees signed.
+        confirm(session, &plan.data, msg!("charter-take-lapsing"))?;
     }
 
     request.dry_run = false;
     send(session, &CharterOperation::Take(request)).await
+}
+
+/// Whether the charter ends the membership of a publisher that it does not block.
+fn ends_unblocked_membership(data: &CharterData) -> bool {
+    let mut lapsing = data.effect.iter().flat_map(|effect| &effect.lapsing);
+    lapsing.any(|member| data.blocked.iter().all(|party| party.id != member.id))
 }
 
 fn read(session: &Session<'_>, path: &Path) -> Result<Chain, Failure> {

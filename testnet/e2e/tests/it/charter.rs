@@ -312,9 +312,13 @@ fn charter_change_needs_a_majority_or_explicit_override() {
     assert_eq!(version(coesfeld), 2);
 
     sign(loerrach, "new.cbor");
-    uelzen.run(&["charter", "take", &file, "--dry-run"]).ok();
+    let planned = data(uelzen, "charter take new.cbor --dry-run");
+    assert_eq!(planned["effect"]["by_hand"], false);
+    // Only the member that drops out needs a confirmation.
+    let unconfirmed = uelzen.run(&["charter", "take", &file, "--json"]);
+    assert_eq!(unconfirmed.json()["error"]["slug"], "missing_input");
     assert_eq!(version(uelzen), 1);
-    uelzen.run(&["charter", "take", &file]).ok();
+    run_line(uelzen, "charter take new.cbor").ok();
     run_line(uelzen, "charter take charter.cbor").ok();
     assert_eq!(version(uelzen), 2, "an earlier version changes nothing");
 
