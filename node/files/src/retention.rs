@@ -203,6 +203,7 @@ impl Assets {
                 .map(|lacking| (lacking.set.clone(), lacking.purpose))
                 .collect(),
             unsupplied: unsupplied.map(|lacking| lacking.set.clone()).collect(),
+            // Only a hint prints this, which is no reason to let the whole status fail.
             quota: self.store.quota().unwrap_or_default(),
             damaged: self.damaged.borrow().clone(),
             repairs: self.repairs.load(Ordering::Relaxed),

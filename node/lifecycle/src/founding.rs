@@ -142,7 +142,7 @@ fn plain_host(host: &str) -> Result<String, Failure> {
     let rest = host.strip_prefix("https://").unwrap_or(host);
     let name = rest.split([':', '/']).next().unwrap_or(rest);
     if name.is_ascii() {
-        return Ok(host.replacen(name, name.strip_suffix('.').unwrap_or(name), 1));
+        return Ok(host.replacen(name, name.trim_end_matches('.'), 1));
     }
 
     // The user has to know that form anyway, for the certificate and the web server.

@@ -173,9 +173,13 @@ fn check_status(response: &Response<Incoming>) -> Result<(), ProxyError> {
     match response.status() {
         status if status.is_success() => Ok(()),
         StatusCode::PROXY_AUTHENTICATION_REQUIRED => {
-            let challenges = response.headers().get_all(PROXY_AUTHENTICATE).iter();
-            let schemes: Vec<&str> = challenges
-                .filter_map(|value| value.to_str().ok()?.split(' ').next())
+            // One header may list several challenges, and their parameters (RFC 9110, section 11.6.1).
+            let headers = response.headers().get_all(PROXY_AUTHENTICATE).iter();
+            let schemes: Vec<&str> = headers
+                .filter_map(|value| value.to_str().ok())
+                .flat_map(|value| value.split(','))
+                .filter_map(|challenge| challenge.split_whitespace().next())
+                .filter(|word| !word.contains(['=', '"']))
                 .collect();
             Err(ProxyError::Password {
                 schemes: schemes.join(", "),

@@ -79,15 +79,15 @@ pub(crate) fn kill(terminal: Terminal, node: &str, signal: i32) -> Result<(), Fa
         return Err(not_running());
     }
 
-    let exited =
-        matches!(signal, Signal::KILL | Signal::TERM | Signal::INT) && process.wait(EXIT_TIMEOUT);
+    let is_fatal = matches!(signal, Signal::KILL | Signal::TERM | Signal::INT);
+    let exited = is_fatal && process.wait(EXIT_TIMEOUT);
     let outcome = if exited { "ended" } else { "signalled" };
     terminal.line(&format!(
         "{}: process {} {outcome} (signal {number})",
         member.slug,
         process.pid()
     ));
-    network.testnet.nodes[index].is_killed = true;
+    network.testnet.nodes[index].is_killed |= is_fatal;
     Ok(network.folder.save(&network.testnet)?)
 }
 

@@ -4,7 +4,7 @@ check-address_stale = andere Mitglieder erreichen diesen Knoten nicht unter { $a
 check-address_stale-hint = nach einem Umzug den DNS-Eintrag oder network.external berichtigen; sonst: { $kreisnetz } config check, dann { $kreisnetz } doctor
 check-address_stale-web = dieser Knoten kann seine eigene Webadresse nicht abrufen, und kein Mitglied hat ihn dort erreicht: { $tries }
 check-address_untested = { $addresses } ist noch nicht geprüft; ob andere Kreise durchkommen, ist offen
-check-address_untested-hint = der Knoten prüft die Adresse innerhalb von zwei Minuten; sofort prüfen: { $kreisnetz } doctor
+check-address_untested-hint = der Knoten prüft die Adresse innerhalb von zwei Minuten nach seinem Start; sehen Sie danach noch einmal nach
 check-backup_old = die neueste Sicherung in { $folder } ist vom { $day }
 check-backup_old-hint = jetzt sichern: { $kreisnetz } backup create; den Timer prüfen: systemctl status { $backup_unit }.timer { $backup_unit }.service
 check-backup_old-never = in { $folder } liegt keine Sicherung, oder der Knoten kann den Ordner nicht lesen
@@ -28,7 +28,7 @@ check-copies_full =
     }
 check-copies_full-hint = um mehr aufzubewahren, erhöhen Sie assets.total oder schaffen Sie Platz auf der Platte; ein Herausgeber erhält ein Viertel des Platzes ({ $quota }), und an einem Tag wird für ihn höchstens doppelt so viel geholt
 check-copies_refused = kein Platz für Dateien, für die dieser Knoten an erster Stelle zuständig ist: { $names }
-check-copies_refused-hint = der Knoten braucht das Vierfache dessen, was die Dateien dieses Herausgebers belegen: zuerst so viel Platz auf der Platte schaffen, dann bei Bedarf assets.total erhöhen
+check-copies_refused-hint = ein Herausgeber erhält ein Viertel des Platzes und kann am Tag das Doppelte davon senden: zuerst Platz auf dem Datenträger schaffen, dann bei Bedarf assets.total erhöhen
 check-disk_full = der Datenträger ist voll; Sie können weder veröffentlichen noch zurückziehen
 check-disk_full-hint = Platz auf dem Datenträger schaffen; der Knoten arbeitet dann von selbst weiter
 check-disk_low = auf dem Datenträger sind nur noch { $free } frei, { $wanted } sind vorgesehen
@@ -53,7 +53,7 @@ check-foreign_head =
     { $count ->
         [one] 1 Stand wurde
        *[other] { $count } Stände wurden
-    } mit dem Schlüssel dieses Kreises signiert, aber nicht auf diesem Rechner. Hat niemand diesen Rechner zurückgesetzt oder kopiert, ist der Schlüssel gestohlen: den Knoten anhalten und { $kreisnetz } recover --stolen ausführen
+    } mit dem Schlüssel dieses Kreises signiert, aber nicht auf diesem Rechner. Hat niemand diesen Rechner zurückgesetzt oder kopiert, ist der Schlüssel gestohlen: den Knoten anhalten und { $kreisnetz } recover --stolen ausführen, nach einem Einbruch auf einem neuen Rechner
 check-foreign_head-hint = andernfalls: { $kreisnetz } acknowledge
 check-index_rebuilding = der Suchindex wird neu angelegt; manche Einträge werden noch nicht gefunden
 check-index_rebuilding-hint = bitte abwarten; den Stand zeigt: { $kreisnetz } status
@@ -146,7 +146,7 @@ check-settings_changed-invalid-hint = { $kreisnetz } config check
 check-silent = der eigene Katalog wurde zuletzt am { $day } signiert; bei den anderen gilt dieser Kreis als inaktiv
 check-silent-hint = der Knoten signiert ihn neu, sobald er einen anderen Knoten erreicht hat: { $kreisnetz } peers
 check-site_outdated = die zuletzt exportierte Website enthält Einträge, die inzwischen gelöscht, gesperrt oder zurückgerufen wurden: { $names }
-check-site_outdated-hint = erneut exportieren und hochladen: { $kreisnetz } exportieren site ORDNER
+check-site_outdated-hint = erneut exportieren und die veröffentlichte Website damit ersetzen; diese Warnung endet schon mit dem Export: { $kreisnetz } exportieren site ORDNER
 check-slots_full = in der letzten Stunde wurden Mitglieder abgewiesen oder getrennt, weil kein Platz frei war ({ $count } seit dem Start)
 check-slots_full-hint = bitten Sie die Treuhänder um weitere erreichbare Knoten; wer verbunden ist, zeigt: { $kreisnetz } peers
 check-stopped = der Knoten läuft nicht

@@ -16,7 +16,9 @@ recover-go-on = Dieser Katalog wird mit einem neuen Schlüssel signiert; alle bi
 recover-ignored = Ein neuerer Katalog enthält diese Änderungen. Sie werden rückgängig gemacht, sofern Sie sie nicht mit --keep NAME übernehmen. Zurückgezogene Einträge kehren nur zurück, wenn Ihr eigener Stand sie enthält; andere müssen Sie erneut veröffentlichen:
 recover-key =
     { $number ->
-        [one] Wiederherstellungsschlüssel (8 Gruppen):
+        [one]
+            Geben Sie den Schlüssel nie auf einem Rechner ein, in den eingebrochen wurde.
+            Wiederherstellungsschlüssel (8 Gruppen):
        *[other] Schlüssel eines weiteren Blatts (8 Gruppen):
     }
 recover-mirrors = und { $count } aus öffentlichen Listen; --dry-run --json nennt alle

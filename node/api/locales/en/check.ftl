@@ -4,7 +4,7 @@ check-address_stale = other members cannot reach this node at { $addresses }
 check-address_stale-hint = after a move, correct the DNS record or network.external; otherwise: { $kreisnetz } config check, then { $kreisnetz } doctor
 check-address_stale-web = this node cannot fetch its own web address, and no member has reached it there: { $tries }
 check-address_untested = { $addresses } is untested, so other counties may not get through
-check-address_untested-hint = the node tests it within two minutes; to test it now: { $kreisnetz } doctor
+check-address_untested-hint = the node tests it within two minutes of its start; look again then
 check-backup_old = the newest backup in { $folder } is from { $day }
 check-backup_old-hint = make one: { $kreisnetz } backup create; see why the timer did not: systemctl status { $backup_unit }.timer { $backup_unit }.service
 check-backup_old-never = there is no backup in { $folder }, or the node cannot read the folder
@@ -28,7 +28,7 @@ check-copies_full =
     }
 check-copies_full-hint = to keep more, raise assets.total or free space on the disk; one publisher gets a quarter of the room ({ $quota }), and twice that much is fetched for it in a day
 check-copies_refused = no room for files that this node is the first to keep: { $names }
-check-copies_refused-hint = the node needs room for four times the size of that publisher's files: first free that much disk space, then raise assets.total if it is lower
+check-copies_refused-hint = one publisher gets a quarter of the room, and can send twice that much in a day: first free some disk space, then raise assets.total if that is the limit
 check-disk_full = the disk is full; nothing can be published or withdrawn
 check-disk_full-hint = free some disk space; the node resumes automatically
 check-disk_low = only { $free } are free on the disk, { $wanted } are wanted
@@ -53,7 +53,7 @@ check-foreign_head =
     { $count ->
         [one] 1 head was
        *[other] { $count } heads were
-    } signed with this county's key, but not on this machine. If nobody restored or cloned this machine, the key is stolen: stop the node and run { $kreisnetz } recover --stolen
+    } signed with this county's key, but not on this machine. If nobody restored or cloned this machine, the key is stolen: stop the node and run { $kreisnetz } recover --stolen (after a break-in, on a new machine)
 check-foreign_head-hint = otherwise: { $kreisnetz } acknowledge
 check-index_rebuilding = the search index is being rebuilt; some entries are not found yet
 check-index_rebuilding-hint = nothing to do; { $kreisnetz } status says when it is done
@@ -146,7 +146,7 @@ check-settings_changed-invalid-hint = { $kreisnetz } config check
 check-silent = your catalog was last signed on { $day }; others show this county as silent
 check-silent-hint = the node signs it again as soon as it has reached another node: { $kreisnetz } peers
 check-site_outdated = the last exported site holds entries that have since been erased, blocked or recalled: { $names }
-check-site_outdated-hint = export it again and upload it: { $kreisnetz } export site FOLDER
+check-site_outdated-hint = export it again and replace the published site; the export alone ends this warning: { $kreisnetz } export site FOLDER
 check-slots_full = members were refused or disconnected for lack of slots in the last hour ({ $count } since the start)
 check-slots_full-hint = ask the trustees for more reachable nodes; to see who is connected: { $kreisnetz } peers
 check-stopped = the node is not running

@@ -16,7 +16,9 @@ recover-go-on = This catalog will be signed with a new key, and all earlier keys
 recover-ignored = A newer catalog has these changes. They are undone, unless you name them with --keep SLUG. A withdrawn entry comes back only if your own copy has it; publish any other again:
 recover-key =
     { $number ->
-        [one] Recovery key (8 groups):
+        [one]
+            Never type this key on a machine that was broken into.
+            Recovery key (8 groups):
        *[other] Recovery key of another sheet (8 groups):
     }
 recover-mirrors = and { $count } from public lists; --dry-run --json lists all

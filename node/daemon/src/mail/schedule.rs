@@ -28,8 +28,9 @@ const ITEMS_PER_PUBLISHER: usize = 10;
 /// Seconds for which a health check's result must stay the same to count as stable.
 const SETTLE_TIME: u64 = 15 * 60;
 /// Health checks that may fail briefly in normal operation.
-const TRANSIENT: [CheckId; 9] = [
+const TRANSIENT: [CheckId; 10] = [
     CheckId::AddressStale,
+    CheckId::AddressUntested,
     CheckId::IndexRebuilding,
     CheckId::SettingsChanged,
     CheckId::NoKeeper,

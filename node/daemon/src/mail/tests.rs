@@ -207,6 +207,13 @@ fn persistent_failure_is_reported_only_once() {
 }
 
 #[test]
+fn untested_address_after_a_start_is_not_mailed() {
+    let mut schedule = started();
+    schedule.report_health(&at(0), &check(CheckId::AddressUntested, true), None);
+    assert!(drain(&mut schedule).is_empty());
+}
+
+#[test]
 fn sends_one_mail_per_security_alert() {
     let mut schedule = started();
     for (alarm, mails) in [(Some("a"), 1), (Some("a"), 0), (None, 0), (Some("b"), 1)] {

@@ -128,6 +128,12 @@ pub(super) const RATE: Format = Format::new(
 )
 .public();
 
+/// A host name as browsers send it.
+pub(super) const HOST_NAME: Format = Format::new(
+    |key, value| msg!("problem-config_wrong_host_name", key, value),
+    |text| text.is_ascii() && !text.ends_with('.'),
+);
+
 /// Accepts one email address or the empty string.
 pub(super) const MAILBOX: Format = Format::new(
     |key, value| msg!("problem-config_wrong_mailbox", key, value),

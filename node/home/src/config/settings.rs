@@ -14,9 +14,9 @@ use serde::Deserialize;
 
 use super::key::Kind::{Bool, Choice, Count, List, Text};
 use super::key::{
-    ADDRESS, ANY, ANY_ITEM, BASE_PATH, HOST_PORT, IP_PORT_OR_SOCKET, Key, LISTEN_ADDRESS, MAILBOX,
-    OPTIONAL_IP_PORT, ORIGIN, PEER, PROXY, RANGE, RATE, RECIPIENT, RELAY, SITE, SIZE, Section, URL,
-    parse_address, settings, split_url,
+    ADDRESS, ANY, ANY_ITEM, BASE_PATH, HOST_NAME, HOST_PORT, IP_PORT_OR_SOCKET, Key,
+    LISTEN_ADDRESS, MAILBOX, OPTIONAL_IP_PORT, ORIGIN, PEER, PROXY, RANGE, RATE, RECIPIENT, RELAY,
+    SITE, SIZE, Section, URL, parse_address, settings, split_url,
 };
 use super::units::{Rate, Size};
 use crate::Home;
@@ -104,7 +104,7 @@ settings! {
         four_eyes: bool = false, Bool;
         /// Host names under which the staff pages are served. Loopback names are always allowed,
         /// but they work only on this machine and without a proxy.
-        allowed_hosts: Vec<String> = [], List(ANY_ITEM);
+        allowed_hosts: Vec<String> = [], List(HOST_NAME);
         /// CIDR ranges that may read the staff pages, in addition to private addresses.
         allowed_clients: Vec<String> = [], List(RANGE);
         /// Path prefix under which your web server serves the staff pages, such as "/katalog".

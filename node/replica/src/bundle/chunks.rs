@@ -6,7 +6,7 @@ use std::io::{self, Read, Write};
 use std::time::Duration;
 
 use bytes::{Buf, Bytes};
-use kreisnetz_api::failure::{Cause, Failure, failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
 use tokio::runtime::Handle;
 use tokio::sync::mpsc;
 use tokio::time::timeout;
@@ -129,6 +129,7 @@ fn timed_out() -> Failure {
 pub fn into_failure(error: io::Error, context: &str) -> Failure {
     match error.downcast::<Failure>() {
         Ok(failure) => failure,
+        Err(error) if error.kind() == io::ErrorKind::StorageFull => ErrorCode::DiskFull.into(),
         Err(error) => Failure::internal(format!("{context}: {error}")),
     }
 }
@@ -136,7 +137,6 @@ pub fn into_failure(error: io::Error, context: &str) -> Failure {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use kreisnetz_api::failure::ErrorCode;
     use kreisnetz_home::blocking::spawn_blocking;
 
     use super::*;

@@ -174,7 +174,7 @@ fn suggests_fixes_for_network_problems() {
     let unreachable = format!("127.0.0.1:{}", free_port());
     let through = |behaviour| proxy(&runtime, behaviour, https, tls.clone());
     let open = through(ProxyBehaviour::Forward);
-    let basic = "407 No\r\nProxy-Authenticate: Basic realm=\"Kreis\"";
+    let basic = "407 No\r\nProxy-Authenticate: Negotiate, Basic realm=\"Kreis\"";
     let negotiate = "407 No\r\nProxy-Authenticate: Negotiate";
     // Columns: proxy, extra environment variable, target, check id, expected level, part of the
     // hint.
@@ -425,6 +425,15 @@ fn reports_own_expired_certificate() {
             .starts_with("renew"),
         "{own}"
     );
+
+    // A newcomer cannot tell whose fault it is.
+    let connect = ["connect", &format!("https://{NAME}"), "--yes"];
+    let refused = town
+        .visitor("reader")
+        .run_with(&connect, &[("KREISNETZ_PROXY__URL", &proxy)]);
+    for cause in ["publicly trusted", "your proxy"] {
+        assert!(refused.stderr.contains(cause), "{refused:?}");
+    }
 }
 
 #[test]

@@ -11,7 +11,7 @@ use crate::town::{CommandOutput, Running, Town, free_port, service, wait_for};
 
 const STAFF: &str = "team-digital@kreis.example";
 const ADMINS: &str = "it@kreis.example";
-const PAGE: &str = "https://intranet.kreis.example/katalog";
+const PAGE: &str = "https://intranet.kreis.example:8443/katalog";
 
 /// An SMTP server process that runs `testnet/foreign/smtp_relay.py`.
 struct Relay {

@@ -195,7 +195,7 @@ fn new_version_of_the_same_files_adds_no_release() {
     publish().ok();
 
     sh(town.folder(), "rm app.jar; sed -i s/1.0/1.1/ app.toml");
-    assert_says(&publish().ok(), &["No further version is added"]);
+    assert_says(&publish().ok(), &["no further version is added"]);
     let shown = show(&town.nodes[0], "uelzen/app");
     assert_eq!(shown["version"], "1.1");
     assert_eq!(shown["releases"].as_array().unwrap().len(), 1);
