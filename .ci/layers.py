@@ -32,9 +32,10 @@ def layer(folder):
     return LAYERS.index(folder.parts[0])
 
 
-def needs_application(crates, folder):
-    built_with_it = [used for used, is_for_tests in crates[folder] if not is_for_tests]
-    return folder.parts[0] == "node" or any(needs_application(crates, used) for used in built_with_it)
+def needs_application(crates, folder, visited=()):
+    built_with_it = [used for used, is_for_tests in crates[folder] if not is_for_tests and used not in visited]
+    visited = (*visited, folder)
+    return folder.parts[0] == "node" or any(needs_application(crates, used, visited) for used in built_with_it)
 
 
 def problems(crates):

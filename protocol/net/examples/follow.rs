@@ -10,7 +10,8 @@
 //! [`StoreJob`], and then sends back a [`View`] of what is stored.
 //!
 //! This example keeps everything in memory, so each run begins by printing all catalogs. It dials
-//! only the invitation's nodes, uses no proxy, and serves nothing to others.
+//! only the invitation's nodes, uses no proxy, and serves nothing to others. A system test runs this
+//! file, so copy it before you change it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::error::Error;
@@ -218,7 +219,8 @@ impl Replica {
                 None => "(withdrawn)".to_owned(),
             };
             // Another machine has written all this, so it could contain escape codes.
-            let [name, kind, text] = [name, leaf.kind(), &text].map(str::escape_debug);
+            let [name, kind, text] =
+                [name, leaf.kind(), &text].map(|text| text.replace(char::is_control, " "));
             writeln!(out, "{name}\t{kind}\t{slug}\t{text}")?;
         }
         Ok(())
