@@ -120,12 +120,12 @@ fn low_disk_keeps_no_recall_out() {
         unreachable!()
     };
     publish(uelzen, "kuubu", 50_000);
-    publish(uelzen, "zwei", 50_001);
+    publish(uelzen, "zwei", 3_000_000);
     let has_copy = |bytes: usize| {
         let mut files = fs::read_dir(hub.tmpfs_path("blobs/files")).unwrap();
         files.any(|file| file.unwrap().metadata().unwrap().len() == bytes as u64)
     };
-    wait_for("the copies", || has_copy(50_000) && has_copy(50_001));
+    wait_for("the copies", || has_copy(50_000) && has_copy(3_000_000));
 
     let filler = hub.tmpfs_path("filler");
     let leave_free = |mebibytes: u64| {
@@ -142,9 +142,15 @@ fn low_disk_keeps_no_recall_out() {
     assert_refused(&refused, &["recalled"]);
     wait_check(hub, "copies_refused");
     assert_says(&hub.line("status"), &["lower assets.total"]);
+
+    // Dropping the large copy would make up for the other program.
+    leave_free(63);
     let refused = run_line(hub, "download uelzen/drei --to kopie");
+    assert_eq!(
+        [50_000, 3_000_000, 50_002].map(has_copy),
+        [true, true, false]
+    );
     assert_refused(&refused, &["lower assets.total"]);
-    assert_eq!([50_000, 50_001, 50_002].map(has_copy), [true, true, false]);
 
     // The last megabytes are for our own publications.
     leave_free(12);
