@@ -263,7 +263,12 @@ fn decide_locally(town: &mut Town) {
     wait_for("the request", || uelzen.run(&["trust", IGNORED]).code == 0);
     stranger.stop();
     data(uelzen, &format!("pending ignore {IGNORED}"));
-    data(uelzen, &format!("trust {HIDDEN} --block"));
+    // A command that changes something needs the full name of a partner.
+    let hidden = uelzen.data(&format!("show {HIDDEN}"))["ref"].take();
+    data(
+        uelzen,
+        &format!("trust {} --block", hidden.as_str().unwrap()),
+    );
 
     let synonyms = format!("Rufbus, {SYNONYM}");
     fs::write(uelzen.home.join("synonyms.txt"), synonyms).unwrap();
