@@ -139,16 +139,21 @@ fn backup_names_a_damaged_file_and_keeps_the_last_complete_one() {
 
 #[test]
 fn damaged_copy_is_never_saved_and_then_fetched_again() {
-    let town = Town::started(2);
-    let [publisher, reader] = &town.nodes[..] else {
+    let mut town = Town::founded(2);
+    let folder = town.folder().join("saved");
+    town.nodes[1].timing.scrub_delay = Duration::from_hours(1);
+    start(&mut town.nodes);
+    let [publisher, reader] = &mut town.nodes[..] else {
         unreachable!()
     };
     publish(publisher, "kuubu", BYTES);
     wait_version(reader, ASSET, "2.1.0");
     download(reader, ASSET);
-    damage(reader, BYTES, 3);
 
-    let folder = town.folder().join("saved");
+    // The download must be the first to find the damage, or it repairs the copy before saving it.
+    // So there is no scrub, and no publisher that asks for a random group as proof.
+    publisher.stop();
+    damage(reader, BYTES, 3);
     let refused = reader.run(&[
         "download",
         ASSET,
@@ -159,6 +164,8 @@ fn damaged_copy_is_never_saved_and_then_fetched_again() {
     assert_eq!(refused.json()["error"]["slug"], "files_incomplete");
     assert!(!folder.exists());
 
+    publisher.start();
+    publisher.wait_ready();
     let saved = fs::read(download(reader, ASSET).path().join("daten.bin"));
     assert!(saved.unwrap() == random_bytes(BYTES, BYTES));
 }
