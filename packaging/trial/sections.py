@@ -260,6 +260,7 @@ def editing(text):
             sh(f"systemctl start {server}")
             expect("HTTP/1.1 401", f"{CURL} {edit}")
             expect("m.muster", f"{CURL} --fail {edit} --user m.muster:geheim")
+            expect(f"301 {STAFF}/edit/", f"{CURL} --write-out '%{{http_code}} %{{redirect_url}}' {STAFF}/edit", seconds=0)
             # A form is accepted only if its origin has the port, and the redirect keeps that port.
             proposal = f"{INTRANET}:8443/edit/proposals/0123456789abcdef"
             form = """--user m.muster:geheim --form-string '_action={"type":"new","kind":"asset"}' --form _kind=asset"""
