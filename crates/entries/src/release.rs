@@ -9,7 +9,7 @@ use jiff::civil::Date;
 use kreisnetz_identity::Digest;
 use serde::{Deserialize, Serialize};
 
-pub use self::history::History;
+pub use self::history::{History, State, Statements};
 use crate::draft::is_picture;
 use crate::entry::{Entry, EntryParseError};
 use crate::kind::Kind;

@@ -45,7 +45,7 @@ use kreisnetz_catalog::{Leaf, Rank};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::ManifestFile;
-use kreisnetz_entries::release::{History, Release, ReleaseId};
+use kreisnetz_entries::release::{History, Release, ReleaseId, Statements};
 use kreisnetz_entries::{EntryKey, LocalNode, Slug};
 use kreisnetz_home::Home;
 use kreisnetz_home::blocking::spawn_blocking;
@@ -219,7 +219,11 @@ impl PlanSources {
                 recalled.extend(recall.release_ids());
             }
         }
-        Ok(History::new(releases, recalled))
+        Ok(History::new(Statements {
+            listed: releases,
+            recalled,
+            ..Statements::default()
+        }))
     }
 
     /// Warns if our entries other than `assets` have the files of one of the releases `ids`.

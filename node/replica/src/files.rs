@@ -136,7 +136,7 @@ fn demands_of(history: &History) -> impl Iterator<Item = (&Release, Demand)> {
     let offer = history.offer();
     let mut others = 0;
     history.releases().iter().rev().map(move |release| {
-        let is_fine = !history.is_recalled(release);
+        let is_fine = !history.is_recalled(release.id());
         let is_other = is_fine && Some(release) != shown && others < OTHER_RELEASES;
         if is_other {
             others += 1;

@@ -1,6 +1,7 @@
 //! What a node knows at one moment.
 
 mod entry;
+mod history;
 mod local_releases_file;
 mod objections;
 mod releases;

@@ -27,4 +27,12 @@ impl<'a> RecallView<'a> {
         let ids = self.releases().into_iter();
         ids.filter_map(|id| id.parse().ok()).collect()
     }
+
+    /// Like [`Self::release_ids`], but empty after an all-clear.
+    pub fn open_release_ids(&self) -> BTreeSet<ReleaseId> {
+        match self.all_clear() {
+            Some(_) => BTreeSet::new(),
+            None => self.release_ids(),
+        }
+    }
 }

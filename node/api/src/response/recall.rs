@@ -1,7 +1,7 @@
 //! Releases, their recalls, and the warnings about them.
 
 use kreisnetz_entries::reference::EntryName;
-use kreisnetz_entries::release::precedes;
+use kreisnetz_entries::release::{State, precedes};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -154,6 +154,19 @@ pub enum ReleaseState {
     Blocked,
     /// Its publisher no longer lists it. It is shown because this home has recorded it.
     Unlisted,
+}
+
+impl From<State> for ReleaseState {
+    fn from(state: State) -> Self {
+        match state {
+            State::Offered => Self::Offered,
+            State::Earlier => Self::Earlier,
+            State::Aside => Self::Aside,
+            State::Recalled => Self::Recalled,
+            State::Blocked => Self::Blocked,
+            State::Erased | State::Unlisted => Self::Unlisted,
+        }
+    }
 }
 
 /// A recall: a publisher's warning not to use certain versions of its entry.

@@ -328,7 +328,7 @@ impl Planner<'_> {
         if drafted.mirror().is_some() {
             return Ok(Some(msg!("problem-files_in_mirror")));
         }
-        if placement.history.is_recalled(placement.release) {
+        if placement.history.is_recalled(id) {
             return Ok(Some(msg!("problem-files_recalled")));
         }
         let leaf = self.sources.leaf(&slug.of_release(id))?;

@@ -11,12 +11,13 @@
 //! - P6: The offer is what the maker has chosen, or nothing.
 //! - P7: The search words are those of the latest release, or none.
 //! - P8: A machine that was not put back recovers its own releases.
+//! - P9: All answers about the offer agree, apart from the user's open warnings.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::{
     AcknowledgeRequest, InboxKind, InboxRequest, LatestRequest, LeafChange, RecallRequest,
-    RecentChange, RecoverData, Resolution,
+    RecentChange, RecoverData, ReleaseState, Resolution, ShowRequest,
 };
 use kreisnetz_catalog::{Change, Content, Head, LeafTree, Revision};
 use kreisnetz_entries::entry::EntryRef;
@@ -32,6 +33,7 @@ use kreisnetz_query::Requester;
 use kreisnetz_replica::Scope;
 use kreisnetz_replica::bundle::write_bundle;
 use kreisnetz_replica::derived::LocalRelease;
+use kreisnetz_replica::files::{Demand, file_sets};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -483,6 +485,8 @@ impl History {
         if self.is_in_sync() {
             self.check_gate();
         }
+        self.check_agreement(&self.maker);
+        self.check_agreement(&self.user);
         self
     }
 
@@ -1038,6 +1042,58 @@ impl History {
             "P7: {words}, after {:?}",
             self.events
         );
+    }
+
+    /// Compares the asset's history on `node` with the gate, `show`, the keepers and the previews.
+    fn check_agreement(&self, node: &TestNode) {
+        let sources = &node.authoring.sources;
+        let view = sources.query();
+        let Some(live) = view.live_entry(&self.asset).unwrap() else {
+            return;
+        };
+        let history = view.history(&self.asset).unwrap();
+        let offer = history.offer().map(Release::id);
+        let agree = |who: &str, answer: Option<ReleaseId>, expected: Option<ReleaseId>| {
+            assert_eq!(answer, expected, "P9: {who}, after {:?}", self.events);
+        };
+        agree(
+            "the row",
+            live.release_id(),
+            history.shown().map(Release::id),
+        );
+
+        let request = ShowRequest {
+            reference: REF.to_owned(),
+            diff: false,
+            lang: Default::default(),
+        };
+        let shown = view.show(&request).unwrap().data;
+        let known = view.known_releases(&self.asset).unwrap().all;
+        for (info, release) in shown.releases.iter().zip(known.iter().rev()) {
+            let expected = ReleaseState::from(history.state(release));
+            assert_eq!(info.state, expected, "P9: show, after {:?}", self.events);
+        }
+
+        let is_warned = |id: &ReleaseId| {
+            let mut held = view.derived.local_releases.iter().map(|(_, held)| held);
+            held.any(|held| {
+                held.warning.is_some() && held.release.as_ref().map(Release::id) == Some(*id)
+            })
+        };
+        let unwarned = offer.filter(|id| !is_warned(id));
+        let id_of = |local: Option<LocalRelease>| Some(local?.release?.id());
+        agree("the inbox", id_of(view.offer(&live).unwrap()), unwarned);
+        agree("the gate", id_of(pass_gate(node, None, false)), unwarned);
+
+        if sources.own() == self.asset.publisher {
+            let planned = sources.history(&self.asset.slug, &[]).unwrap();
+            agree("a preview", planned.offer().map(Release::id), offer);
+
+            let sets = file_sets(sources.own(), Catalog::of(node).live().cloned());
+            let current = sets.iter().find(|(_, demand)| *demand == Demand::Current);
+            let kept = current.map(|(files, _)| ReleaseId::of(&files.summary.digest));
+            agree("a keeper", kept, offer);
+        }
     }
 
     /// The user gets exactly the fine releases without a warning, and is offered no other than the latest.

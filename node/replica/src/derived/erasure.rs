@@ -27,6 +27,16 @@ pub fn is_erased(db: &StoreReader, key: &EntryKey) -> Result<bool, Failure> {
         || (key.slug.release_id().is_some() && is_erased(db, &key.asset())?))
 }
 
+/// Returns the releases of `asset` that `keys` name one by one.
+pub(crate) fn releases_among<'a>(
+    keys: &'a BTreeSet<EntryKey>,
+    asset: &EntryKey,
+) -> impl Iterator<Item = ReleaseId> + use<'a> {
+    let (first, last) = asset.slug.releases().into_inner();
+    let range = EntryKey::new(asset.publisher, first)..=EntryKey::new(asset.publisher, last);
+    keys.range(range).filter_map(|key| key.slug.release_id())
+}
+
 impl MembershipView {
     /// Whether an entry is blocked, by itself or with its whole catalog.
     pub fn blocks(&self, entry_key: &EntryKey) -> bool {
@@ -41,14 +51,8 @@ impl MembershipView {
 
     /// Returns the releases of `asset` that are blocked one by one.
     pub(super) fn blocked_releases(&self, asset: &EntryKey) -> impl Iterator<Item = ReleaseId> {
-        let (first, last) = asset.slug.releases().into_inner();
-        let keys = EntryKey::new(asset.publisher, first)..=EntryKey::new(asset.publisher, last);
-        let blocked = self
-            .charter
-            .blocked_entries
-            .range(keys.clone())
-            .chain(self.hidden().range(keys));
-        blocked.filter_map(|key| key.slug.release_id())
+        releases_among(&self.charter.blocked_entries, asset)
+            .chain(releases_among(self.hidden(), asset))
     }
 
     /// Returns the entries that the local policy hides. They are still stored and replicated.

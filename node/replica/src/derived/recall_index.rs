@@ -33,6 +33,12 @@ impl Recall {
         })
     }
 
+    /// Returns the releases that it names, unless it was lifted.
+    pub fn open_releases(&self) -> impl Iterator<Item = ReleaseId> {
+        let open = (!self.is_cleared).then_some(&self.releases);
+        open.into_iter().flatten().copied()
+    }
+
     /// Whether the recall is in force for `release`.
     pub fn covers(&self, release: Option<ReleaseId>) -> bool {
         !self.is_cleared && self.concerns(release)
