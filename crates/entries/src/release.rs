@@ -70,12 +70,6 @@ impl Release {
         (self.number, self.id())
     }
 
-    /// Returns a key whose maximum is the release that pages and drafts show: the latest, or the last if
-    /// all are set aside.
-    pub fn prominence(&self) -> (bool, (u64, ReleaseId)) {
-        (!self.is_aside, self.order())
-    }
-
     /// Whether this has a lower version than `other`, or else was published first, unless `other` is lower.
     pub fn precedes(&self, other: &Self) -> bool {
         let versions = [&self.version, &other.version].map(Option::as_deref);

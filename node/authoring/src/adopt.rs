@@ -174,7 +174,7 @@ impl AdoptionTarget {
         } else if let Some(offer) = snapshot.offer(live)? {
             self.offered =
                 Some(snapshot.label(&live.key(), &offer)?).filter(ReleaseLabel::is_known);
-            self.is_ahead = snapshot.is_ahead(&self.local_release, live)?;
+            self.is_ahead = snapshot.is_ahead(&self.local_release, &live.key())?;
         }
         let needs = live
             .entry
@@ -610,7 +610,7 @@ fn select_release(
                 && held.revision.is_none()
                 && snapshot.offer(&live)?.is_some();
             let is_ahead =
-                snapshot.derived.resolve(about) == key && snapshot.is_ahead(held, &live)?;
+                snapshot.derived.resolve(about) == key && snapshot.is_ahead(held, &key)?;
             lacks_release || (request.update && !is_ahead)
         }
         _ => true,
@@ -629,7 +629,8 @@ fn select_release(
                 target.local_release = LocalRelease::default();
                 target.label = ReleaseLabel::default();
             }
-            if target.local_release.is_aside() && !is_pinned && !request.despite_recall {
+            let needs_offer = target.local_release.release.is_some() && !is_pinned;
+            if needs_offer && !request.despite_recall && snapshot.history(&key)?.are_all_aside() {
                 return Err(snapshot.nothing_on_offer(&key));
             }
             if !is_pinned && !request.update {

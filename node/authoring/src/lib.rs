@@ -45,7 +45,7 @@ use kreisnetz_catalog::{Leaf, Rank};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::ManifestFile;
-use kreisnetz_entries::release::{History, Release, ReleaseId, Statements};
+use kreisnetz_entries::release::{History, Release, ReleaseId};
 use kreisnetz_entries::{EntryKey, LocalNode, Slug};
 use kreisnetz_home::Home;
 use kreisnetz_home::blocking::spawn_blocking;
@@ -194,36 +194,39 @@ impl PlanSources {
     /// Returns the history that our asset `slug` has after `changes`.
     fn history(&self, slug: &Slug, changes: &[EntryChange]) -> Result<History, Failure> {
         let snapshot = self.snapshot();
-        let own = snapshot.own_id();
-        let is_changed = |slug: &Slug| changes.iter().any(|change| change.slug() == slug);
+        let key = EntryKey::new(snapshot.own_id(), slug.clone());
+        let blocked = &snapshot.membership.charter.blocked_entries;
+        let mut statements = snapshot.statements(&key, blocked)?;
 
-        let mut releases = self.releases(slug)?.all;
-        releases.retain(|release| !is_changed(&slug.of_release(release.id())));
-        let mut recalled = BTreeSet::new();
-        let key = EntryKey::new(own, slug.clone());
+        let changed: BTreeSet<_> = changes.iter().map(EntryChange::slug).collect();
+        let is_changed = |release: &Release| changed.contains(&slug.of_release(release.id()));
+        statements.listed.retain(|release| !is_changed(release));
+        statements.recalled.clear();
         for recall in snapshot.derived.recalls_of(&key, &snapshot.membership) {
-            let is_replaced = recall.entry.publisher == own && is_changed(&recall.entry.slug);
-            if !recall.is_cleared && !is_replaced {
-                recalled.extend(&recall.releases);
+            if recall.entry.publisher != key.publisher || !changed.contains(&recall.entry.slug) {
+                statements.recalled.extend(recall.open_releases());
             }
         }
 
-        let concerned = changes
-            .iter()
-            .filter(|change| change.asset().as_ref() == Some(slug));
-        for entry in concerned.filter_map(|change| change.after.as_ref()) {
-            releases.extend(Release::from_entry(entry));
-            if let Some(recall) = entry.recall()
-                && recall.all_clear().is_none()
+        for change in changes {
+            if let Some(entry) = &change.after
+                && change.asset().as_ref() == Some(slug)
             {
-                recalled.extend(recall.release_ids());
+                statements.add(entry);
             }
         }
-        Ok(History::new(Statements {
-            listed: releases,
-            recalled,
-            ..Statements::default()
-        }))
+        Ok(History::new(statements))
+    }
+
+    /// Whether `release` is the latest of its asset, or would be if the charter blocked none.
+    fn is_latest(&self, release: &Slug) -> Result<bool, Failure> {
+        let asset = release.asset();
+        let histories = [
+            self.history(&asset, &[])?,
+            History::of_releases(self.releases_with_blocked(&asset)?.all),
+        ];
+        let mut latest = histories.iter().filter_map(History::latest);
+        Ok(latest.any(|latest| Some(latest.id()) == release.release_id()))
     }
 
     /// Warns if our entries other than `assets` have the files of one of the releases `ids`.

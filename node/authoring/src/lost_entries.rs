@@ -8,7 +8,7 @@ use kreisnetz_blobs::{BlobStore, Export, Limits};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::release::Release;
+use kreisnetz_entries::release::{History, Release};
 use kreisnetz_entries::{EntryKey, Slug};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::{Home, PLAIN_MODE, io_failure, is_absent};
@@ -101,9 +101,11 @@ fn completed(db: &StoreReader, lost: &Entry) -> Result<Option<Entry>, ReadError>
         .into_iter()
         .filter_map(load)
         .collect::<Result<_, _>>()?;
+    let history = History::of_releases(releases.iter().filter_map(Release::from_entry).collect());
+    let shown = history.shown().map(Release::id);
     let latest = releases
         .iter()
-        .max_by_key(|entry| Some(Release::from_entry(entry)?.prominence()));
+        .find(|entry| entry.slug().release_id() == shown);
     Ok(Some(lost.clone().with_release(latest)))
 }
 

@@ -154,11 +154,17 @@ impl ChangeSet {
 
         let mut shown = Vec::new();
         let mut seen = BTreeSet::new();
+        let mut shown_releases: BTreeMap<Slug, Option<Slug>> = BTreeMap::new();
         for change in &self.changes {
             let slug = change.slug().asset();
             let entry = after(&slug)?;
-            let history = sources.history(&slug, &self.changes)?;
-            let release = history.shown().map(|release| slug.of_release(release.id()));
+            // One change can concern all releases of an asset.
+            if !shown_releases.contains_key(&slug) {
+                let history = sources.history(&slug, &self.changes)?;
+                let release = history.shown().map(|release| slug.of_release(release.id()));
+                shown_releases.insert(slug.clone(), release);
+            }
+            let release = shown_releases[&slug].clone();
 
             let goes_with_asset = match &entry {
                 Some(_) => release.as_ref() == Some(change.slug()),

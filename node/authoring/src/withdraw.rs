@@ -124,16 +124,7 @@ fn clear_words(
 ) -> Result<bool, Failure> {
     let slug = release.asset();
     // The words of a blocked release stay until another one is published.
-    let is_latest = [
-        sources.releases(&slug)?,
-        sources.releases_with_blocked(&slug)?,
-    ]
-    .iter()
-    .any(|listed| {
-        let latest = listed.all.iter().rfind(|release| !release.is_aside);
-        latest.map(Release::id) == release.release_id()
-    });
-    if is_latest
+    if sources.is_latest(release)?
         && let Some(asset) = sources.signed(&slug)?
         && let Some(cleared) = asset.without(FieldName::Words)
     {

@@ -668,17 +668,10 @@ impl Assets {
                 continue;
             }
 
-            let Some(mut assets) = self.assets_of(id) else {
+            let Some(assets) = self.assets_of(id) else {
                 tracing::warn!(publisher = %id, "the assets of a publisher could not be read");
                 continue;
             };
-            assets.retain(|(asset, _)| {
-                let release = asset
-                    .entry_key
-                    .slug
-                    .of_release(ReleaseId::of(&asset.summary.digest));
-                !release.is_covered_by(&state.blocked)
-            });
             known.insert(*id, (state, assets));
         }
     }
@@ -691,6 +684,12 @@ impl Assets {
         let is_own = *publisher == snapshot.own_id();
         let leaves = db.leaves(publisher).ok()?;
 
+        // The store deletes a blocked entry only a moment after the charter has changed.
+        let is_blocked = |slug: &Slug| {
+            let key = EntryKey::new(*publisher, slug.clone());
+            key.is_covered_by(&snapshot.membership.charter.blocked_entries)
+                || key.is_covered_by(&snapshot.derived.omitted)
+        };
         let with_releases: BTreeSet<Slug> = leaves
             .iter()
             .filter(|leaf| leaf.kind() == Kind::Release.name())
@@ -698,7 +697,7 @@ impl Assets {
             .collect();
         let entries = leaves
             .iter()
-            .filter(|leaf| concerns_files(leaf.kind()))
+            .filter(|leaf| concerns_files(leaf.kind()) && !is_blocked(leaf.slug()))
             .filter_map(|leaf| {
                 let entry = load_revision(db, &leaf.entry()?.0).ok()??;
                 // Validation costs more than parsing, and few entries have files.

@@ -14,7 +14,7 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Hazard;
 use kreisnetz_entries::reference::EntryName;
-use kreisnetz_entries::release::{History, Release};
+use kreisnetz_entries::release::{History, Release, State};
 use kreisnetz_entries::schema::licence::{self, Family};
 use kreisnetz_home::Home;
 use kreisnetz_home::config::Assets as Settings;
@@ -133,23 +133,21 @@ pub fn file_sets(
 
 fn demands_of(history: &History) -> impl Iterator<Item = (&Release, Demand)> {
     let shown = history.shown();
-    let offer = history.offer();
     let mut others = 0;
     history.releases().iter().rev().map(move |release| {
-        let is_fine = !history.is_recalled(release.id());
-        let is_other = is_fine && Some(release) != shown && others < OTHER_RELEASES;
+        let state = history.state(release);
+        let is_shown = Some(release) == shown;
+        let is_fine = matches!(state, State::Earlier | State::Aside);
+        let is_other = is_fine && !is_shown && others < OTHER_RELEASES;
         if is_other {
             others += 1;
         }
 
-        let demand = if Some(release) == offer {
-            Demand::Current
-        } else if Some(release) != shown && !is_other {
-            Demand::Past
-        } else if release.is_aside && is_fine {
-            Demand::Aside
-        } else {
-            Demand::Earlier
+        let demand = match state {
+            State::Offered => Demand::Current,
+            _ if !is_shown && !is_other => Demand::Past,
+            State::Aside => Demand::Aside,
+            _ => Demand::Earlier,
         };
         (release, demand)
     })

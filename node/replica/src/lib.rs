@@ -19,6 +19,6 @@ pub mod storage;
 
 pub use revision::load_revision;
 pub use snapshot::{
-    EntryState, KnownReleases, LiveEntry, ResolveError, Resolved, Scope, Snapshot, Solution,
-    SolutionId, Solutions, Use, naming_failure, offer_change,
+    EntryState, KnownReleases, LiveEntry, Obstacle, ResolveError, Resolved, Scope, Snapshot,
+    Solution, SolutionId, Solutions, Use, naming_failure, offer_change,
 };

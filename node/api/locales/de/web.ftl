@@ -684,4 +684,7 @@ web-what = Beschreibung
 web-what-programme = Das Programm
 web-what-report = Der Bericht
 web-what-request = Die Frage
+web-withheld-all_aside = Zurzeit wird keine Version angeboten.
+web-withheld-objection = Zurzeit wird keine Version angeboten. Den Grund finden Sie oben auf dieser Seite.
+web-withheld-open_warning = Diese Dateien lassen sich nicht herunterladen, solange in unserem Kreis eine Warnung dazu offen ist. Die Warnung kann nur Ihre IT beenden.
 web-write-to = An { $value } schreiben

@@ -682,4 +682,7 @@ web-what = Description
 web-what-programme = The programme
 web-what-report = The report
 web-what-request = The question
+web-withheld-all_aside = No version is on offer at present.
+web-withheld-objection = No version is on offer at present. The reason is at the top of this page.
+web-withheld-open_warning = These files cannot be downloaded while our county’s warning about them is open. Only your IT can end the warning.
 web-write-to = Write to { $value }

@@ -81,6 +81,9 @@ pub struct ShowData {
     /// The ID of the release that is shown, if the request has named one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pinned: Option<String>,
+    /// Why the files that are shown cannot be downloaded here. Omitted if they can.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub withheld: Option<Withheld>,
     /// The signed head of the catalog that contains the entry.
     pub signed: SigningHead,
     /// Why the signature counts.
@@ -108,14 +111,22 @@ pub enum OwnUse {
     Outdated,
 }
 
+/// Why a node does not hand out the files of an entry.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Label, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[label(explanation = "web-withheld-{}")]
+pub enum Withheld {
+    /// They are recalled or blocked, or their publisher is no longer a member.
+    Objection,
+    /// All releases are set aside, and the request names none.
+    AllAside,
+    /// They are on offer again, but this county has not ended its warning about them.
+    OpenWarning,
+}
+
 impl ShowData {
-    /// Whether the files that are shown can be had: they are not recalled, and on offer unless the
-    /// request has named their release.
-    pub fn can_download(&self) -> bool {
-        let mut states = self.releases.iter().map(|release| release.state);
-        let has_offer =
-            self.releases.is_empty() || states.any(|state| state == crate::ReleaseState::Offered);
-        !self.entry.recalled && (has_offer || self.pinned.is_some())
+    pub const fn can_download(&self) -> bool {
+        self.withheld.is_none()
     }
 
     /// Returns the reference with the release that the request has named, if any.

@@ -403,10 +403,9 @@ impl Planner<'_> {
                     && let Some((digest, _)) = leaf.entry()
                     && let Some(entry) = load_revision(db, &digest).map_err(read_failure)?
                     && let Some(recall) = entry.recall()
-                    && recall.all_clear().is_none()
                     && let Some(about) = recall.about()
                 {
-                    for id in recall.release_ids() {
+                    for id in recall.open_release_ids() {
                         let key = (id, about.slug().clone());
                         retractions.entry(key).or_insert(Retraction::Recalled);
                     }

@@ -1081,6 +1081,14 @@ impl History {
             })
         };
         let unwarned = offer.filter(|id| !is_warned(id));
+        if live.release.is_some() {
+            assert_eq!(
+                shown.can_download(),
+                unwarned.is_some(),
+                "P9: a page, after {:?}",
+                self.events
+            );
+        }
         let id_of = |local: Option<LocalRelease>| Some(local?.release?.id());
         agree("the inbox", id_of(view.offer(&live).unwrap()), unwarned);
         agree("the gate", id_of(pass_gate(node, None, false)), unwarned);

@@ -56,7 +56,7 @@ impl QueryView {
         let local_release = found.to_local();
         let is_named = resolved.pin().is_some() || manifest.is_some();
         Ok(NamedAsset {
-            lacks_offer: !is_named && local_release.is_aside(),
+            lacks_offer: !is_named && self.history(key)?.are_all_aside(),
             reference: name,
             entry_key: key.clone(),
             label: self.label(key, &local_release)?,

@@ -2,10 +2,11 @@
 
 use std::ops::Deref;
 
+use kreisnetz_api::Withheld;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_identity::Digest;
-use kreisnetz_replica::Resolved;
 use kreisnetz_replica::files::NamedAsset;
+use kreisnetz_replica::{LiveEntry, Obstacle, Resolved};
 
 use crate::QueryView;
 
@@ -63,6 +64,22 @@ impl QueryView {
             return self.permit(copy, requester);
         }
         self.permit(listed?, requester)
+    }
+
+    /// Returns why the gate would not let the files of `found` pass. `is_named` says that the request
+    /// names its release.
+    pub(crate) fn withheld(
+        &self,
+        found: &LiveEntry<'_>,
+        is_named: bool,
+    ) -> Result<Option<Withheld>, Failure> {
+        let key = found.key();
+        Ok(match self.obstacle(&key, &found.to_local())? {
+            Some(Obstacle::Objection(_)) => Some(Withheld::Objection),
+            _ if !is_named && self.history(&key)?.are_all_aside() => Some(Withheld::AllAside),
+            Some(Obstacle::OpenWarning) => Some(Withheld::OpenWarning),
+            None => None,
+        })
     }
 
     pub(crate) fn permit(

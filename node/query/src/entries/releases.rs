@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Language, SuggestedCommand};
-use kreisnetz_api::{InboxEvent, InboxItem, ReleaseInfo, ReleaseState, UntrustedText, moment_of};
+use kreisnetz_api::{InboxEvent, InboxItem, ReleaseInfo, UntrustedText, moment_of};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::language::LangMap;
@@ -13,7 +13,7 @@ use kreisnetz_entries::text::unescape_markup;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_replica::LiveEntry;
-use kreisnetz_replica::derived::{Adoption, LocalRelease, Objection, in_use};
+use kreisnetz_replica::derived::{Adoption, LocalRelease, in_use};
 
 use crate::QueryView;
 use crate::solutions::item::{best_text, title};
@@ -144,34 +144,19 @@ impl QueryView {
     ) -> Result<Vec<ReleaseInfo>, Failure> {
         let key = found.key();
         let known = self.known_releases(&key)?;
-        let shown = self
-            .shown_release(&key)?
-            .map(|listed| listed.release.manifest);
+        let history = self.history(&key)?;
         let adopted = in_use(&self.derived, self.own_id(), &key)
             .and_then(|adoption| self.derived.local_releases.adopted(adoption)?.digest());
 
         let label = known.labeller();
         let mut list = Vec::new();
         for release in known.all.iter().rev() {
-            // Every recall covers an unlisted release, so the later objections say more about it.
-            let state = match self.objections(&key, Some(release.manifest))?.last() {
-                None if release.is_aside => ReleaseState::Aside,
-                None if shown == Some(release.manifest) => ReleaseState::Offered,
-                None => ReleaseState::Earlier,
-                Some(Objection::Recall(_)) => ReleaseState::Recalled,
-                Some(Objection::Erasure | Objection::Lapse | Objection::Unlisted { .. }) => {
-                    ReleaseState::Unlisted
-                }
-                Some(Objection::EntryBlock | Objection::PublisherBlock | Objection::Hidden) => {
-                    ReleaseState::Blocked
-                }
-            };
             let live = self.stored_entry(&key.of_release(release.id()))?.live();
             list.push(ReleaseInfo {
                 label: label(release),
                 notes: live
                     .and_then(|live| best_notes(live.entry.release()?.release_notes(), lang)),
-                state,
+                state: history.state(release).into(),
                 is_adopted: adopted == Some(release.manifest),
             });
         }
@@ -193,7 +178,7 @@ impl QueryView {
         }
         Ok(match self.derived.local_releases.adopted(adoption) {
             Some(held) if held.revision.is_some() || held.manifest().is_some() => {
-                held.differs_from(&offer) && !self.is_ahead(held, upstream)?
+                held.differs_from(&offer) && !self.is_ahead(held, &upstream.key())?
             }
             // Without a record, only the dates can tell.
             _ => {

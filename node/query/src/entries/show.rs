@@ -4,7 +4,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{
     ApiResponse, ApiResult, CountySize, FileCounts, Link, MembershipBasis, OwnUse, ShowData,
-    ShowRequest, SigningHead, TrustChain, UntrustedText, Warning, WarningKind, moment_of,
+    ShowRequest, SigningHead, TrustChain, UntrustedText, Warning, WarningKind, Withheld, moment_of,
 };
 use kreisnetz_catalog::admission::Membership;
 use kreisnetz_entries::entry::Status;
@@ -37,8 +37,8 @@ impl QueryView {
         if resolved.pin().is_some() {
             response.data.pinned = found.release_id().map(|id| id.to_string());
         }
-
-        if !response.data.entry.recalled && !response.data.can_download() {
+        response.data.withheld = self.withheld(&found, resolved.pin().is_some())?;
+        if response.data.withheld == Some(Withheld::AllAside) {
             response = response.warn(msg!("warning-no_offer", where = found.reference()));
         }
 
@@ -96,6 +96,7 @@ impl QueryView {
             update: None,
             releases: self.release_list(found, request.lang)?,
             pinned: None,
+            withheld: None,
             signed: signing_head(found),
             trust: trust_chain(self, found),
             used_by: usage.used_by,

@@ -55,8 +55,6 @@ pub struct PublicViews {
 #[derive(Debug)]
 pub struct PublicView {
     view: QueryView,
-    /// The view with our open warnings. Only the gate may read it.
-    local: QueryView,
     offer: Option<Arc<dyn Offer>>,
 }
 
@@ -77,11 +75,10 @@ impl PublicViews {
 
         let view = QueryView {
             snapshot: public.clone(),
-            ..local.clone()
+            ..local
         };
         Ok(PublicView {
             view,
-            local,
             offer: self.offer.clone(),
         })
     }
@@ -198,8 +195,7 @@ impl PublicView {
         if !is_offered || resolved.pin().is_some() {
             return Err(ErrorCode::NotFound.into());
         }
-        // The reason for a refusal could reveal what this county has saved.
-        let permitted = self.local.permit(asset, Requester::Anybody);
+        let permitted = self.view.permit(asset, Requester::Anybody);
         permitted.map_err(|_| ErrorCode::NotFound.into())
     }
 

@@ -143,7 +143,7 @@ impl QueryView {
             }
             if let Some(visit) = visits.get(id)
                 && self.lacks_keeper(visit)
-                && self.is_on_offer(set)
+                && self.is_shown(set)
             {
                 fail(FileCheck::NoKeeper, set);
                 without_room.extend(
@@ -155,7 +155,7 @@ impl QueryView {
             }
         }
 
-        for set in self.own_offers() {
+        for set in self.own_offers()? {
             if !files.kept.contains_key(&set.id()) {
                 fail(FileCheck::FilesDamaged, &set);
             }
@@ -182,20 +182,21 @@ impl QueryView {
     }
 
     /// Returns the files of the releases that our own assets offer.
-    fn own_offers(&self) -> impl Iterator<Item = FileSet> {
-        let rows = self.derived.model.catalog(self.membership.own);
-        rows.filter_map(|row| {
+    fn own_offers(&self) -> Result<Vec<FileSet>, Failure> {
+        let mut sets = Vec::new();
+        for row in self.derived.model.catalog(self.membership.own) {
             let key = &row.entry_key;
-            let release = &row.release.as_ref()?.release;
-            let is_recalled = self
-                .derived
-                .is_recalled(key, Some(release.id()), &self.membership);
-            (!release.is_aside && !is_recalled).then(|| FileSet {
-                publisher: key.publisher,
-                slug: key.slug.clone(),
-                manifest: release.manifest,
-            })
-        })
+            if row.release.is_some()
+                && let Some(offer) = self.history(key)?.offer()
+            {
+                sets.push(FileSet {
+                    publisher: key.publisher,
+                    slug: key.slug.clone(),
+                    manifest: offer.manifest,
+                });
+            }
+        }
+        Ok(sets)
     }
 
     /// Returns the sets that we have adopted from others. Their records say so only after the node's
@@ -227,11 +228,11 @@ impl QueryView {
 
     fn is_earlier_release(&self, set: &FileSet) -> bool {
         let listed = self.listed_release(&set.key(), &set.manifest);
-        listed.is_ok_and(|listed| listed.is_some()) && !self.is_on_offer(set)
+        listed.is_ok_and(|listed| listed.is_some()) && !self.is_shown(set)
     }
 
     /// Whether the current version of its entry names the set.
-    fn is_on_offer(&self, set: &FileSet) -> bool {
+    fn is_shown(&self, set: &FileSet) -> bool {
         let found = self.live_entry(&set.key()).ok().flatten();
         found.and_then(|found| Some(found.entry.manifest()?.digest())) == Some(set.manifest)
     }

@@ -150,12 +150,6 @@ impl LocalRelease {
             .reduce(|newest, next| if next.precedes(newest) { newest } else { next })
     }
 
-    pub fn is_aside(&self) -> bool {
-        self.release
-            .as_ref()
-            .is_some_and(|release| release.is_aside)
-    }
-
     /// Whether `other` precedes this adopted release, and was once listed beside it. A release that has
     /// come after its withdrawal is its replacement, whatever its version.
     pub fn follows(&self, other: &Release) -> bool {

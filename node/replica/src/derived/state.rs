@@ -7,7 +7,7 @@ use kreisnetz_catalog::{ENTRIES_MAX, Head};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::release::ReleaseId;
+use kreisnetz_entries::release::{History, ReleaseId, Statements};
 use kreisnetz_entries::vocabulary::{AssetType, Stage, State};
 use kreisnetz_identity::{PublisherId, Timestamp, Verified};
 
@@ -161,7 +161,7 @@ impl Derived {
         self.recalls = self.recalls.linked(|about| self.resolve(about));
 
         for asset in std::mem::take(&mut self.unlinked) {
-            let release = self.shown_among(&asset, self.releases.releases_of(&asset));
+            let release = self.shown_among(&asset, self.releases_of(&asset));
             if let Some(row) = self.model.row(&asset)
                 && row.kind == Some(Kind::Asset)
                 && row.mirror.is_none()
@@ -174,23 +174,26 @@ impl Derived {
         }
     }
 
-    /// Returns the latest of `releases`, or the last if all are set aside. A blocked release counts only
-    /// if there is no other, because the charter deletes it on all nodes.
-    pub(crate) fn shown_among<'a>(
+    /// Returns the one of `releases` that their [`History::shown`] names.
+    pub(crate) fn shown_among(
         &self,
         asset: &EntryKey,
-        releases: impl Iterator<Item = &'a Arc<ListedRelease>>,
+        releases: Vec<Arc<ListedRelease>>,
     ) -> Option<Arc<ListedRelease>> {
-        let mut blocked = BTreeSet::new();
-        if let Some(membership) = &self.membership {
-            blocked.extend(membership.blocked_releases(asset));
+        let mut statements = Statements::default();
+        for listed in &releases {
+            statements.listed.push(listed.release.clone());
         }
+        if let Some(membership) = &self.membership {
+            statements
+                .blocked
+                .extend(membership.blocked_releases(asset));
+        }
+
+        let shown = History::new(statements).shown()?.manifest;
         releases
-            .max_by_key(|listed| {
-                let release = &listed.release;
-                (!blocked.contains(&release.id()), release.prominence())
-            })
-            .cloned()
+            .into_iter()
+            .find(|listed| listed.release.manifest == shown)
     }
 
     pub(crate) fn releases_of(&self, asset: &EntryKey) -> Vec<Arc<ListedRelease>> {

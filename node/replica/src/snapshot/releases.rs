@@ -1,9 +1,9 @@
-//! The releases that catalogs list or this home has recorded, and whether one may be taken.
+//! The releases that catalogs list or this home has recorded.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use kreisnetz_api::failure::{Cause, Failure, failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_api::{HeldRelease, OfferChange, ReleaseLabel};
 use kreisnetz_catalog::Leaf;
@@ -14,9 +14,9 @@ use kreisnetz_entries::{EntryKey, Slug};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::{Digest, PublisherId};
 
-use super::{LiveEntry, Scope, Snapshot};
+use super::{Scope, Snapshot};
 use crate::derived::update::readable_entry;
-use crate::derived::{ListedRelease, LocalRelease, Objection};
+use crate::derived::{ListedRelease, LocalRelease};
 use crate::load_revision;
 
 /// The releases among which one is named or looked for.
@@ -169,9 +169,7 @@ impl Snapshot {
     pub fn shown_release(&self, asset: &EntryKey) -> Result<Option<Arc<ListedRelease>>, Failure> {
         Ok(match self.derived.model.row(asset) {
             Some(row) => row.release.clone(),
-            None => self
-                .derived
-                .shown_among(asset, self.releases(asset)?.iter()),
+            None => self.derived.shown_among(asset, self.releases(asset)?),
         })
     }
 
@@ -278,90 +276,6 @@ impl Snapshot {
             None => None,
         };
         Ok(load(entry_key, local.revision)?.map(|entry| entry.with_release(release.as_ref())))
-    }
-
-    /// Returns the release that `live` shows, unless it is set aside or must not be taken.
-    pub fn offer(&self, live: &LiveEntry<'_>) -> Result<Option<LocalRelease>, Failure> {
-        let shown = live.to_local();
-        if shown.is_aside() || self.refusal(&live.key(), &shown)?.is_some() {
-            return Ok(None);
-        }
-        Ok(Some(shown))
-    }
-
-    /// Whether `held` is fine and set aside, and the release that `live` shows precedes it. The county
-    /// has chosen it over the offer, so an update would be a step back.
-    pub fn is_ahead(&self, held: &LocalRelease, live: &LiveEntry<'_>) -> Result<bool, Failure> {
-        let (Some(own), Some(shown)) = (&held.release, &live.release) else {
-            return Ok(false);
-        };
-        Ok(own.is_aside
-            && shown.release.precedes(own)
-            && self.objections(&live.key(), held.digest())?.is_empty())
-    }
-
-    /// Returns the failure for a request that names no version of an asset whose releases are all set aside.
-    pub fn nothing_on_offer(&self, asset: &EntryKey) -> Failure {
-        let name = self.name(asset);
-        failure!("error-not_found-offer", ref = name)
-            .hint(msg!("hint-not_found-version", ref = name))
-    }
-
-    /// Returns why the release of `wanted` must not be taken: an objection to it, or an open
-    /// warning about it. The code is `recalled`, `withdrawn` or `blocked`.
-    pub fn refusal(
-        &self,
-        entry_key: &EntryKey,
-        wanted: &LocalRelease,
-    ) -> Result<Option<Failure>, Failure> {
-        let local_releases = &self.derived.local_releases;
-        let mut recorded = local_releases.of_entry(entry_key, &self.derived);
-        recorded.retain(|held| held.is_same(wanted));
-        let is_warned = recorded.iter().any(|held| held.warning.is_some());
-
-        let mut objections = BTreeSet::new();
-        if recorded.is_empty() {
-            objections = self.objections(entry_key, wanted.digest())?;
-        }
-        // The stored catalog may be older than the one that these came from.
-        for held in &recorded {
-            objections.extend(self.standing_objections(entry_key, held)?);
-        }
-        // Every recall covers a thief's release, but none says what is wrong with it.
-        let disowning = objections
-            .iter()
-            .find(|objection| recorded.iter().any(|held| held.is_disowned_by(objection)));
-
-        let name = || self.name(entry_key);
-        let refusal = match disowning.or(objections.first()) {
-            Some(Objection::Recall(_)) => {
-                // Without a version, the name would mean the latest release, which may be fine.
-                let name = match self.recall_id(entry_key, wanted.digest())? {
-                    Some(_) => format!("{}@{}", name(), self.label(entry_key, wanted)?.pin()),
-                    None => name().to_string(),
-                };
-                failure!("error-recalled-ref", ref = name)
-                    .hint(msg!("hint-recalled-release", ref = name))
-            }
-            Some(Objection::Erasure) => {
-                failure!("error-withdrawn-copy", ref = name()).hint(msg!("hint-withdrawn-copy"))
-            }
-            Some(Objection::EntryBlock | Objection::PublisherBlock | Objection::Hidden) => {
-                failure!("error-blocked-copy", ref = name())
-                    .hint(msg!("hint-blocked-copy"))
-                    .with_cause(Cause::BlockedEntry)
-            }
-            Some(Objection::Lapse) => {
-                failure!("error-not_admitted-copy", ref = name()).hint(msg!("hint-blocked-copy"))
-            }
-            Some(Objection::Unlisted { .. }) => {
-                failure!("error-withdrawn-release", ref = name()).hint(msg!("hint-withdrawn-copy"))
-            }
-            None if is_warned => failure!("error-recalled-unresolved", ref = name())
-                .hint(msg!("hint-recalled-unresolved", ref = name())),
-            None => return Ok(None),
-        };
-        Ok(Some(refusal))
     }
 
     /// Returns all local releases of the entry or the publisher `name`. Both may be blocked or gone.

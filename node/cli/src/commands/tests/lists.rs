@@ -121,6 +121,7 @@ fn kuubu(language: Language) -> ApiResponse<ShowData> {
         diff: None,
         releases: Vec::new(),
         pinned: None,
+        withheld: None,
         signed,
         trust: kreisnetz_api::TrustChain {
             signing_key: "2".repeat(64),
