@@ -38,7 +38,7 @@ impl Assets {
             assets: self.clone(),
             set,
             manifest,
-            name: asset.reference.replace('/', "-"),
+            name: portable_path(&asset.label.folder_name(&asset.reference.replace('/', "-"))),
         };
 
         let checked = spawn_blocking(move || {

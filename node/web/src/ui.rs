@@ -399,6 +399,11 @@ impl Ui<'_> {
         let item = |label: Message, path: &str| {
             Link::new(self.say(label), self.to(path)).current(self.section() == path)
         };
+        let news_count = match self.overview.news.len() {
+            0 => String::new(),
+            count => self.number(count as u64),
+        };
+        let news = item(msg!("web-news"), "/new").note(news_count);
         if !self.has_county() {
             let entries_label = if self.is_static() {
                 msg!("web-index")
@@ -412,19 +417,17 @@ impl Ui<'_> {
             ];
             if self.is_public() {
                 menu.push(item(msg!("web-join"), "/join"));
+            } else {
+                menu.push(news);
             }
             return menu;
         }
 
-        let news_count = match self.overview.news.len() {
-            0 => String::new(),
-            count => self.number(count as u64),
-        };
         vec![
             item(msg!("web-search"), "/entries"),
             item(msg!("tasks-title"), "/tasks"),
             item(msg!("web-counties"), "/map"),
-            item(msg!("web-news"), "/new").note(news_count),
+            news,
             item(msg!("web-our-county"), &own_path),
             if self.can_edit() {
                 item(msg!("web-contribute"), "/edit/").current(self.path.starts_with("/edit"))

@@ -61,12 +61,10 @@ fn publisher_name(item: &InboxItem) -> String {
 
 /// Returns the text of a notice, such as a recall. Returns `None` for other inbox items.
 pub fn text(language: Language, item: &InboxItem) -> Option<String> {
-    match (&item.unresolved, &item.about) {
-        (None, _) => notice(language, item),
-        (Some(_), Some(_)) => super::recalls::warning(language, item, notice(language, item)),
-        // The notices speak of an adoption, and this home has none.
-        (Some(_), None) => super::recalls::warning(language, item, None),
-    }
+    let notice = notice(language, item);
+    // The notices speak of an adoption, so they do not explain a warning about a mere download.
+    let event = item.about.as_ref().and(notice.clone());
+    super::recalls::warning(language, item, event).or(notice)
 }
 
 fn notice(language: Language, item: &InboxItem) -> Option<String> {

@@ -4,11 +4,11 @@ use kreisnetz_api::i18n::{Language, Message, Value, msg};
 use kreisnetz_api::{
     InboxEvent, InboxItem, InboxKind, RecallInfo, ReleaseInfo, ReleaseLabel, ReleaseState, ShowData,
 };
-use kreisnetz_api::{UntrustedText, terminal};
+use kreisnetz_api::{Unresolved, UntrustedText, terminal};
 use kreisnetz_entries::markdown;
 use kreisnetz_entries::text::shorten;
 
-use super::text::{entry_name, join_nonempty, line, quoted};
+use super::text::{capitalize, entry_name, join_nonempty, line, quoted};
 
 /// Maximum length of a recall's reason. Equals the limit in the schema.
 const REASON_CHARS_MAX: usize = 500;
@@ -61,14 +61,16 @@ pub fn text(language: Language, recall: &RecallInfo) -> String {
     sentence(language, recall, &entry)
 }
 
-/// Describes the open warning of `item`, if it has one. `event` is what an adopter is told about an
+/// Describes what has happened to a release that we have, if `item` is about that. `event` is what an adopter is told about an
 /// erasure or a block.
 pub(crate) fn warning(
     language: Language,
     item: &InboxItem,
     event: Option<String>,
 ) -> Option<String> {
-    let unresolved = item.unresolved.as_ref()?;
+    if item.unresolved.is_none() && item.browser_downloads.is_empty() {
+        return None;
+    }
     let entry = entry_name(language, item.title.as_ref(), &item.reference);
 
     let mut sentences = vec![match (item.event.recall(), item.what()) {
@@ -93,9 +95,27 @@ pub(crate) fn warning(
         }
         (None, _) => language.say(msg!("recall-vanished", entry)),
     }];
+    if let Some(unresolved) = &item.unresolved {
+        sentences.extend(open_warning(language, item, unresolved, &entry));
+    }
+    sentences.extend(browser_downloads(language, item));
+    if item.unresolved.is_none() && item.what() == InboxKind::Withdrawn {
+        sentences.push(language.say(msg!("recall-delete-downloads")));
+    }
+    Some(sentences.join(" "))
+}
+
+/// Says whether the cause of a warning still applies, and which of our releases it concerns.
+fn open_warning(
+    language: Language,
+    item: &InboxItem,
+    unresolved: &Unresolved,
+    entry: &str,
+) -> Vec<String> {
+    let mut sentences = Vec::new();
     match item.event.recall() {
         Some(recall) if recall.all_clear.is_some() => {
-            sentences.push(sentence(language, recall, &entry));
+            sentences.push(sentence(language, recall, entry));
             sentences.push(language.say(msg!("recall-confirm")));
         }
         None if item.what() == InboxKind::Recall => {}
@@ -116,7 +136,19 @@ pub(crate) fn warning(
         let versions = Value::list(others.into_iter().map(ReleaseLabel::name));
         sentences.push(language.say(msg!("recall-unresolved-unnamed", versions)));
     }
-    Some(sentences.join(" "))
+    sentences
+}
+
+fn browser_downloads(language: Language, item: &InboxItem) -> impl Iterator<Item = String> {
+    item.browser_downloads.iter().map(move |download| {
+        let day = download.day;
+        let message = if download.release.is_known() {
+            msg!("recall-in-browser", release = download.release.name(), day)
+        } else {
+            msg!("recall-in-browser-files", day)
+        };
+        capitalize(&language.say(message))
+    })
 }
 
 /// Whether the reason of `recall` was written about `release`. It also covers releases that are unknown
@@ -172,10 +204,9 @@ pub fn in_row(language: Language, item: &InboxItem) -> Option<(String, String)> 
     let is_sentence = reason.as_untrusted().trim_end().ends_with(['.', '!', '?']);
     let stop = if is_sentence { "" } else { "." };
     let reason = quoted(language, reason, REASON_CHARS_MAX);
-    Some((
-        names.join(", "),
-        format!("{reason}{stop} {}.", ours.join("; ")),
-    ))
+    let mut sentences = vec![format!("{reason}{stop} {}.", ours.join("; "))];
+    sentences.extend(browser_downloads(language, item));
+    Some((names.join(", "), sentences.join(" ")))
 }
 
 /// Names a release in a list, where its version needs no further word.

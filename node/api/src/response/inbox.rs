@@ -51,6 +51,9 @@ pub struct InboxItem {
     /// The open warning that this event has raised.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub unresolved: Option<crate::Unresolved>,
+    /// The releases concerned that somebody has downloaded in a browser.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub browser_downloads: Vec<crate::BrowserDownload>,
     /// Number of further messages from the same county that are not listed. They appear once the
     /// listed messages have been read.
     #[serde(default)]

@@ -45,6 +45,20 @@ impl ReleaseLabel {
         self.release_id.is_some() || self.version.is_some()
     }
 
+    /// Returns `stem` with the version or the date, as the name of a folder. It has none of a version's
+    /// characters that a path or a shell would interpret.
+    pub fn folder_name(&self, stem: &str) -> String {
+        let mut parts = vec![stem.to_owned()];
+        if let Some(version) = &self.version {
+            let is_special = |c: char| !c.is_ascii_alphanumeric() && c != '.';
+            parts.push(version.as_untrusted().replace(is_special, "-"));
+        } else if let Some(day) = self.released {
+            parts.push(day.to_string());
+        }
+        parts.extend(self.number.map(|number| number.to_string()));
+        parts.join("-")
+    }
+
     /// Names the release inside a sentence.
     pub fn name(&self) -> Message {
         let name = match (&self.version, self.released, &self.release_id) {
@@ -204,6 +218,15 @@ pub struct Unresolved {
     /// The release on offer, unless it is the subject of a warning.
     #[serde(default)]
     pub offered: Option<ReleaseLabel>,
+}
+
+/// A release that somebody has downloaded from the staff pages. The node does not know who.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct BrowserDownload {
+    #[serde(flatten)]
+    pub release: ReleaseLabel,
+    /// The day of the last download.
+    pub day: Day,
 }
 
 /// The version by which `resolve` selects an unknown release.

@@ -190,7 +190,7 @@ fn planner_for(record: &Record, target: &Target, folder: PathBuf) -> Result<Make
 fn adoption_planner(request: AdoptRequest, values: Values, folder: PathBuf) -> MakePlan {
     Box::new(move |sources, next| {
         let (mut plan, _) = adopt::plan(sources, &request, &values, Some(folder.clone()), next)?;
-        // The pages do not record which release the staff have downloaded.
+        // The form does not ask which release the county runs.
         for version in &mut plan.set.versions {
             version.is_assumed = true;
         }

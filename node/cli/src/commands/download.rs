@@ -79,7 +79,7 @@ fn is_adoptable(saved: &FetchData, shown: &ShowData) -> bool {
     shown.entry.is_offered() && is_offered && warnings(saved).is_empty()
 }
 
-/// Returns `SLUG-VERSION` or `SLUG-DATE`, without the characters of a version that a path or a shell would interpret.
+/// Returns `SLUG-VERSION` or `SLUG-DATE`.
 ///
 /// The name begins with what the user has `typed`. Otherwise the node could choose one such as `bin`.
 fn default_folder(typed: &str, fetched: &FetchData) -> PathBuf {
@@ -89,15 +89,7 @@ fn default_folder(typed: &str, fetched: &FetchData) -> PathBuf {
     if row_numbers::parse_row_number(typed).is_some() {
         parts.push(fetched.reference.slug().to_string());
     }
-    let release = &fetched.release;
-    if let Some(version) = &release.version {
-        let is_special = |c: char| !c.is_ascii_alphanumeric() && c != '.';
-        parts.push(version.as_untrusted().replace(is_special, "-"));
-    } else if let Some(day) = release.released {
-        parts.push(day.to_string());
-    }
-    parts.extend(release.number.map(|number| number.to_string()));
-    parts.join("-").into()
+    fetched.release.folder_name(&parts.join("-")).into()
 }
 
 fn slug_in(reference: &str) -> String {

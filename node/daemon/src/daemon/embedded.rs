@@ -12,6 +12,7 @@ use std::thread::JoinHandle;
 
 use kreisnetz_address::Contact;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::health::Component;
 use kreisnetz_home::config::{Config, LoadedConfig};
 use kreisnetz_home::{DiskSpace, Home, HomeLock};
 use tokio_util::sync::CancellationToken;
@@ -175,6 +176,10 @@ fn run(
             tasks.spawn_until_stop("files", kreisnetz_files::serve_only(node.assets.clone()));
         } else if has_web {
             tasks.spawn_until_stop("sync", node.clone().keep_synced());
+            // A laptop has no service that could send its mail.
+            if node.settings.config.mail.is_enabled() {
+                tasks.spawn_restartable(Component::Mail, &node, crate::mail::run);
+            }
         }
 
         let _ = link.ready.send(web_address);

@@ -16,6 +16,7 @@ use kreisnetz_files::{Archive, FileSelection};
 use kreisnetz_home::disk_space::SpaceLevel;
 use kreisnetz_query::{PermittedAsset, Requester};
 use kreisnetz_replica::Scope;
+use kreisnetz_replica::derived::LocalRelease;
 use tokio::sync::watch;
 
 use super::{Handler, Node};
@@ -92,8 +93,7 @@ impl Node {
         let is_foreign = asset.entry_key.publisher != self.store_view.snapshot().own_id();
         data.refuses_changes = is_foreign && self.disk_space.level() >= SpaceLevel::OwnOnly;
 
-        // The command saves the files next. Anonymous users of the pages must not be able to fill
-        // the record, or to cause warnings that only the administrator can end.
+        // The command saves the files next. A page may only be about to display them.
         if requester != Requester::Anybody && is_saved && asset.files.is_some() {
             let mut local_release = asset.local_release.clone();
             local_release.has_files = true;
@@ -102,6 +102,27 @@ impl Node {
                 .await?;
         }
         Ok(self.respond(data))
+    }
+
+    /// Records that files of `asset` are about to be sent to a browser.
+    pub(crate) async fn record_browser_download(
+        &self,
+        asset: &PermittedAsset,
+    ) -> Result<(), Failure> {
+        let today = self.clock.today();
+        let downloaded = asset.local_release.clone().downloaded_in_browser(today);
+
+        // Anybody can repeat a download, which must not keep the storage thread busy.
+        let derived = self.store_view.snapshot().derived;
+        let recorded = derived.local_releases.of_entry(&asset.entry_key, &derived);
+        let is_recorded =
+            |held: &&LocalRelease| held.is_same(&downloaded) && held.browser_day >= Some(today);
+        if recorded.iter().any(is_recorded) {
+            return Ok(());
+        }
+        self.storage
+            .add_local_release(asset.entry_key.clone(), downloaded)
+            .await
     }
 
     /// Enables the download of logos and screenshots. Every listener that serves web pages must
@@ -134,12 +155,10 @@ impl Node {
         self.assets.open_file(&asset, &request.path).await
     }
 
-    /// Opens all files of a fully downloaded asset for a page.
-    pub(crate) async fn open_archive(&self, reference: &str) -> Result<Archive, Failure> {
-        let asset = self
-            .asset(reference.to_owned(), None, Requester::Anybody)
-            .await?;
-        self.assets.archive(&asset).await
+    /// Looks up an asset for the staff pages.
+    pub(crate) async fn asset_for_staff(&self, reference: &str) -> Result<PermittedAsset, Failure> {
+        self.asset(reference.to_owned(), None, Requester::Anybody)
+            .await
     }
 
     /// Opens all files of a fully downloaded asset for a client.

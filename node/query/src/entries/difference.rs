@@ -78,7 +78,9 @@ impl QueryView {
 
         let of_entry = || {
             let all = records.iter();
-            all.filter(|(signed_as, _)| self.derived.current_key(signed_as) == found.key())
+            all.filter(|(signed_as, local)| {
+                !local.is_only_in_browser() && self.derived.current_key(signed_as) == found.key()
+            })
         };
         // Like the inbox, prefer a release that the shown one follows.
         let shown = found.to_local();

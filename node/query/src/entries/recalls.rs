@@ -222,6 +222,7 @@ impl QueryView {
             .local_releases
             .of_entry(entry_key, &self.derived);
         held.into_iter()
+            .filter(|local_release| !local_release.is_only_in_browser())
             .map(|local_release| self.recall_id(entry_key, local_release.digest()))
             .collect()
     }

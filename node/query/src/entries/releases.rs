@@ -75,6 +75,9 @@ impl QueryView {
         let derived = &self.derived;
         let mut by_entry: BTreeMap<EntryKey, Vec<&LocalRelease>> = BTreeMap::new();
         for (entry_key, local) in derived.local_releases.iter() {
+            if local.is_only_in_browser() {
+                continue;
+            }
             let records = by_entry.entry(derived.current_key(entry_key)).or_default();
             records.push(local);
         }

@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use kreisnetz_api::health::{CheckId, Checks, Component, no_peers_remedy};
-use kreisnetz_api::i18n::{Value, ago, instant, msg};
-use kreisnetz_api::{KeysStatus, UnreachablePeer, moment_of};
+use kreisnetz_api::i18n::{Language, Message, Value, ago, instant, msg};
+use kreisnetz_api::{InboxItem, KeysStatus, ReleaseLabel, UnreachablePeer, moment_of};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_home::clock::ClockComparison;
@@ -378,13 +378,33 @@ impl QueryView {
             );
         }
 
-        let recalled: Vec<_> = self.unresolved().into_iter().collect();
-        if let Some(first) = recalled.first() {
-            checks.report(
-                CheckId::Recalled,
-                msg!("check-recalled", names = Value::list(&recalled)),
-                msg!("check-recalled-hint", first),
-            );
+        let Some(first) = self.unresolved().pop_first() else {
+            return;
+        };
+        let mut warnings = Vec::new();
+        let names = match self.add_warnings(&mut warnings, |_| true, Language::default()) {
+            Ok(()) => Value::list(warnings.iter().map(describe_warning)),
+            // The warning matters more than its details.
+            Err(_) => Value::list(self.unresolved()),
+        };
+        checks.report(
+            CheckId::Recalled,
+            msg!("check-recalled", names),
+            msg!("check-recalled-hint", first),
+        );
+    }
+}
+
+/// Names the entry, the versions and the cause of the open warning of `item`.
+fn describe_warning(item: &InboxItem) -> Message {
+    let releases = item.unresolved.iter().flat_map(|open| &open.releases);
+    let versions = Value::list(releases.map(ReleaseLabel::name));
+    match item.event.recall() {
+        Some(recall) => {
+            msg!("check-recalled-reason", ref = item.reference, versions, reason = recall.reason)
+        }
+        None => {
+            msg!("check-recalled-cause", ref = item.reference, versions, cause = item.what().label())
         }
     }
 }

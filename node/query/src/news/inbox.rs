@@ -127,6 +127,7 @@ impl QueryView {
 
         items.extend(self.recall_messages(lang)?);
         self.add_warnings(&mut items, |_| true, lang)?;
+        items.extend(self.browser_messages(lang)?);
         items.extend(self.charter_messages());
 
         if let Ok(own) = self.own() {
@@ -498,6 +499,7 @@ impl QueryView {
             title: None,
             version_before: None,
             unresolved: None,
+            browser_downloads: Vec::new(),
             more: 0,
             read: false,
             next: SuggestedCommand::new(["inbox"]),

@@ -1,19 +1,23 @@
-//! The open warnings about releases that this home has saved or uses.
+//! The open warnings about releases that this home has saved or uses, and the lesser news about those
+//! that were saved only in a browser.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::{Language, SuggestedCommand, msg};
 use kreisnetz_api::{
-    InboxEvent, InboxItem, InboxKind, Moment, ReleaseLabel, UNKNOWN_VERSION, moment_of,
+    BrowserDownload, InboxEvent, InboxItem, InboxKind, Moment, ReleaseLabel, UNKNOWN_VERSION,
+    moment_of,
 };
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::reference::{EntryName, Parts, Reference};
 use kreisnetz_entries::release::Release;
+use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::KnownReleases;
 use kreisnetz_replica::derived::{LocalRelease, Objection};
 
 use crate::QueryView;
+use crate::news::inbox::message_id;
 
 impl QueryView {
     /// Returns the references of the entries with an open warning.
@@ -95,6 +99,7 @@ impl QueryView {
                 }
 
                 let item = find_or_add(items, message);
+                note_browser_download(item, local_release, &label);
 
                 let unresolved = item.unresolved.get_or_insert_default();
                 unresolved.offered = self.offered_release(&current)?;
@@ -105,6 +110,41 @@ impl QueryView {
             }
         }
         Ok(())
+    }
+
+    /// Returns a message for each objection to a download in a browser that has raised no warning.
+    pub(crate) fn browser_messages(&self, lang: Language) -> Result<Vec<InboxItem>, Failure> {
+        let mut items = Vec::new();
+        for (entry_key, held) in self.derived.local_releases.iter() {
+            let Some(cause) = held.mere_news() else {
+                continue;
+            };
+
+            let current = self.derived.current_key(entry_key);
+            let at = match (&held.release, self.derived.publisher(&current.publisher)) {
+                (Some(release), Some(known)) => {
+                    let slug = current.slug.of_release(release.id());
+                    let leaf = self
+                        .db
+                        .leaf(&current.publisher, &slug)
+                        .map_err(read_failure)?;
+                    leaf.map(|leaf| moment_of(known.updated_at(leaf.rev(), None)))
+                }
+                _ => None,
+            };
+            let mut item =
+                self.cause_message(&current, held, cause, at.unwrap_or(self.as_of), lang)?;
+            // Each release is news of its own.
+            item.id = message_id(
+                item.what(),
+                &item.reference,
+                &format!("{:?}", held.manifest()),
+            );
+            item.next = SuggestedCommand::new(["show", &item.reference]);
+            note_browser_download(&mut item, held, &self.label(entry_key, held)?);
+            items.push(item);
+        }
+        Ok(items)
     }
 
     /// Returns the release of `entry_key` that is on offer, if nothing speaks against it.
@@ -220,6 +260,19 @@ impl QueryView {
             );
         }
         Ok(found)
+    }
+}
+
+fn note_browser_download(item: &mut InboxItem, held: &LocalRelease, label: &ReleaseLabel) {
+    let Some(day) = held.browser_day else {
+        return;
+    };
+    let download = BrowserDownload {
+        release: label.clone(),
+        day: day.into(),
+    };
+    if !item.browser_downloads.contains(&download) {
+        item.browser_downloads.push(download);
     }
 }
 

@@ -5,6 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use jiff::civil::Date;
 use kreisnetz_blobs::FileSet;
 use kreisnetz_catalog::Head;
 use kreisnetz_entries::release::{Release, ReleaseId};
@@ -98,6 +99,9 @@ pub struct LocalRelease {
     /// The manifest of an unknown release.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) attachments: Option<Digest>,
+    /// The last day on which somebody downloaded files of the release in a browser.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub browser_day: Option<Date>,
     /// The releases that the head `listed_at` listed. Only recorded for an adopted release.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub(crate) listed_beside: BTreeSet<ReleaseId>,
@@ -129,6 +133,27 @@ impl LocalRelease {
             Some(release) => release.version.as_deref(),
             None => self.version.as_deref(),
         }
+    }
+
+    /// Returns the record of a download in a browser. It has no revisions, so it pins nothing.
+    pub fn downloaded_in_browser(self, day: Date) -> Self {
+        Self {
+            browser_day: Some(day),
+            revision: None,
+            release_revision: None,
+            ..self
+        }
+    }
+
+    /// Whether a command or a browser has saved files of the release.
+    pub const fn is_saved(&self) -> bool {
+        self.has_files || self.browser_day.is_some()
+    }
+
+    /// Whether only a browser has saved the release. Anybody on the intranet can add such a record, so it
+    /// must not stand in for what the administrator has saved or adopted.
+    pub const fn is_only_in_browser(&self) -> bool {
+        self.browser_day.is_some() && !self.has_files && !self.is_adopted && self.revision.is_none()
     }
 
     /// Whether `offer` is another release, or has another version or other attachments.
@@ -172,33 +197,44 @@ impl LocalRelease {
         is_unknown && !self.has_files && self.warning.is_none()
     }
 
-    pub(crate) fn is_same(&self, other: &Self) -> bool {
+    pub fn is_same(&self, other: &Self) -> bool {
         self.digest() == other.digest() && self.attachments == other.attachments
     }
 
     /// Raises a warning for each of the `objections` that is new.
     pub(crate) fn notice(&mut self, objections: BTreeSet<Objection>, now: Timestamp) {
         for objection in &objections - &self.seen {
-            let is_alarming = match objection {
-                // The administrator knows what she has hidden.
-                Objection::Hidden => false,
-                // The files may have a backdoor whose recall can no longer arrive.
-                Objection::EntryBlock | Objection::PublisherBlock | Objection::Lapse => {
-                    self.has_files
-                }
-                Objection::Recall(_) | Objection::Erasure => true,
-                Objection::Unlisted { .. } => {
-                    // An erasure has said more, unless it may have been a thief's.
-                    let is_news = !objections.contains(&Objection::Erasure)
-                        || self.is_disowned_by(&objection);
-                    self.has_files && is_news
-                }
-            };
-            if is_alarming {
+            if self.is_alarming(&objection, &objections) {
                 self.warn(objection, now);
             }
         }
         self.seen = objections;
+    }
+
+    /// Whether `objection`, which is one of `all`, deserves a warning that only the administrator can end.
+    fn is_alarming(&self, objection: &Objection, all: &BTreeSet<Objection>) -> bool {
+        match objection {
+            // The administrator knows what she has hidden.
+            Objection::Hidden => false,
+            Objection::Recall(_) => true,
+            // The files may have a backdoor whose recall can no longer arrive.
+            Objection::EntryBlock | Objection::PublisherBlock => self.is_saved(),
+            Objection::Lapse => self.has_files,
+            Objection::Erasure => !self.is_only_in_browser(),
+            Objection::Unlisted { .. } if self.is_disowned_by(objection) => self.is_saved(),
+            // An erasure has said more.
+            Objection::Unlisted { .. } => self.has_files && !all.contains(&Objection::Erasure),
+        }
+    }
+
+    /// Returns the gravest objection that would have raised a warning if a command had saved the release.
+    pub fn mere_news(&self) -> Option<&Objection> {
+        if !self.is_only_in_browser() {
+            return None;
+        }
+        self.seen.iter().find(|objection| {
+            **objection != Objection::Hidden && !self.is_alarming(objection, &self.seen)
+        })
     }
 
     /// Ends `cause` without an answer from the user.
@@ -263,6 +299,9 @@ impl LocalReleases {
         let all = self.0.entry(entry_key.clone()).or_default();
         if let Some(known) = all.iter_mut().find(|known| known.is_same(new)) {
             known.has_files |= new.has_files;
+            known.browser_day = known.browser_day.max(new.browser_day);
+            known.revision = known.revision.or(new.revision);
+            known.release_revision = known.release_revision.or(new.release_revision);
             return;
         }
 

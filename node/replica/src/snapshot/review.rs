@@ -31,7 +31,7 @@ impl LocalReleases {
             let publisher = snapshot.deciding_key(entry_key)?.publisher;
             let is_member = snapshot.membership.is_member_or_own(&publisher);
             // A use that has ended without saving any files has left nothing behind.
-            for local_release in all.iter_mut().filter(|held| is_used || held.has_files) {
+            for local_release in all.iter_mut().filter(|held| is_used || held.is_saved()) {
                 let objections = snapshot.standing_objections(entry_key, local_release)?;
                 snapshot.record_sighting(entry_key, local_release)?;
                 local_release.notice(objections, now);
@@ -77,7 +77,8 @@ impl LocalReleases {
                 Resolution::Keep => all[index].warning = None,
                 Resolution::Gone => {
                     let was_adopted = all.remove(index).is_adopted;
-                    if was_adopted && let Some(newest) = all.last_mut() {
+                    let newest = all.iter_mut().rfind(|held| !held.is_only_in_browser());
+                    if was_adopted && let Some(newest) = newest {
                         newest.is_adopted = true;
                     }
                 }
@@ -127,7 +128,11 @@ impl LocalReleases {
         }
 
         for entry_key in &used {
-            if !self.0.contains_key(entry_key) && self.of_entry(entry_key, derived).is_empty() {
+            let is_ours = |held: &LocalRelease| !held.is_only_in_browser();
+            let mut under_this_key = self.0.get(entry_key).into_iter().flatten();
+            if !under_this_key.any(is_ours)
+                && !self.of_entry(entry_key, derived).into_iter().any(is_ours)
+            {
                 self.add(entry_key, &LocalRelease::default());
             }
         }

@@ -302,7 +302,7 @@ fn notices(ui: &Ui<'_>, response: &ApiResponse<ShowData>) -> Vec<Notice> {
         let level = if is_in_force { "bad" } else { "plain" };
         notices.push(Notice::new(level, text));
     }
-    // Whoever has saved a release from a page is not recorded, and learns of its recall only here.
+    // A visitor of a public page is not recorded, and may have saved an earlier release.
     for text in recalls::of_other_releases(ui.language, data) {
         notices.push(Notice::new("plain", text));
     }

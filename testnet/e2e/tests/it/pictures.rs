@@ -216,7 +216,7 @@ fn other_nodes_serve_sanitised_pictures() {
         .status();
     assert!(unpack.unwrap().success());
     for (path, bytes) in files {
-        let unpacked = town.folder().join("uelzen-kuubu").join(path);
+        let unpacked = town.folder().join("uelzen-kuubu-2.1.0").join(path);
         // The pictures belong to the asset, and not to its release.
         let expected = path.starts_with("texte/").then_some(bytes);
         assert_eq!(fs::read(unpacked).ok().as_deref(), expected, "{path}");

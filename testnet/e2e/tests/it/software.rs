@@ -455,10 +455,11 @@ fn zip_of_the_site_has_links_and_modes() {
         .unwrap()
         .extract(&unpacked)
         .unwrap();
-    assert_eq!(
-        differences(&source, &unpacked.path().join("uelzen-deichwart")),
-        ""
-    );
+    let mut folders = fs::read_dir(&unpacked).unwrap();
+    let folder = folders.next().unwrap().unwrap();
+    let name = folder.file_name().into_string().unwrap();
+    assert!(name.starts_with("uelzen-deichwart-"), "{name}");
+    assert_eq!(differences(&source, &folder.path()), "");
 }
 
 #[test]

@@ -334,6 +334,7 @@ fn message(event: InboxEvent, id: &str, reference: &str) -> InboxItem {
         title: Some("kuubu".into()),
         version_before: Some("2.1.0".into()),
         unresolved: None,
+        browser_downloads: Vec::new(),
         about_title: None,
         contact: None,
         more: 0,

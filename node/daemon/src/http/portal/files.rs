@@ -1,17 +1,19 @@
 //! Files and pictures for staff. Files that are not stored locally are fetched first.
+//!
+//! A download is recorded before its bytes leave, so that the county hears of a recall.
 
 use std::fs::File;
 use std::sync::Arc;
 
 use axum::extract::{Path, State};
-use axum::http::{HeaderMap, Uri, header};
+use axum::http::{HeaderMap, Method, Uri, header};
 use axum::response::IntoResponse;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{FetchData, FileRequest, encode_path, terminal};
+use kreisnetz_api::{FetchData, encode_path, terminal};
 use kreisnetz_files::Archive;
-use kreisnetz_query::Requester;
+use kreisnetz_query::PermittedAsset;
 use kreisnetz_web::Request;
-use tokio::sync::Semaphore;
+use tokio::sync::{Semaphore, SemaphorePermit};
 
 use super::{Shared, SharedState, pages, pictures};
 use crate::http::download;
@@ -46,38 +48,46 @@ pub(super) async fn list(
 pub(super) async fn file(
     State(shared): SharedState,
     Path((county, slug, path)): Path<(String, String, String)>,
+    method: Method,
     uri: Uri,
     headers: HeaderMap,
 ) -> Reply {
-    match attachment(&shared, &format!("{county}/{slug}"), &path, &headers).await {
-        Ok(file) => file,
+    let reply = async {
+        let _permit = permit(&shared)?;
+        let (asset, (file, size)) = open(&shared, &format!("{county}/{slug}"), &path).await?;
+        record(&shared, &method, &asset).await?;
+        Ok(named(download::reply(file, size, &headers, ()), &path))
+    };
+
+    match reply.await {
+        Ok(reply) => reply,
         Err(failure) => page(&shared, pages::request(&uri, &headers), Err(failure)).await,
     }
 }
 
-async fn attachment(
+fn permit(shared: &Shared) -> Result<SemaphorePermit<'_>, Failure> {
+    let permit = shared.staff_downloads.try_acquire();
+    permit.map_err(|_| ErrorCode::NodeBusy.into())
+}
+
+async fn record(shared: &Shared, method: &Method, asset: &PermittedAsset) -> Result<(), Failure> {
+    if method == Method::HEAD {
+        return Ok(());
+    }
+    shared.node.record_browser_download(asset).await
+}
+
+/// Opens a file, and returns it with its size and the release that it belongs to.
+async fn open(
     shared: &Shared,
     reference: &str,
     path: &str,
-    headers: &HeaderMap,
-) -> Result<Reply, Failure> {
-    let _permit = shared
-        .staff_downloads
-        .try_acquire()
-        .map_err(|_| ErrorCode::NodeBusy)?;
-    let (file, size) = open(shared, reference, path).await?;
-    Ok(named(download::reply(file, size, headers, ()), path))
-}
-
-async fn open(shared: &Shared, reference: &str, path: &str) -> Result<(File, u64), Failure> {
+) -> Result<(PermittedAsset, (File, u64)), Failure> {
     let node = &shared.node;
-    let open = || {
-        let request = FileRequest {
-            reference: reference.to_owned(),
-            path: path.to_owned(),
-            ..FileRequest::default()
-        };
-        node.open_file(request, Requester::Anybody)
+    let open = || async {
+        let asset = node.asset_for_staff(reference).await?;
+        let file = node.assets.open_file(&asset, path).await?;
+        Ok::<_, Failure>((asset, file))
     };
     match open().await {
         Err(failure) if failure.code() == ErrorCode::FilesIncomplete => {
@@ -102,7 +112,7 @@ pub(super) async fn text(
     };
 
     match open(&shared, &reference, &path).await {
-        Ok((file, _)) => {
+        Ok((_, (file, _))) => {
             let node = shared.node.clone();
             let page = async move { node.text_page(request, (reference, path), file).await };
             shared.pages.render(page).await
@@ -115,24 +125,29 @@ pub(super) async fn text(
 pub(super) async fn archive(
     State(shared): SharedState,
     Path((county, slug)): Path<(String, String)>,
+    method: Method,
     uri: Uri,
     headers: HeaderMap,
 ) -> Reply {
     let node = &shared.node;
     let reference = format!("{county}/{slug}");
+    let open = || async {
+        let asset = node.asset_for_staff(&reference).await?;
+        let archive = node.assets.archive(&asset).await?;
+        Ok::<_, Failure>((asset, archive))
+    };
     let reply = async {
-        let _permit = shared
-            .staff_downloads
-            .try_acquire()
-            .map_err(|_| ErrorCode::NodeBusy)?;
-        let archive = match node.open_archive(&reference).await {
+        let _permit = permit(&shared)?;
+        let (asset, archive) = match open().await {
             Err(failure) if failure.code() == ErrorCode::FilesIncomplete => {
                 shared.fetches.files(node, &reference, None).await?;
-                node.open_archive(&reference).await?
+                open().await?
             }
             opened => opened?,
         };
-        zip(archive, &shared.archived_files)
+        let reply = zip(archive, &shared.archived_files)?;
+        record(&shared, &method, &asset).await?;
+        Ok(reply)
     };
 
     match reply.await {

@@ -360,7 +360,7 @@ fn pages_and_read_socket_refuse_recalled_files() {
 
     recall(&town, "Unsicher");
     assert_eq!(statuses(), [403; 3]);
-    assert!(!is_warned(user), "a page has written a record");
+    assert!(is_warned(user));
     for path in ["files/data.txt", "content"] {
         for (query, error) in [
             ("", "recalled"),
