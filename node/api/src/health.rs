@@ -78,6 +78,8 @@ checks! {
     BackupOld "backup_old" Warning;
     /// Mail cannot be delivered.
     Mail "mail" Warning;
+    /// This county has saved or adopted something, and `mail.relay` is empty.
+    NoMail "no_mail" Warning;
     /// The file of a proposal cannot be read.
     ProposalDamaged "proposal_damaged" Warning;
     /// Re-encoded pictures cannot be stored or deleted.
@@ -144,6 +146,7 @@ impl CheckId {
                 | Self::EntryBlocked
                 | Self::FilesToDelete
                 | Self::NoKeeper
+                | Self::NoMail
                 | Self::ProviderBehind
                 | Self::SupportEnding
         )

@@ -121,6 +121,7 @@ impl PlannedAdoption {
             fetched_bytes: 0,
             resumed_bytes: 0,
             holders: Vec::new(),
+            out_of_touch: false,
             to: None,
             licence: None,
             needs: None,

@@ -110,7 +110,9 @@ pub(crate) fn warnings(fetched: &FetchData) -> Vec<Warning> {
     if fetched.recalled {
         warnings.push(Warning::new(msg!("warning-objection", where = reference)));
     }
-    if fetched.behind {
+    if fetched.out_of_touch {
+        warnings.push(Warning::new(msg!("warning-no_contact", where = reference)));
+    } else if fetched.behind {
         warnings.push(Warning::new(msg!("warning-behind", where = reference)));
     } else if fetched.refuses_changes {
         warnings.push(Warning::new(
@@ -130,9 +132,27 @@ pub(crate) fn warnings(fetched: &FetchData) -> Vec<Warning> {
     warnings
 }
 
+/// Like [`warnings`], with those about this node's settings.
+pub(crate) fn all_warnings(fetched: &FetchData) -> Vec<Warning> {
+    let mut warnings = warnings(fetched);
+    if fetched.lacks_mail {
+        warnings.push(Warning::new(msg!("warning-no_mail")));
+    }
+    warnings
+}
+
+/// Returns the exit code of a command that has saved files.
+pub(crate) const fn exit_code(is_out_of_touch: bool) -> u8 {
+    if is_out_of_touch {
+        ErrorCode::Degraded.exit()
+    } else {
+        0
+    }
+}
+
 /// Whether the output may promise that the fetched files are genuine and fit for use.
 pub(crate) fn is_verified(fetched: &FetchData) -> bool {
-    !fetched.recalled && fetched.origin != FileOrigin::UnverifiedCopy
+    !fetched.recalled && !fetched.out_of_touch && fetched.origin != FileOrigin::UnverifiedCopy
 }
 
 /// Returns the README among `files`. A link holds only the name of its target.

@@ -412,7 +412,7 @@ fn error_for_missing_input_includes_the_flag_name() {
 fn init_command_prompts_for_missing_input() {
     let media = tempfile::tempdir().unwrap();
     let sheet = media.path().join("sheet.html").display().to_string();
-    let answers = "Uelzen\ndigital@x.example\n\n\nn\nn\n";
+    let answers = "Uelzen\ndigital@x.example\n\n\n\nn\nn\n";
     let done = invoke(&["init", "--found", "--sheet", &sheet], &[], answers, true);
     // A user who declines the profile still needs the result, and a way to go on.
     assert!(done.exit == 0 && done.out.contains(&sheet), "{done:?}");

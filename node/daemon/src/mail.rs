@@ -104,7 +104,7 @@ pub(crate) async fn run(node: Node, stop: CancellationToken) {
 /// is disabled.
 pub async fn send_test(loaded: &LoadedConfig, now: Timestamp) -> Option<Check> {
     let config = &loaded.config;
-    if config.mail.relay.is_empty() {
+    if !config.mail.is_enabled() {
         return None;
     }
     let mut mailboxes = Audience::Staff.mailboxes(config);

@@ -118,11 +118,12 @@ pub(crate) fn join(
     listen(node, port)
 }
 
-/// Configures the node to listen on loopback and to allow dialling loopback addresses.
+/// Configures the node to listen on loopback, to allow dialling loopback addresses, and to do without mail.
 pub(crate) fn listen(node: &Node, port: u16) -> Result<(), HomeError> {
     for key in ["network.listen", "network.external"] {
         set_config(node, key, &toml_array(&[listen_address(port)]))?;
     }
+    set_config(node, "mail.relay", "none")?;
     set_config(node, "network.private_ranges", r#"["127.0.0.0/8"]"#)
 }
 

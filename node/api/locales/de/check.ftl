@@ -108,6 +108,8 @@ check-no_copy = niemand liefert die Dateien von { $names }
 check-no_copy-hint = benachrichtigen Sie den Herausgeber oder einen Kreis, der sie nutzt: { $kreisnetz } show { QUOTE($first) }
 check-no_keeper = kein anderes Mitglied hat eine Kopie der Dateien von { $names } bestätigt
 check-no_keeper-hint = lassen Sie diesen Knoten laufen oder führen Sie { $kreisnetz } abgleichen aus; bleibt es dabei, bitten Sie ein Mitglied mit erreichbarem Knoten, assets.keep_copies einzuschalten
+check-no_mail = es ist kein E-Mail-Versand eingerichtet; ein Rückruf gespeicherter oder nachgenutzter Lösungen fällt daher erst auf, wenn jemand nachsieht
+check-no_mail-hint = den Mailserver angeben (oder none, wenn Sie Rückrufe anders überwachen) und den Knoten neu starten: { $kreisnetz } config set mail.relay HOST:PORT
 check-no_peers =
     kein anderes Mitglied ist verbunden{ $tried ->
         [0] {""}

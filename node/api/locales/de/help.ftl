@@ -27,6 +27,7 @@ help-check-memory_short = Der Knoten belegt mehr als 256 MiB, die Hälfte dessen
 help-check-moved = { help-slug-moved }
 help-check-no_copy = Dieser Knoten soll die Dateien aufbewahren, aber die angefragten Knoten haben sie nicht. Er behält die unversehrten Stücke und fragt weiter nach dem Rest.
 help-check-no_keeper = Jedes Mitglied mit erreichbarem Knoten bewahrt eine Kopie Ihrer Dateien auf, soweit sein Platz reicht. Nach dem Veröffentlichen und danach täglich lässt sich Ihr Knoten von einigen ein zufälliges Stück schicken. Das ist bei keinem gelungen. Die Dateien sind deshalb nur bei Ihnen abrufbar, und nur solange Ihr Knoten läuft und erreichbar ist.
+help-check-no_mail = Ihr Kreis hat den Eintrag eines anderen Herausgebers gespeichert oder nutzt ihn nach, und der Knoten kann keine E-Mails versenden. Ein Rückruf fiele erst beim Blick in den Posteingang auf. Tragen Sie unter mail.relay Ihren Mailserver ein. Wertet Ihre Überwachung `status` aus, können Sie stattdessen „none“ eintragen. Starten Sie den Knoten danach neu.
 help-check-no_peers = Der Knoten hat seit zwei Minuten keine Verbindung zum Knoten eines anderen Mitglieds; Gäste zählen nicht. Sie können in den gespeicherten Katalogen suchen; Ihre Veröffentlichungen werden später übertragen. Abhilfe: kreisnetz hilfe reachability
 help-check-not_admitted = { help-slug-not_admitted }
 help-check-part_failed = Einen ausgefallenen Teil startet der Knoten binnen einer Minute selbst neu. Nur wenn die Meldung bleibt, ist etwas zu tun; das Protokoll nennt den Grund.
@@ -167,6 +168,7 @@ help-command-download =
     Veröffentlicht nichts und braucht keine Identität. Jede Version kommt ganz oder
     gar nicht in einen eigenen Ordner. Nach einem Abbruch einfach erneut aufrufen.
     Eine andere als die angebotene Version: EINTRAG@VERSION oder EINTRAG@KENNUNG
+    Endet mit Code 3, wenn seit 24 Stunden keine Verbindung zum Netz bestand.
 
       -o, --to ORDNER      ein neuer oder leerer Ordner (sonst KURZNAME-VERSION)
       --despite-recall     die Dateien trotz eines Rückrufs speichern
@@ -228,6 +230,7 @@ help-command-init =
       --found              ein neues Netz gründen, statt einem beizutreten
       --address HOST       mit --found: HOST:PORT, https://HOST oder HOST (beides)
       --proxy ADRESSE      Proxy für den Internetzugang; none: ohne Proxy
+      --mail-relay SERVER  HOST:PORT für E-Mails zu Rückrufen; none: keine E-Mails
 help-command-invite =
     kreisnetz einladen: erstellt eine Einladung zum Lesen der Kataloge
 
@@ -413,7 +416,9 @@ help-command-sync =
 
     Verbindet sich mit Mitgliedern und holt neuere Kataloge. Ein laufender
     Knoten erledigt das von selbst. Ist keine bekannte Adresse mehr erreichbar,
-    geben Sie beim Befehl „verbinden“ eine neue Einladung an.
+    geben Sie beim Befehl „verbinden“ eine neue Einladung an. Der Befehl endet
+    mit Code 3, wenn der Katalog eines Herausgebers fehlt, dessen Dateien Sie
+    gespeichert haben.
 help-command-trust =
     kreisnetz trust KREIS: zeigt die Prüfziffern und die lokale Regel zum Kreis
 

@@ -18,6 +18,7 @@ init-ports = Lassen Sie in der Firewall für andere Kreise freigeben: { $ports }
 init-print = Drucken Sie das Wiederherstellungsblatt { $files }, legen Sie es in den Tresor und löschen Sie die Datei. Mit ihm wird festgelegt, wer in Ihrem Namen veröffentlichen darf; es lässt sich nicht erneut erzeugen
 init-profile = Das Profil Ihres Kreises ist signiert
 init-proxy = Proxy für den Internetzugang, etwa http://proxy.intern:3128 (leer lassen, wenn Sie keinen brauchen oder schon einen eingestellt haben):
+init-relay = Mailserver, über den Rückrufe Sie erreichen, etwa mail.kreis.example:587 (leer lassen, um später zu entscheiden, oder none):
 init-safe = Legen Sie das Wiederherstellungsblatt in den Tresor. Mit ihm wird festgelegt, wer in Ihrem Namen veröffentlichen darf; es lässt sich nicht erneut erzeugen
 init-sheet = Wiederherstellungsblatt
 init-sheet-option = Am Ende schreiben Sie einen Wiederherstellungsschlüssel vom Bildschirm ab. Wenn Sie ihn lieber drucken, brechen Sie jetzt mit Strg+C ab und ergänzen Sie den Befehl um --sheet DATEI.html

@@ -216,6 +216,7 @@ web-health-memory_short = Der Arbeitsspeicher des Knotens ist knapp.
 web-health-moved = Unser Kreis veröffentlicht von einem anderen Rechner aus.
 web-health-no_copy = Einige Dateien anderer Kreise sind nicht erhältlich.
 web-health-no_keeper = Für einige unserer Dateien hat kein anderes Mitglied eine Kopie bestätigt.
+web-health-no_mail = Rückrufe werden nicht per E-Mail gemeldet, weil kein Mailserver eingerichtet ist.
 web-health-no_peers = Es bestehen zu wenige Verbindungen zu anderen Kreisen.
 web-health-not_admitted = Unser Kreis ist nicht Mitglied des Netzes.
 web-health-part_failed = Ein Teil des Programms ist ausgefallen.

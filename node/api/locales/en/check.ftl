@@ -108,6 +108,8 @@ check-no_copy = nobody supplies the files of { $names }
 check-no_copy-hint = tell the publisher or a county that uses them: { $kreisnetz } show { QUOTE($first) }
 check-no_keeper = no other member has confirmed a copy of the files of { $names }
 check-no_keeper-hint = keep this node running, or run { $kreisnetz } sync; if this lasts, ask a member whose node can be reached to switch on assets.keep_copies
+check-no_mail = no mail is set up, so a recall of what you have saved or adopted waits until somebody looks
+check-no_mail-hint = name your relay, or none if you watch for recalls in another way, and restart the node: { $kreisnetz } config set mail.relay HOST:PORT
 check-no_peers =
     no other member is connected{ $tried ->
         [0] {""}

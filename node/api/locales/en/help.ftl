@@ -27,6 +27,7 @@ help-check-memory_short = The node uses more than 256 MiB, half of what its unit
 help-check-moved = { help-slug-moved }
 help-check-no_copy = This node should keep these files, but the nodes that it has asked do not have them. It keeps the intact pieces that it has, and keeps asking for the rest.
 help-check-no_keeper = Every member whose node can be reached keeps a copy of your files, if it has room. After a publication, and once a day, your node asks some of them for a random piece. None could send it. While this lasts, the files are available only from your own node, and only if that runs and can be reached.
+help-check-no_mail = Your county has saved or adopted another publisher's entry, and the node cannot send mail. Nobody would notice a recall before they open the inbox. Set mail.relay to your SMTP relay. If your monitoring watches `status`, you can set it to "none" instead. Then restart the node.
 help-check-no_peers = For two minutes, the node has had no connection with another member's node; guests do not count. Reading works from its own disk; what it publishes reaches others later. See kreisnetz help reachability
 help-check-not_admitted = { help-slug-not_admitted }
 help-check-part_failed = The node restarts a failed part within a minute. You only need to act if the check keeps failing; the log gives the reason.
@@ -161,6 +162,7 @@ help-command-download =
     Publishes nothing and needs no identity. Each version gets a folder of its own,
     completely or not at all. Run it again to resume an interrupted download.
     REF@VERSION or REF@ID saves another release than the one on offer.
+    Exits with 3 if the node has had no contact to any member for 24 hours.
 
       -o, --to DIR         a new or empty folder (default: SLUG-VERSION)
       --despite-recall     save the files even though they are recalled
@@ -221,6 +223,7 @@ help-command-init =
       --found              found a new network instead of joining one
       --address HOST       with --found: HOST:PORT, https://HOST, or HOST for both
       --proxy ADDRESS      proxy for outbound connections, or none
+      --mail-relay RELAY   HOST:PORT through which recalls are mailed, or none
 help-command-invite =
     kreisnetz invite: print an invitation to read the network's catalogs
 
@@ -400,7 +403,8 @@ help-command-sync =
 
     Connects to members, fetches newer catalogs, and exits. A running node does
     this by itself. If no known address works any more, pass a new invitation
-    to "connect".
+    to "connect". Exits with 3 if the catalog of a publisher whose files you have
+    saved has not arrived.
 help-command-trust =
     kreisnetz trust COUNTY: show its check digits, or set your local policy for it
 

@@ -18,6 +18,7 @@ init-ports = Have your firewall let other counties in at: { $ports }
 init-print = Print the recovery sheet { $files }, put it in the safe, and delete the file. It controls who can publish in your name, and it cannot be regenerated
 init-profile = Your county's profile is signed
 init-proxy = Proxy for outbound connections, such as http://proxy.intern:3128 (leave empty if you need none, or have set one already):
+init-relay = Mail relay through which recalls reach you, such as mail.kreis.example:587 (leave empty to decide later, or type none):
 init-safe = Put the recovery sheet in the safe. It controls who can publish in your name, and it cannot be regenerated
 init-sheet = Recovery sheet
 init-sheet-option = At the end, you copy a recovery key from the screen by hand. To print it instead, press Ctrl-C now and add --sheet FILE.html to the command

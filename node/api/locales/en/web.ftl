@@ -216,6 +216,7 @@ web-health-memory_short = The node is short of memory.
 web-health-moved = Our county publishes from another machine.
 web-health-no_copy = Some files of other counties cannot be had.
 web-health-no_keeper = No other member has confirmed a copy of some of our files.
+web-health-no_mail = Recalls are not sent by e-mail, because no mail server is set up.
 web-health-no_peers = Too few other counties are connected.
 web-health-not_admitted = Our county is not a member of the network.
 web-health-part_failed = A part of the program has failed.

@@ -39,6 +39,8 @@ pub struct AdoptData {
     pub resumed_bytes: u64,
     /// Publishers whose nodes served the files.
     pub holders: Vec<Publisher>,
+    /// Whether the files were fetched by a node that has had no contact to any member for 24 hours.
+    pub out_of_touch: bool,
     /// The folder the files were written to.
     pub to: Option<String>,
     /// SPDX licence expression, if any.
@@ -60,6 +62,7 @@ impl AdoptData {
     /// Copies the file list and the download statistics from `fetched`, unless that is only our copy
     /// of files that are no longer on offer.
     pub fn merge_fetch(&mut self, fetched: FetchData) {
+        self.out_of_touch = fetched.out_of_touch;
         if fetched.origin != crate::FileOrigin::Entry {
             return;
         }

@@ -26,6 +26,10 @@ pub struct FetchData {
     /// Whether the disk is too full for the publisher's changes, so that a recall would not arrive.
     #[serde(default)]
     pub refuses_changes: bool,
+    /// Whether the node has had no contact to any member for 24 hours, so that a recall cannot have arrived.
+    pub out_of_touch: bool,
+    /// Whether nobody would be told of a recall, because `mail.relay` is empty.
+    pub lacks_mail: bool,
     pub origin: FileOrigin,
     /// SHA-256 of the list of files; `null` for an entry without files.
     pub manifest: Option<String>,

@@ -14,7 +14,9 @@ use kreisnetz_wording::recalls::short_name;
 use kreisnetz_wording::text::line;
 
 use crate::args::{Choice, parse_number};
-use crate::asset_files::{export, fetch, first_steps, planned_fetch, show_saved, warnings};
+use crate::asset_files::{
+    exit_code, export, fetch, first_steps, planned_fetch, show_saved, warnings,
+};
 use crate::client::Client;
 use crate::connect::Node;
 use crate::render::layout::{
@@ -23,7 +25,7 @@ use crate::render::layout::{
 use crate::render::preview;
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
-use crate::signing::{Dialogue, Outcome, sign};
+use crate::signing::{Dialogue, Outcome, preview_and_sign};
 use crate::update;
 
 #[derive(clap::Parser, Debug)]
@@ -77,7 +79,7 @@ struct Fetched {
 pub(super) async fn run(session: &mut Session<'_>, args: AdoptArgs) -> Result<u8, Failure> {
     let to = args.to.clone();
     let request = build_request(session, args)?;
-    sign(session, async |session, node| {
+    let (response, dialogue, outcome) = preview_and_sign(session, async |session, node| {
         // Afterwards, the earlier version is no longer known.
         let update = if request.update {
             update::load(session, node, &request.reference).await
@@ -94,7 +96,10 @@ pub(super) async fn run(session: &mut Session<'_>, args: AdoptArgs) -> Result<u8
         ))
     })
     .await?;
-    Ok(0)
+    session.print(&response, |response, screen| {
+        dialogue.render(&response.data, &outcome, screen)
+    })?;
+    Ok(exit_code(response.data.out_of_touch))
 }
 
 struct Adoption {
@@ -355,10 +360,10 @@ pub(super) fn render(
         let count = data.files.len();
         let size = Value::size(data.total_bytes);
         let message = msg!("adopt-files", count, size);
-        out.push_str(&marked_line(screen, Mark::Success, message));
+        out.push_str(&marked_line(screen, mark(data), message));
     }
     if let Some(to) = &data.to {
-        out += &marked_line(screen, Mark::Success, msg!("adopt-saved", to));
+        out += &marked_line(screen, mark(data), msg!("adopt-saved", to));
         out += &first_steps(&data.files, saved, to, screen);
     }
 
@@ -394,6 +399,15 @@ pub(super) fn render(
     out + &next_hint(screen, msg!("adopt-next"))
 }
 
+/// A tick promises that the node could have known of a recall.
+const fn mark(data: &AdoptData) -> Mark {
+    if data.out_of_touch {
+        Mark::Warning
+    } else {
+        Mark::Success
+    }
+}
+
 /// Says what is now recorded, and for whom. With `has_values`, lists what has become public.
 fn render_result(data: &AdoptData, has_values: bool, screen: &Screen) -> String {
     let changes = &data.publication.changes;
@@ -410,7 +424,7 @@ fn render_result(data: &AdoptData, has_values: bool, screen: &Screen) -> String 
         msg!("adopt-unchanged", name, stage)
     };
 
-    let mut text = marked_line(screen, Mark::Success, message);
+    let mut text = marked_line(screen, mark(data), message);
     if has_values {
         text += &preview::values_only(&data.publication, screen);
     }

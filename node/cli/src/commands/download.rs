@@ -12,7 +12,8 @@ use kreisnetz_entries::text::slugify;
 use kreisnetz_wording::text::{join_nonempty, line};
 
 use crate::asset_files::{
-    export, fetch, first_steps, is_verified, planned_fetch, show_saved, warnings,
+    all_warnings, exit_code, export, fetch, first_steps, is_verified, planned_fetch, show_saved,
+    warnings,
 };
 use crate::handover::connect_for_files;
 use crate::render::layout::{command, marked_line, message_line};
@@ -59,7 +60,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: DownloadArgs) -> Result
     fetched.to = Some(to.display().to_string());
 
     let mut response = ApiResponse::new(fetched, session.output.now, AnswerSource::Node);
-    response.warnings = warnings(&response.data);
+    response.warnings = all_warnings(&response.data);
     let data = &response.data;
     let page = if data.dry_run {
         render_plan(data, session.screen).into()
@@ -68,7 +69,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: DownloadArgs) -> Result
         render(data, shown.as_ref(), session)
     };
     session.print_page("download", &response, page)?;
-    Ok(0)
+    Ok(exit_code(response.data.out_of_touch))
 }
 
 /// Whether the `saved` release is the one on offer, and nothing speaks against using it.

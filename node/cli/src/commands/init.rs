@@ -33,6 +33,8 @@ use crate::signing::{Ask, preview_and_sign};
 /// Where the package has its configuration for nginx.
 const NGINX_EXAMPLE: &str = "/usr/share/kreisnetz/nginx.conf";
 
+const RELAY: &str = "mail.relay";
+
 #[derive(clap::Parser, Clone, Debug)]
 #[command(name = "init", alias = "einrichten")]
 pub(super) struct InitArgs {
@@ -57,6 +59,8 @@ pub(super) struct InitArgs {
     address: Vec<String>,
     #[arg(long, value_name = "env|none|URL")]
     proxy: Option<String>,
+    #[arg(long, value_name = "HOST:PORT|none")]
+    mail_relay: Option<String>,
     #[arg(long, conflicts_with = "found")]
     new_identity: bool,
 }
@@ -68,6 +72,11 @@ impl InitArgs {
 
     const fn lacks_county(&self) -> bool {
         self.county.is_none() && self.partner.is_none()
+    }
+
+    /// Whether `init` has to ask questions. Only then does it also ask for values that have a default.
+    const fn is_prompting(&self, session: &Session<'_>) -> bool {
+        session.is_interactive() && (self.lacks_county() || self.contact.is_none())
     }
 
     /// Adds the answers that a home with an identity already has.
@@ -131,10 +140,11 @@ fn set_up(session: &mut Session<'_>, args: &InitArgs) -> Result<Created, Failure
     require_keys(&Home::new(session.home()))?;
     let args = &args.completed(session);
     let request = build_request(session, args)?;
+    let relay = ask_relay(session, args)?;
 
     let Some(invitation) = args.invitation() else {
         return Ok(Created {
-            outcome: create(session, &request)?,
+            outcome: create(session, &request, relay.as_deref())?,
             request,
             warnings: Vec::new(),
             exit_code: 0,
@@ -152,7 +162,7 @@ fn set_up(session: &mut Session<'_>, args: &InitArgs) -> Result<Created, Failure
     }
     require_no_member(session, args, &request.county)?;
     if !request.dry_run {
-        outcome = create(session, &request)?;
+        outcome = create(session, &request, relay.as_deref())?;
     }
     Ok(Created {
         request,
@@ -194,13 +204,21 @@ async fn connect_home(
     Ok((connected, planned))
 }
 
-/// Creates the identity, unless the home has it.
-fn create(session: &Session<'_>, request: &InitRequest) -> Result<InitOutcome, Failure> {
+/// Creates the identity, unless the home has it, and stores the mail `relay`.
+fn create(
+    session: &Session<'_>,
+    request: &InitRequest,
+    relay: Option<&str>,
+) -> Result<InitOutcome, Failure> {
     let clock = session.loaded.clock()?;
     let variables = session.loaded.variables();
     let entropy =
         |label: &str| Entropy::from_variables(variables, label).map_err(Failure::internal);
-    init::init_with(request, clock, entropy, &mut SecretScreen::new(session))
+    let outcome = init::init_with(request, clock, entropy, &mut SecretScreen::new(session))?;
+    if let Some(relay) = relay {
+        session.loaded.set(RELAY, relay, false, request.dry_run)?;
+    }
+    Ok(outcome)
 }
 
 /// The state of the county's first catalog at the end of `init`.
@@ -440,7 +458,7 @@ fn build_request(session: &mut Session<'_>, args: &InitArgs) -> Result<InitReque
         init::check_sheet(&home, sheet)?;
     }
 
-    let is_prompting = session.is_interactive() && (args.lacks_county() || args.contact.is_none());
+    let is_prompting = args.is_prompting(session);
     if is_prompting {
         session.explain(msg!("init-begin"));
         if args.sheet.is_none() {
@@ -467,7 +485,6 @@ fn build_request(session: &mut Session<'_>, args: &InitArgs) -> Result<InitReque
         }
         found = Some(Founder::new(&hosts, session.config())?);
     }
-    // The proxy has a default, so only prompt for it along with other values.
     let proxy = match &args.proxy {
         None if is_prompting => ask_proxy(session)?,
         proxy => proxy.clone(),
@@ -528,6 +545,20 @@ fn ask_host(session: &mut Session<'_>) -> Result<Option<String>, Failure> {
 fn ask_proxy(session: &mut Session<'_>) -> Result<Option<String>, Failure> {
     let url = session.prompt_checked(msg!("init-proxy"), init::check_proxy)?;
     Ok((!url.is_empty()).then_some(url))
+}
+
+/// Returns the mail relay from its flag or a prompt, or `None` if the setting stays as it is.
+fn ask_relay(session: &mut Session<'_>, args: &InitArgs) -> Result<Option<String>, Failure> {
+    let loaded = session.loaded;
+    let check = |relay: &str| loaded.set(RELAY, relay, false, true).map(drop);
+    let relay = match &args.mail_relay {
+        Some(relay) => check(relay).map(|()| relay.clone())?,
+        None if args.is_prompting(session) && loaded.config.mail.is_undecided() => {
+            session.prompt_checked(msg!("init-relay"), check)?
+        }
+        None => String::new(),
+    };
+    Ok((!relay.is_empty()).then_some(relay))
 }
 
 /// Adds a complete command line as a hint if `failure` is about a missing flag.

@@ -51,7 +51,12 @@ pub(super) async fn run(session: &mut Session<'_>, _: SyncArgs) -> Result<u8, Fa
             .warnings
             .push(Warning::of_kind(WarningKind::Unresolved, message));
     }
-    handover::print(session, node, response, render).await
+    if response.data.withheld.is_empty() {
+        return handover::print(session, node, response, render).await;
+    }
+    let response = response.warn(msg!("warning-sync_withheld"));
+    handover::print(session, node, response, render).await?;
+    Ok(ErrorCode::Partial.exit())
 }
 
 /// Downloads the bundle of the site at `url`. If that fails too, the error has both causes.
@@ -110,7 +115,9 @@ async fn name_omitted(
         return Ok(response);
     }
 
-    response.data.missing = omitted.len() as u64;
+    response
+        .data
+        .set_missing(&omitted.iter().map(|member| member.id.clone()).collect());
     let names = Value::list(omitted.iter().map(|member| &member.slug));
     Ok(response.warn(msg!("warning-sync_undelivered", where = names)))
 }

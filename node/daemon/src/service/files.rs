@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::fs::File;
+use std::time::Duration;
 
 use kreisnetz_api::endpoint::Cbor;
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
@@ -14,12 +15,17 @@ use kreisnetz_entries::readme;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_files::{Archive, FileSelection};
 use kreisnetz_home::disk_space::SpaceLevel;
+use kreisnetz_home::reader;
+use kreisnetz_identity::Timestamp;
 use kreisnetz_query::{PermittedAsset, Requester};
 use kreisnetz_replica::Scope;
-use kreisnetz_replica::derived::LocalRelease;
+use kreisnetz_replica::derived::{LocalRelease, last_contact};
 use tokio::sync::watch;
 
-use super::{Handler, Node};
+use super::{Handler, Node, stopping};
+
+/// How long after its last contact to a member a node still counts as able to know of a recall.
+const CONTACT_AGE_MAX: Duration = Duration::from_hours(24);
 
 impl Handler for ResolveRequest {
     async fn handle(self, node: &Node) -> ApiResult<ResolveData> {
@@ -92,6 +98,10 @@ impl Node {
         // A node that refuses all catalogs may not even know that it is behind.
         let is_foreign = asset.entry_key.publisher != self.store_view.snapshot().own_id();
         data.refuses_changes = is_foreign && self.disk_space.level() >= SpaceLevel::OwnOnly;
+        if is_foreign && !request.dry_run {
+            data.out_of_touch = self.is_out_of_touch().await?;
+            data.lacks_mail = self.lacks_mail();
+        }
 
         // The command saves the files next. A page may only be about to display them.
         if requester != Requester::Anybody && is_saved && asset.files.is_some() {
@@ -102,6 +112,26 @@ impl Node {
                 .await?;
         }
         Ok(self.respond(data))
+    }
+
+    /// Whether the last contact to any member is longer ago than [`CONTACT_AGE_MAX`], or not known.
+    async fn is_out_of_touch(&self) -> Result<bool, Failure> {
+        if !self.assets.connected_members().await.is_empty() {
+            return Ok(false);
+        }
+        let home = self.home.clone();
+        let mut contacts: Vec<_> = self
+            .read(move |view| {
+                let members = last_contact::read(&view.db).into_values();
+                Ok(members.chain(reader::last_sync(&home)).collect())
+            })
+            .await?;
+        contacts.extend(self.net.status().await.map_err(stopping)?.reconciled_at);
+
+        // A time in the future comes from a clock that was wrong.
+        let now = self.now();
+        let is_recent = |at: &Timestamp| *at <= now && now.since(*at) <= CONTACT_AGE_MAX.as_secs();
+        Ok(!contacts.iter().any(is_recent))
     }
 
     /// Records that files of `asset` are about to be sent to a browser.

@@ -1,5 +1,6 @@
 //! Handlers that change the county's own catalog.
 
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
     AcknowledgeData, AcknowledgeRequest, AdoptData, AdoptRequest, ApiResult, AssetDrafts,
     AssetDraftsRequest, PublishData, PublishRequest, RecallRequest, VouchData, VouchRequest,
@@ -7,6 +8,7 @@ use kreisnetz_api::{
 };
 use kreisnetz_api::{DraftRequest, DraftText, LatestRequest, UndoRequest};
 use kreisnetz_catalog::CATALOG_BYTES_MAX;
+use kreisnetz_entries::vocabulary::Stage;
 
 use super::{Handler, Node, publish_from};
 
@@ -77,7 +79,14 @@ impl Handler for AcknowledgeRequest {
 impl Handler for AdoptRequest {
     async fn handle(self, node: &Node) -> ApiResult<AdoptData> {
         node.home.require_publisher()?;
-        node.authoring.adopt(self).await
+        let response = node.authoring.adopt(self).await?;
+        // Nobody recalls an outside product.
+        let expects_recalls =
+            response.data.product.is_none() && response.data.stage != Stage::Ended;
+        if expects_recalls && node.lacks_mail() {
+            return Ok(response.warn(msg!("warning-no_mail")));
+        }
+        Ok(response)
     }
 }
 

@@ -54,6 +54,7 @@ impl RunningNode for NodeState {
             is_erasure_overdue: self.store_view.is_erasure_overdue()
                 || self.editing.has_erasure_failed(),
             mail: self.mail_problem.borrow().clone(),
+            lacks_mail: self.lacks_mail(),
             picture_error: self.assets.picture_error.borrow().clone(),
             files: self.assets.status(),
             stale_addresses,
@@ -87,6 +88,12 @@ impl RunningNode for NodeState {
 }
 
 impl NodeState {
+    /// Whether this is a county's service whose administrator has not decided about mail.
+    pub(super) fn lacks_mail(&self) -> bool {
+        let is_service = !self.sync.is_embedded();
+        is_service && !self.home.is_reader() && self.settings.config.mail.is_undecided()
+    }
+
     fn lost_files(&self) -> Vec<String> {
         let mut needed = Vec::new();
         if !self.store_view.snapshot().membership.is_reader() {

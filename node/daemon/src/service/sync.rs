@@ -54,6 +54,13 @@ pub(super) struct SyncState {
     progress: Mutex<Progress>,
 }
 
+impl SyncState {
+    pub(super) fn is_embedded(&self) -> bool {
+        let progress = self.progress.lock();
+        progress.unwrap_or_else(PoisonError::into_inner).is_embedded
+    }
+}
+
 #[derive(Debug, Default)]
 struct Progress {
     /// The version of each stored catalog before the sync started.
@@ -210,7 +217,7 @@ impl Node {
     }
 
     pub(super) fn is_embedded(&self) -> bool {
-        self.progress().is_embedded
+        self.sync.is_embedded()
     }
 
     /// Syncs a reader periodically. Never returns.
@@ -250,7 +257,9 @@ impl Node {
         let network = self.net.status().await.map_err(stopping)?;
         let mut missing = tally.missing;
         missing.extend(network.behind.keys());
-        response.data.missing = missing.len() as u64;
+        response
+            .data
+            .set_missing(&missing.iter().map(ToString::to_string).collect());
         if !missing.is_empty() {
             let names = self.read(move |view| Ok(view.names(&missing))).await?;
             response = response.warn(msg!("warning-sync_undelivered", where = names));
@@ -370,6 +379,12 @@ impl Node {
             entries,
             updated: updated.count() as u64,
             missing: progress.missing as u64,
+            providers: snapshot
+                .providers()
+                .iter()
+                .map(ToString::to_string)
+                .collect(),
+            withheld: BTreeSet::new(),
         })
     }
 

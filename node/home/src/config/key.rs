@@ -155,7 +155,7 @@ pub(super) const RECIPIENT: Format = Format::new(
 /// Accepts `host:port` or the empty string.
 pub(super) const RELAY: Format = Format::new(
     |key, value| msg!("problem-config_wrong_relay", key, value),
-    |text| text.is_empty() || (HOST_PORT.accepts)(text),
+    |text| matches!(text, "" | "none") || (HOST_PORT.accepts)(text),
 );
 
 pub(super) const PROXY: Format = Format::new(

@@ -133,7 +133,8 @@ settings! {
     /// is collected in a digest. `kreisnetz doctor` sends a test message.
     mail: Mail {
         /// Host and port of the SMTP relay, such as "mail.kreis.example:587" or "localhost:25".
-        /// Empty to disable.
+        /// "none" if you watch for recalls in another way. While this is empty, no mail is sent either,
+        /// but `status` warns once your county has saved or adopted something.
         relay: String = "", Text(RELAY);
         /// Require STARTTLS, or TLS on port 465, with a certificate that this machine trusts.
         tls: bool = true, Bool;
@@ -222,7 +223,12 @@ pub enum LogAddresses {
 
 impl Mail {
     pub fn is_enabled(&self) -> bool {
-        !self.relay.is_empty()
+        !matches!(self.relay.as_str(), "" | "none")
+    }
+
+    /// Whether the administrator has neither named a relay nor decided against one.
+    pub fn is_undecided(&self) -> bool {
+        self.relay.is_empty()
     }
 }
 

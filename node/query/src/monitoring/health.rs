@@ -59,6 +59,7 @@ impl QueryView {
                 self.check_components(&mut checks, node);
                 check_settings(&mut checks, node.changed_settings.as_deref());
                 self.check_network(&mut checks, node);
+                self.check_somebody_is_told(&mut checks, node);
             }
             // A reader needs no running node, and neither does a publisher without a server.
             None if own.is_none() || !home.expects_service() => {}
@@ -138,6 +139,25 @@ impl QueryView {
                 CheckId::IndexRebuilding,
                 msg!("check-index_rebuilding"),
                 msg!("check-index_rebuilding-hint"),
+            );
+        }
+    }
+
+    /// Warns if a recall that concerns this county would be mailed to nobody.
+    fn check_somebody_is_told(&self, checks: &mut Checks, node: &RuntimeStatus) {
+        // `settings_changed` asks for the restart.
+        let mut changed = node.changed_settings.iter().flatten();
+        if !node.lacks_mail || changed.any(|key| *key == "mail.relay") {
+            return;
+        }
+        let mut adoptions = self.derived.adoptions_by(self.own_id());
+        let has_adopted = adoptions
+            .any(|(_, adoption)| adoption.stage != Stage::Ended && !adoption.names_product());
+        if has_adopted || !self.providers().is_empty() {
+            checks.report(
+                CheckId::NoMail,
+                msg!("check-no_mail"),
+                msg!("check-no_mail-hint"),
             );
         }
     }

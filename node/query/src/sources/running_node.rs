@@ -65,6 +65,8 @@ pub struct RuntimeStatus {
     pub is_erasure_overdue: bool,
     /// The current problem with sending mail. `None` if mail works or is disabled.
     pub mail: Option<MailProblem>,
+    /// Whether this is a county's service, and `mail.relay` is empty.
+    pub lacks_mail: bool,
     /// A local error that keeps the node from storing or deleting pictures.
     pub picture_error: Option<String>,
     pub files: FilesStatus,

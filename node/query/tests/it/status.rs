@@ -42,6 +42,7 @@ pub(super) fn running() -> RuntimeStatus {
         lost_files: Vec::new(),
         is_erasure_overdue: false,
         mail: None,
+        lacks_mail: false,
         picture_error: None,
         files: Default::default(),
         space: SpaceLevel::Plenty,

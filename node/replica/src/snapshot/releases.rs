@@ -278,6 +278,16 @@ impl Snapshot {
         Ok(load(entry_key, local.revision)?.map(|entry| entry.with_release(release.as_ref())))
     }
 
+    /// Returns the other publishers whose files were saved here, under their current identities.
+    pub fn providers(&self) -> BTreeSet<PublisherId> {
+        let recorded = self.derived.local_releases.iter();
+        recorded
+            .filter(|(_, held)| held.is_saved())
+            .map(|(entry_key, _)| self.derived.current_key(entry_key).publisher)
+            .filter(|publisher| *publisher != self.own_id())
+            .collect()
+    }
+
     /// Returns all local releases of the entry or the publisher `name`. Both may be blocked or gone.
     pub fn local_releases_named(&self, name: &str) -> Vec<(EntryKey, LocalRelease)> {
         let entry = Reference::qualified(name);

@@ -27,7 +27,7 @@ fn init_explains_wrong_answers_until_one_is_right() {
     let town = Town::unfounded(0);
     let stade = town.visitor("stade");
     let answers = "x\ny\nz\nLandkreis Sade\nStade\n\
-        it@lüneburg.de\nit@xn--lneburg-n2a.de\n\n\n";
+        it@lüneburg.de\nit@xn--lneburg-n2a.de\n\n\n\n";
     let words = ["init", "--found", "--dry-run", "--sheet", &stade.sheet()];
     let asked = stade.converse(&words, answers).ok().stderr;
     assert!(asked.contains("stade"), "{asked}");

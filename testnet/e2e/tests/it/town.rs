@@ -442,7 +442,7 @@ impl Node {
         self.run(&["publish", &self.draft(slug), "--yes"]).ok();
     }
 
-    /// Configures the node to listen on its port and to dial loopback addresses.
+    /// Configures the node to listen on its port, to dial loopback addresses, and to do without mail.
     pub(crate) fn listen(&self) {
         let path = self.home.join("config.toml");
         let port = self.port;
@@ -453,6 +453,7 @@ impl Node {
             "/ip4/127.0.0.1/tcp/{port}"
         )]));
         network["private_ranges"] = toml_edit::value(toml_edit::Array::from_iter(["127.0.0.0/8"]));
+        settings["mail"].or_insert(toml_edit::table())["relay"].or_insert(toml_edit::value("none"));
         std::fs::write(path, settings.to_string()).unwrap();
     }
 

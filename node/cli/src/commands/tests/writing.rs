@@ -88,6 +88,7 @@ fn adoption() -> ApiResponse<AdoptData> {
         held_bytes: 1,
     };
     wrap_response(AdoptData {
+        out_of_touch: false,
         update: None,
         earlier: Vec::new(),
         publication: PublishData {
