@@ -616,6 +616,8 @@ pub struct RecallRequest {
     /// Selects the releases that precede the one with this version or ID: those with a lower version,
     /// and those that were published earlier and have no higher one.
     pub before: Option<String>,
+    /// Versions or IDs of the releases that `before` does not select after all.
+    pub spare: Vec<String>,
     /// Selects all releases so far.
     pub all: bool,
     /// Lifts the recalls that name only selected releases, or else all. The text gives the reason.

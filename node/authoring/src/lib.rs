@@ -32,7 +32,7 @@ pub mod undo;
 mod vouch;
 mod withdraw;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Component, Path, PathBuf};
 use std::sync::Arc;
 
@@ -227,6 +227,25 @@ impl PlanSources {
         ];
         let mut latest = histories.iter().filter_map(History::latest);
         Ok(latest.any(|latest| Some(latest.id()) == release.release_id()))
+    }
+
+    /// Returns our assets that have one of the releases `ids`, even as a withdrawn one, each with those
+    /// that it has.
+    fn assets_with(
+        &self,
+        ids: &BTreeSet<ReleaseId>,
+    ) -> Result<BTreeMap<Slug, BTreeSet<ReleaseId>>, Failure> {
+        let leaves = self.store_view.db.leaves(&self.own());
+        let mut assets: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+        for leaf in leaves.map_err(read_failure)? {
+            if let Some(id) = leaf.slug().release_id()
+                && ids.contains(&id)
+                && !leaf.is_erased()
+            {
+                assets.entry(leaf.slug().asset()).or_default().insert(id);
+            }
+        }
+        Ok(assets)
     }
 
     /// Warns if our entries other than `assets` have the files of one of the releases `ids`.

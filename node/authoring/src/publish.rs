@@ -200,6 +200,7 @@ impl<N: Announce> Authoring<N> {
             undo: can_undo.then(|| SuggestedCommand::new(["undo"])),
             changes,
             offers: plan.offers,
+            doubtful: Vec::new(),
             shown: plan.digest,
             problems: plan.set.problems,
             is_alone: self.sources.snapshot().membership.is_alone(),

@@ -1,21 +1,25 @@
 //! `recall`: warns the users of one of our entries, or gives the all-clear.
 
-use std::collections::BTreeSet;
+mod all_clear;
+mod selection;
 
-use kreisnetz_api::failure::{ErrorCode, Failure, failure};
-use kreisnetz_api::i18n::{Message, msg};
-use kreisnetz_api::{ApiResponse, Problem, PublishData, RecallRequest, Warning};
+use std::collections::{BTreeMap, BTreeSet};
+
+use kreisnetz_api::failure::{Failure, failure};
+use kreisnetz_api::i18n::{Value, msg};
+use kreisnetz_api::{ApiResponse, DoubtfulRelease, Problem, PublishData, RecallRequest, Warning};
 use kreisnetz_catalog::{Leaf, Position};
 use kreisnetz_entries::entry::{Conformance, Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::release::{RECALLED_MAX, Release, ReleaseId};
+use kreisnetz_entries::release::{RECALLED_MAX, ReleaseId};
 use kreisnetz_entries::schema::{self, FieldName, VERSION, ValidationContext};
 use kreisnetz_entries::tree::{Tree, TreeMap};
-use kreisnetz_entries::{EntryKey, Slug, text};
+use kreisnetz_entries::{Slug, text};
 use kreisnetz_identity::Digest;
-use kreisnetz_replica::derived::{KnownPublisher, Recall};
-use kreisnetz_replica::{KnownReleases, Resolved, Scope, Snapshot};
+use kreisnetz_replica::derived::KnownPublisher;
+use kreisnetz_replica::{KnownReleases, Snapshot};
 
+use self::selection::{Selection, corrections, named, usage};
 use super::plan::Plan;
 use super::{Announce, Authoring, PlanSources};
 use crate::plan::ChangeSet;
@@ -37,92 +41,12 @@ impl<N: Announce> Authoring<N> {
     ) -> Result<ApiResponse<PublishData>, Failure> {
         let dry_run = request.dry_run;
         let shown = request.shown.clone();
-        let make_plan = move |sources: &PlanSources, next| Ok((plan(sources, &request, next)?, ()));
-        let (plan, (), signed) = self.apply(dry_run, shown, make_plan).await?;
-        self.report(plan, signed, dry_run, Some(0)).await
+        let make_plan = move |sources: &PlanSources, next| plan(sources, &request, next);
+        let (plan, doubtful, signed) = self.apply(dry_run, shown, make_plan).await?;
+        let mut response = self.report(plan, signed, dry_run, Some(0)).await?;
+        response.data.doubtful = doubtful;
+        Ok(response)
     }
-}
-
-/// Returns the entry that `request` is about, and the versions or IDs that it names.
-fn named(snapshot: &Snapshot, request: &RecallRequest) -> Result<(Resolved, Vec<String>), Failure> {
-    let all = request
-        .slugs
-        .iter()
-        .map(|text| snapshot.resolve_text(text, Scope::Own))
-        .collect::<Result<Vec<_>, _>>()?;
-    match all.first() {
-        Some(first) if all.iter().all(|other| other.key == first.key) => Ok((
-            first.clone(),
-            all.iter().filter_map(Resolved::pin).collect(),
-        )),
-        _ => Err(usage(msg!("error-usage-recall_entries"))),
-    }
-}
-
-/// Returns the releases that `request` selects, or `None` if there is a choice and it makes none.
-fn select(
-    sources: &PlanSources,
-    asset: &Slug,
-    listed: &KnownReleases,
-    pins: &[String],
-    request: &RecallRequest,
-) -> Result<Option<BTreeSet<ReleaseId>>, Failure> {
-    let leaves = sources.release_leaves(asset)?;
-    if pins.is_empty() && request.before.is_none() {
-        // Withdrawn releases are named too, because their files could be published again.
-        let unerased = leaves.iter().filter(|leaf| !leaf.is_erased());
-        let all = unerased
-            .filter_map(|leaf| leaf.slug().release_id())
-            .collect();
-        return Ok((request.all || listed.all.is_empty()).then_some(all));
-    }
-    if request.all {
-        return Err(usage(msg!("error-usage-recall_all")));
-    }
-    if leaves.is_empty() {
-        return Err(usage(
-            msg!("error-usage-recall_versions", ref = listed.asset),
-        ));
-    }
-
-    let mut ids = BTreeSet::new();
-    for pin in pins {
-        let named = Release::named(&listed.all, pin);
-        if named.is_empty() {
-            ids.insert(sources.release_id(asset, listed, pin)?);
-        }
-        ids.extend(named.into_iter().map(Release::id));
-    }
-    if let Some(pin) = &request.before {
-        let ends = Release::named(&listed.all, pin);
-        if ends.is_empty() {
-            return Err(listed.not_found(pin));
-        }
-        let is_covered = |release: &&Release| {
-            !ends.contains(release) && ends.iter().any(|end| release.precedes(end))
-        };
-        ids.extend(listed.all.iter().filter(is_covered).map(Release::id));
-    }
-    Ok(Some(ids))
-}
-
-/// Says which releases a recall of `ids` covers. If it selects a range, also says which it spares.
-fn coverage(listed: &KnownReleases, ids: &BTreeSet<ReleaseId>, is_range: bool) -> Vec<Warning> {
-    let covered = if !ids.is_empty() {
-        msg!("warning-recall_covers", releases = listed.names(ids))
-    } else if listed.all.is_empty() {
-        msg!("warning-recall_unlimited")
-    } else {
-        msg!("warning-recall_unlisted")
-    };
-    let mut warnings = vec![Warning::new(covered)];
-
-    if is_range {
-        let all: BTreeSet<_> = listed.all.iter().map(Release::id).collect();
-        let releases = listed.names(&(&all - ids));
-        warnings.push(Warning::new(msg!("warning-recall_spares", releases)));
-    }
-    warnings
 }
 
 /// Warns if another identity of our county is a member. Nodes then keep the two apart.
@@ -135,9 +59,8 @@ fn unreached_holders(snapshot: &Snapshot, own: &KnownPublisher) -> Option<Warnin
 }
 
 /// Says which releases the lifted recall `entry` names, and why they were recalled.
-fn lifted(listed: &KnownReleases, entry: &Entry) -> Option<Warning> {
+fn describe_lifted(listed: &KnownReleases, entry: &Entry) -> Option<Warning> {
     let recall = entry.recall()?;
-    recall.all_clear()?;
     let (_, reason) = recall.reason()?.best("de")?;
     let ids = recall.release_ids();
     Some(Warning::new(if ids.is_empty() {
@@ -151,64 +74,50 @@ fn lifted(listed: &KnownReleases, entry: &Entry) -> Option<Warning> {
     }))
 }
 
+/// Returns the plan, and the releases about which it has had to guess.
 pub(super) fn plan(
     sources: &PlanSources,
     request: &RecallRequest,
     next: Position,
-) -> Result<Plan, Failure> {
+) -> Result<(Plan, Vec<DoubtfulRelease>), Failure> {
     let snapshot = sources.snapshot();
     let own = snapshot.own()?;
     let (resolved, pins) = named(&snapshot, request)?;
-    let slug = resolved.key.slug.clone();
+    let slug = &resolved.key.slug;
     let name = snapshot.name(&resolved.key);
     // If a recall left out blocked releases, they would count as fine when their block ends.
-    let listed = sources.releases_with_blocked(&slug)?;
+    let listed = sources.releases_with_blocked(slug)?;
 
-    let mut change_set = ChangeSet::default();
+    let mut set = ChangeSet::default();
+    let mut doubtful = Vec::new();
     let words = |text: &Option<String>| {
         text.as_deref()
             .map(text::normalise)
             .filter(|text| !text.is_empty())
     };
-    let today = Tree::from(sources.clock.today().to_string());
     let roots = match (words(&request.reason), words(&request.all_clear)) {
         (Some(reason), None) => {
             require_recallable(&snapshot.require_leaf(&resolved)?, &name)?;
-            let Some(ids) = select(sources, &slug, &listed, &pins, request)? else {
+            let Some(selection) = Selection::new(sources, slug, &listed, &pins, request)? else {
                 return Err(failure!("error-missing_input-recall_versions")
                     .hint(msg!("hint-missing_input-recall_versions", ref = name)));
             };
-            let warnings = &mut change_set.warnings;
-            warnings.extend(coverage(&listed, &ids, request.before.is_some()));
-            warnings.extend(sources.same_files_warning(&[slug.clone()].into(), &ids)?);
+            doubtful = selection.describe_doubts(&listed);
+
+            let warnings = &mut set.warnings;
+            warnings.extend(selection.coverage(&listed, request.before.is_some()));
+            warnings.extend(corrections(slug, &doubtful, &reason));
+            let roots = new_recalls(sources, own, slug, &selection, &reason, warnings)?;
             warnings.extend(unreached_holders(&snapshot, own));
             warnings.push(Warning::new(msg!("warning-backup_advised")));
-
-            let about = EntryRef::new(snapshot.own_id(), slug).with_ags(own.identity.ags());
-            let mut roots = Vec::new();
-            for body in recall_bodies(&about, &ids, &reason) {
-                let recall_slug = open_recall_slug(sources, &about, &body)?;
-                roots.push(new_recall(recall_slug, body, &today));
-            }
             roots
         }
         (None, Some(text)) => {
-            let selected = select(sources, &slug, &listed, &pins, request)?;
-            let names_releases = !pins.is_empty() || request.before.is_some();
-            let key = EntryKey::new(snapshot.own_id(), slug.clone());
-            let mut recalls = snapshot.derived.recalls_of(&key, &snapshot.membership);
-            let has_exact_match = recalls
-                .any(|recall| !recall.is_cleared && Some(&recall.releases) == selected.as_ref());
-            let is_meant = |recall: &Recall| match &selected {
-                // A narrower recall may be the correction of the one that is named.
-                Some(ids) if names_releases && has_exact_match => recall.releases == *ids,
-                Some(ids) if names_releases => {
-                    // A recall that names no release would be a subset of every selection.
-                    !recall.releases.is_empty() && recall.releases.is_subset(ids)
-                }
-                _ => true,
-            };
-            let roots = cleared(sources, &snapshot, slug, is_meant, &text)?;
+            let mut selection = Selection::new(sources, slug, &listed, &pins, request)?;
+            if pins.is_empty() && request.before.is_none() {
+                selection = None;
+            }
+            let roots = all_clears(sources, slug, selection.as_ref(), &text, &mut set.warnings)?;
             if roots.is_empty() {
                 return Err(failure!("error-not_found-open_recall", ref = name));
             }
@@ -218,16 +127,106 @@ pub(super) fn plan(
     };
 
     for mut root in roots {
-        root.insert("modified", today.clone());
+        root.insert("modified", today(sources));
         let entry = Entry::parse(&Tree::Map(root).encode()).map_err(Failure::internal)?;
         validate(&entry, own)?;
         let before = sources.published(entry.slug())?;
         if before.as_ref().and_then(Entry::body) != entry.body() {
-            change_set.put(&entry, before.as_ref());
-            change_set.warnings.extend(lifted(&listed, &entry));
+            set.put(&entry, before.as_ref());
         }
     }
-    Plan::new(sources, snapshot.clone(), next, change_set)
+    Ok((Plan::new(sources, snapshot.clone(), next, set)?, doubtful))
+}
+
+/// Returns the recalls of `selection`, for the entry `slug` and for our other assets with the same releases.
+fn new_recalls(
+    sources: &PlanSources,
+    own: &KnownPublisher,
+    slug: &Slug,
+    selection: &Selection,
+    reason: &str,
+    warnings: &mut Vec<Warning>,
+) -> Result<Vec<TreeMap>, Failure> {
+    let mut others: BTreeMap<Slug, BTreeSet<ReleaseId>> = sources.assets_with(&selection.ids)?;
+    others.remove(slug);
+    for (other, ids) in &others {
+        let releases = sources.releases_with_blocked(other)?.names(ids);
+        warnings.push(Warning::new(
+            msg!("warning-recall_follows", where = %other, releases),
+        ));
+    }
+    // A recall cannot name attachments.
+    let covered = others.keys().chain([slug]).cloned().collect();
+    warnings.extend(sources.same_files_warning(&covered, &selection.ids)?);
+
+    let mut recalled = Vec::new();
+    for part in selection.parts() {
+        let shared = others.iter().map(|(other, ids)| (other, ids & &part));
+        let shared: Vec<_> = shared.filter(|(_, ids)| !ids.is_empty()).collect();
+        recalled.push((slug, part));
+        recalled.extend(shared);
+    }
+
+    let mut roots = Vec::new();
+    for (slug, ids) in recalled {
+        let about = EntryRef::new(sources.own(), slug.clone()).with_ags(own.identity.ags());
+        for body in recall_bodies(&about, &ids, reason) {
+            let recall_slug = open_recall_slug(sources, &about, &body)?;
+            roots.push(new_recall(recall_slug, body, &today(sources)));
+        }
+    }
+    Ok(roots)
+}
+
+/// Returns the recalls that an all-clear for `slug` lifts, each with `text` as its all-clear.
+fn all_clears(
+    sources: &PlanSources,
+    slug: &Slug,
+    selection: Option<&Selection>,
+    text: &str,
+    warnings: &mut Vec<Warning>,
+) -> Result<Vec<TreeMap>, Failure> {
+    let open = all_clear::open_recalls(sources)?;
+    let lifted = all_clear::lifted(&open, slug, selection);
+
+    let mut roots = Vec::new();
+    for recall in &lifted {
+        let listed = sources.releases_with_blocked(&recall.about)?;
+        if recall.about == *slug {
+            warnings.extend(describe_lifted(&listed, &recall.entry));
+        } else {
+            let releases = listed.names(&recall.ids);
+            let message = msg!("warning-all_clear_follows", where = %recall.about, releases);
+            warnings.push(Warning::new(message));
+        }
+        let mut root = recall.entry.root().clone();
+        if let Some(Tree::Map(body)) = root.get_mut("body") {
+            body.insert("all_clear", german_text(text));
+        }
+        roots.push(root);
+    }
+
+    let cleared: BTreeSet<_> = lifted
+        .iter()
+        .flat_map(|recall| recall.ids.clone())
+        .collect();
+    let lifted: BTreeSet<_> = lifted.iter().map(|recall| recall.entry.slug()).collect();
+    let mut still_recalled = BTreeSet::new();
+    for recall in &open {
+        let stays = recall.about != *slug && !lifted.contains(recall.entry.slug());
+        if stays && !recall.ids.is_disjoint(&cleared) {
+            still_recalled.insert(recall.about.as_str());
+        }
+    }
+    if !still_recalled.is_empty() {
+        let message = msg!("warning-all_clear_spares", where = Value::list(still_recalled));
+        warnings.push(Warning::new(message));
+    }
+    Ok(roots)
+}
+
+fn today(sources: &PlanSources) -> Tree {
+    Tree::from(sources.clock.today().to_string())
 }
 
 /// Checks that our entry `leaf`, which errors call `name`, can be recalled.
@@ -236,10 +235,6 @@ fn require_recallable(leaf: &Leaf, name: &str) -> Result<(), Failure> {
         return Err(usage(msg!("error-usage-recall_kind", ref = name)));
     }
     Ok(())
-}
-
-fn usage(message: Message) -> Failure {
-    Failure::new(ErrorCode::Usage, message)
 }
 
 /// Returns the body of a recall, or several if `ids` do not fit into one.
@@ -305,39 +300,6 @@ fn new_recall(slug: String, body: TreeMap, today: &Tree) -> TreeMap {
         ("issued", today.clone()),
         ("body", Tree::Map(body)),
     ])
-}
-
-/// Returns our active recalls of `slug` for which `is_meant` holds, each with `text` as its all-clear.
-fn cleared(
-    sources: &PlanSources,
-    snapshot: &Snapshot,
-    slug: Slug,
-    is_meant: impl Fn(&Recall) -> bool,
-    text: &str,
-) -> Result<Vec<TreeMap>, Failure> {
-    let mut roots = Vec::new();
-    let entry_key = EntryKey::new(snapshot.own_id(), slug);
-    for recall in snapshot
-        .derived
-        .recalls_of(&entry_key, &snapshot.membership)
-    {
-        let EntryKey {
-            publisher: author,
-            slug: recall_slug,
-        } = &recall.entry;
-        if is_meant(recall)
-            && !recall.is_cleared
-            && *author == snapshot.own_id()
-            && let Some(entry) = sources.published(recall_slug)?
-        {
-            let mut root = entry.root().clone();
-            if let Some(Tree::Map(body)) = root.get_mut("body") {
-                body.insert("all_clear", german_text(text));
-            }
-            roots.push(root);
-        }
-    }
-    Ok(roots)
 }
 
 fn german_text(text: &str) -> Tree {

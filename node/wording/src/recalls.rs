@@ -99,6 +99,7 @@ pub(crate) fn warning(
         sentences.extend(open_warning(language, item, unresolved, &entry));
     }
     sentences.extend(browser_downloads(language, item));
+    sentences.extend(dependents(language, item));
     if item.unresolved.is_none() && item.what() == InboxKind::Withdrawn {
         sentences.push(language.say(msg!("recall-delete-downloads")));
     }
@@ -206,6 +207,7 @@ pub fn in_row(language: Language, item: &InboxItem) -> Option<(String, String)> 
     let reason = quoted(language, reason, REASON_CHARS_MAX);
     let mut sentences = vec![format!("{reason}{stop} {}.", ours.join("; "))];
     sentences.extend(browser_downloads(language, item));
+    sentences.extend(dependents(language, item));
     Some((names.join(", "), sentences.join(" ")))
 }
 
@@ -258,7 +260,21 @@ pub fn message(language: Language, item: &InboxItem) -> Option<String> {
     };
     let ours = advice.map(|advice| language.say(advice));
     let sentence = sentence(language, recall, &entry);
-    Some(join_nonempty([Some(sentence), ours], " "))
+    Some(join_nonempty(
+        [Some(sentence), dependents(language, item), ours],
+        " ",
+    ))
+}
+
+/// Names the services and variants through which a recall concerns us.
+fn dependents(language: Language, item: &InboxItem) -> Option<String> {
+    if item.dependents.is_empty() {
+        return None;
+    }
+    let named = item.dependents.iter().take(NAMED_MAX);
+    let names = named.map(|one| entry_name(language, one.title.as_ref(), &one.reference));
+    let count = item.dependents.len();
+    Some(language.say(msg!("recall-dependents", count, names = Value::list(names))))
 }
 
 /// Formats the release notes of a message about a new version.

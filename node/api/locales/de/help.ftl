@@ -320,7 +320,8 @@ help-command-recall =
     Die Versionen zeigt: { $kreisnetz } zeige NAME --versions
       --reason TEXT        was nicht stimmt und was zu tun ist
       --before VERSION     alle niedrigeren Versionen sowie frühere, die nicht
-                           höher sind
+                           höher sind; mit Rückfrage, wo die Reihenfolge der
+                           Veröffentlichung davon abweicht
       --all                alle bisherigen Versionen
       --all-clear TEXT     Entwarnung: hebt die Rückrufe des Eintrags auf, mit
                            Versionen nur den Rückruf genau dieser, sonst alle,

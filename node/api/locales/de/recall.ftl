@@ -4,12 +4,18 @@ recall-cleared = Entwarnung vom { $day } zum Rückruf von { $entry } ({ $version
 recall-confirm = Bitte lassen Sie sich die Entwarnung vom Herausgeber bestätigen; sie könnte auch von Unbefugten stammen.
 recall-dated = Version vom { $day }
 recall-delete-downloads = Bitte lassen Sie die heruntergeladenen Dateien löschen.
+recall-dependents = { $names } { $count ->
+        [one] baut darauf auf und kann
+       *[other] bauen darauf auf und können
+    } ebenfalls betroffen sein.
 recall-disowned = { $name } verwendet neue Schlüssel und führt diese Version von { $entry } nicht mehr auf. Bitte fragen Sie nach, ob sie wirklich von dort stammt. Unbefugte könnten sie mit einem entwendeten Schlüssel veröffentlicht haben.
 recall-erased = Der Herausgeber hat { $entry } oder eine Version davon aus Rechts- oder Datenschutzgründen zurückgezogen.
 recall-go-on = Alle Mitglieder können das lesen; wer den Eintrag nachnutzt, wird benachrichtigt. Signieren? [j/n]
 recall-identified = { $name } mit der Kennung { $id }
 recall-in-browser = { $release } wurde am { $day } im Browser heruntergeladen.
 recall-in-browser-files = Die Dateien wurden am { $day } im Browser heruntergeladen.
+recall-is-higher-faulty = { $release } ist höher als { $fix }, wurde aber früher veröffentlicht. Enthält sie den Fehler? [j/n]
+recall-is-later-faulty = { $release } ist niedriger als { $fix }, wurde aber später veröffentlicht. Enthält sie den Fehler? [j/n]
 recall-marked = { $name } (zurückgerufen)
 recall-no-release = ohne Angabe einer Version
 recall-numbered = { $name }, Nr. { $number }

@@ -310,7 +310,8 @@ help-command-recall =
     whole. To see the releases: { $kreisnetz } show SLUG --versions
       --reason TEXT        what is wrong, and what to do
       --before VERSION     the releases with a lower version, and earlier ones
-                           with none that is higher
+                           with none that is higher. A terminal asks where the
+                           order of publication says otherwise
       --all                all releases so far
       --all-clear TEXT     lift the entry's recalls; with versions, only the
                            recall of exactly those, or else all that name no

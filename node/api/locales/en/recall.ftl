@@ -4,12 +4,18 @@ recall-cleared = All-clear of { $day } for the recall of { $entry } ({ $versions
 recall-confirm = Please have the publisher confirm this, because an all-clear can also be signed with a stolen key.
 recall-dated = version of { $day }
 recall-delete-downloads = Please have the downloaded files deleted.
+recall-dependents = { $names } { $count ->
+        [one] builds
+       *[other] build
+    } on it, and may be affected too.
 recall-disowned = { $name } has new keys and no longer lists this release of { $entry }; ask whether it was theirs. The files may have come from somebody who had stolen the old keys.
 recall-erased = Its publisher withdrew { $entry }, or a release of it, for legal or data protection reasons.
 recall-go-on = All members can read this, and every adopter is notified. Sign? [y/n]
 recall-identified = { $name } with the ID { $id }
 recall-in-browser = { $release } was downloaded in the browser on { $day }.
 recall-in-browser-files = The files were downloaded in the browser on { $day }.
+recall-is-higher-faulty = { $release } is higher than { $fix }, but was published before it. Does it have the fault? [y/n]
+recall-is-later-faulty = { $release } is lower than { $fix }, but was published after it. Does it have the fault? [y/n]
 recall-marked = { $name } (recalled)
 recall-no-release = no particular version named
 recall-numbered = { $name }, no. { $number }

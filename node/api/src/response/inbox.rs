@@ -54,6 +54,9 @@ pub struct InboxItem {
     /// The releases concerned that somebody has downloaded in a browser.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub browser_downloads: Vec<crate::BrowserDownload>,
+    /// The services and variants that build on a recalled entry, and that this county publishes or uses.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub dependents: Vec<crate::RefInfo>,
     /// Number of further messages from the same county that are not listed. They appear once the
     /// listed messages have been read.
     #[serde(default)]

@@ -28,6 +28,9 @@ pub struct PublishData {
     pub changes: Vec<Change>,
     /// What is on offer afterwards, for each asset whose releases or recalls are concerned.
     pub offers: Vec<crate::OfferChange>,
+    /// The releases about which a recall with `before` has had to guess. Omitted if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub doubtful: Vec<crate::DoubtfulRelease>,
     /// Digest of the changes. To approve the changes of a dry run, pass this value as `shown` in
     /// the real request.
     pub shown: String,

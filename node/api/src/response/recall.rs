@@ -125,6 +125,15 @@ impl ReleaseInfo {
     }
 }
 
+/// A release whose version and whose time of publication disagree on whether it precedes a fix.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct DoubtfulRelease {
+    #[serde(flatten)]
+    pub label: ReleaseLabel,
+    /// Whether the recall covers it, because its version is lower. Otherwise it was published earlier.
+    pub is_covered: bool,
+}
+
 /// What a change to its catalog does to the offer of an asset.
 #[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct OfferChange {

@@ -165,7 +165,7 @@ fn planner_for(record: &Record, target: &Target, folder: PathBuf) -> Result<Make
                 slugs: ticked_releases(slug, values),
                 ..RecallRequest::default()
             };
-            Box::new(move |sources, next| recall::plan(sources, &request, next))
+            Box::new(move |sources, next| Ok(recall::plan(sources, &request, next)?.0))
         }
         Action::AllClear { slug } => {
             let request = RecallRequest {
@@ -173,7 +173,7 @@ fn planner_for(record: &Record, target: &Target, folder: PathBuf) -> Result<Make
                 slugs: ticked_releases(slug, values),
                 ..RecallRequest::default()
             };
-            Box::new(move |sources, next| recall::plan(sources, &request, next))
+            Box::new(move |sources, next| Ok(recall::plan(sources, &request, next)?.0))
         }
         Action::Withdraw { slug } => {
             let request = WithdrawRequest {

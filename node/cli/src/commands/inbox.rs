@@ -145,6 +145,7 @@ fn row(item: &InboxItem, screen: &Screen) -> Row {
     if item.title.is_some() {
         details.push(item.reference.to_string());
     }
+    details.extend(item.dependents.iter().map(|one| one.reference.to_string()));
     // These have no timestamp.
     let is_undated = item.what().is_about_charter()
         || matches!(item.what(), InboxKind::Blocked | InboxKind::VouchRequest);

@@ -3,14 +3,16 @@
 //! Every adopter gets every recall, because the record of what it runs may be out of date.
 
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 
 use jiff::ToSpan;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Language, SuggestedCommand};
 use kreisnetz_api::{
-    AllClear, Day, InboxEvent, InboxItem, InboxKind, Moment, RecallInfo, UntrustedText, moment_of,
+    AllClear, Day, InboxEvent, InboxItem, InboxKind, Moment, RecallInfo, RefInfo, UntrustedText,
+    moment_of,
 };
-use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::kind::{EntryKind, Kind};
 use kreisnetz_entries::language::LangMap;
 use kreisnetz_entries::release::ReleaseId;
 use kreisnetz_entries::vocabulary::Stage;
@@ -18,7 +20,7 @@ use kreisnetz_entries::{EntryKey, Slug};
 use kreisnetz_identity::Digest;
 use kreisnetz_replica::LiveEntry;
 use kreisnetz_replica::derived::update::readable_entry;
-use kreisnetz_replica::derived::{Adoption, Objection, Recall, in_use};
+use kreisnetz_replica::derived::{Adoption, Objection, Recall, Row, in_use};
 
 use crate::QueryView;
 use crate::news::inbox::message_id;
@@ -27,7 +29,7 @@ use crate::solutions::item::title;
 /// Maximum number of recalls reported for one entry.
 const RECALLS_MAX: usize = 5;
 /// Number of days for which a lifted recall is still shown.
-const ALL_CLEAR_DAYS: i32 = 90;
+pub(crate) const ALL_CLEAR_DAYS: i32 = 90;
 
 /// A recall of an entry, in relation to some of its releases.
 struct Listed {
@@ -108,7 +110,7 @@ impl QueryView {
 
     /// Returns the recall `slug` and the time of its last change, unless it is withdrawn or
     /// blocked.
-    fn read_recall(
+    pub(crate) fn read_recall(
         &self,
         entry_key: &EntryKey,
         slug: &Slug,
@@ -156,20 +158,25 @@ impl QueryView {
         Ok(Some((info, at)))
     }
 
-    /// Returns the messages about the recalls of what this county has adopted or builds on.
+    /// Returns the messages about the recalls of what this county has adopted or builds on, and of what
+    /// those entries build on.
     pub(crate) fn recall_messages(&self, lang: Language) -> Result<Vec<InboxItem>, Failure> {
         let derived = &self.derived;
         let own = self.membership.own;
         let mut items = Vec::new();
+        // The entries that we have or use, each with the entry of ours that says so.
+        let mut used: BTreeMap<EntryKey, Option<EntryKey>> = BTreeMap::new();
 
         for row in derived.model.catalog(own) {
             for base in derived.bases_of(row) {
-                items.extend(self.user_messages(
-                    &base,
-                    &self.held_releases(&base)?,
-                    &row.entry_key,
-                    lang,
-                )?);
+                // The record does not say from which release a variant was made.
+                let releases = match row.kind {
+                    Some(Kind::Service) => self.held_releases(&base)?,
+                    _ => vec![None],
+                };
+                let messages = self.user_messages(&base, &releases, Some(&row.entry_key), lang)?;
+                items.extend(self.name_dependent(messages, row, lang)?);
+                used.insert(base, Some(row.entry_key.clone()));
             }
         }
 
@@ -177,22 +184,51 @@ impl QueryView {
         for (entry_key, adoption) in
             adoptions.filter(|(_, adoption)| adoption.stage != Stage::Ended)
         {
-            let about = EntryKey::new(own, adoption.slug.clone());
+            let about = adoption.key();
             let held = self.held_releases(entry_key)?;
             if held.is_empty() {
                 items.extend(self.interest_messages(entry_key, adoption, &about, lang)?);
             } else {
-                items.extend(self.user_messages(entry_key, &held, &about, lang)?);
+                items.extend(self.user_messages(entry_key, &held, Some(&about), lang)?);
             }
+            used.insert(entry_key.clone(), Some(about));
+        }
 
-            // Only its operator knows which release a service runs.
-            let row = derived.model.row(entry_key);
-            let service = row.filter(|row| row.kind == Some(Kind::Service));
-            for base in service.into_iter().flat_map(|row| derived.bases_of(row)) {
-                items.extend(self.user_messages(&base, &[None], &about, lang)?);
+        for (entry_key, held) in derived.local_releases.iter() {
+            if held.is_saved() {
+                used.entry(derived.current_key(entry_key)).or_default();
             }
         }
-        Ok(items)
+        used.retain(|entry_key, _| entry_key.publisher != own);
+        for (entry_key, about) in &used {
+            let Some(row) = derived.model.row(entry_key) else {
+                continue;
+            };
+            // Only its publisher knows which release a service runs, or a variant contains.
+            for base in derived.bases_for_users(row) {
+                let messages = self.user_messages(&base, &[None], about.as_ref(), lang)?;
+                items.extend(self.name_dependent(messages, row, lang)?);
+            }
+        }
+        Ok(merged(items))
+    }
+
+    /// Notes in `messages` that `row` builds on the entry that they are about.
+    fn name_dependent(
+        &self,
+        mut messages: Vec<InboxItem>,
+        row: &Row,
+        lang: Language,
+    ) -> Result<Vec<InboxItem>, Failure> {
+        for message in &mut messages {
+            let live = self.live_entry(&row.entry_key)?;
+            message.dependents.push(RefInfo {
+                reference: self.name(&row.entry_key),
+                kind: row.kind.map(EntryKind::Known),
+                title: live.map(|live| self.title(&live, lang)),
+            });
+        }
+        Ok(messages)
     }
 
     /// Returns the messages for an `adoption` that only states interest, and so means no release. Recalls
@@ -206,7 +242,7 @@ impl QueryView {
     ) -> Result<Vec<InboxItem>, Failure> {
         let shown = self.shown_release(entry_key)?;
         let shown = shown.map(|listed| listed.release.id());
-        let mut items = self.user_messages(entry_key, &[shown], about, lang)?;
+        let mut items = self.user_messages(entry_key, &[shown], Some(about), lang)?;
 
         let since = adoption.modified.map(Day::from);
         items.retain(|item| {
@@ -232,7 +268,7 @@ impl QueryView {
         &self,
         entry_key: &EntryKey,
         releases: &[Option<ReleaseId>],
-        about: &EntryKey,
+        about: Option<&EntryKey>,
         lang: Language,
     ) -> Result<Vec<InboxItem>, Failure> {
         if entry_key.publisher == self.membership.own {
@@ -252,7 +288,7 @@ impl QueryView {
                 // The id stays, so that an update does not make the recall news again.
                 item.event = InboxEvent::RecallOther { recall };
             }
-            item.about = Some(self.name(about));
+            item.about = about.map(|about| self.name(about));
             items.push(item);
         }
         Ok(items)
@@ -292,4 +328,24 @@ impl QueryView {
         }
         Ok(item)
     }
+}
+
+/// Joins the messages about the same recall, which can reach a county in several ways.
+fn merged(items: Vec<InboxItem>) -> Vec<InboxItem> {
+    let mut by_id: BTreeMap<String, InboxItem> = BTreeMap::new();
+    for item in items {
+        let Some(first) = by_id.get_mut(&item.id) else {
+            by_id.insert(item.id.clone(), item);
+            continue;
+        };
+        if item.what() < first.what() {
+            first.event = item.event;
+        }
+        for dependent in item.dependents {
+            if !first.dependents.contains(&dependent) {
+                first.dependents.push(dependent);
+            }
+        }
+    }
+    by_id.into_values().collect()
 }

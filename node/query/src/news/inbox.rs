@@ -500,6 +500,7 @@ impl QueryView {
             version_before: None,
             unresolved: None,
             browser_downloads: Vec::new(),
+            dependents: Vec::new(),
             more: 0,
             read: false,
             next: SuggestedCommand::new(["inbox"]),

@@ -217,6 +217,18 @@ impl Derived {
         if row.state == Some(State::Discontinued) {
             return Vec::new();
         }
+        self.named_bases(row)
+    }
+
+    /// Like [`Self::bases_of`], for somebody who uses `row`. A discontinued variant still runs there.
+    pub fn bases_for_users(&self, row: &Row) -> Vec<EntryKey> {
+        match row.kind {
+            Some(Kind::Asset) => self.named_bases(row),
+            _ => self.bases_of(row),
+        }
+    }
+
+    fn named_bases(&self, row: &Row) -> Vec<EntryKey> {
         let is_base = |base: &EntryKey| match row.asset_type {
             None => row.kind == Some(Kind::Service),
             Some(AssetType::Software) => true,

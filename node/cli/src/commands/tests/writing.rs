@@ -44,6 +44,7 @@ fn plan() -> ApiResponse<PublishData> {
         profile_contact: None,
         contact_details: Vec::new(),
         offers: Vec::new(),
+        doubtful: Vec::new(),
         dry_run: true,
         publisher: county("uelzen", "Uelzen", "03360"),
         epoch: 1,
