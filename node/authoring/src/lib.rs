@@ -218,15 +218,14 @@ impl PlanSources {
         Ok(History::new(statements))
     }
 
-    /// Whether `release` is the latest of its asset, or would be if the charter blocked none.
-    fn is_latest(&self, release: &Slug) -> Result<bool, Failure> {
-        let asset = release.asset();
+    /// Returns the latest release of our asset `slug`, and the one that would be if the charter blocked none.
+    fn latest_releases(&self, slug: &Slug) -> Result<BTreeSet<ReleaseId>, Failure> {
         let histories = [
-            self.history(&asset, &[])?,
-            History::of_releases(self.releases_with_blocked(&asset)?.all),
+            self.history(slug, &[])?,
+            History::of_releases(self.releases_with_blocked(slug)?.all),
         ];
-        let mut latest = histories.iter().filter_map(History::latest);
-        Ok(latest.any(|latest| Some(latest.id()) == release.release_id()))
+        let latest = histories.iter().filter_map(History::latest);
+        Ok(latest.map(Release::id).collect())
     }
 
     /// Returns our assets that have one of the releases `ids`, even as a withdrawn one, each with those

@@ -79,28 +79,19 @@ pub(crate) fn plan(
         }
     }
 
+    // The releases that are withdrawn without their asset.
+    let mut releases: BTreeMap<Slug, BTreeSet<ReleaseId>> = BTreeMap::new();
     for (slug, leaf) in &leaves {
         set.withdraw(leaf, sources.signed(slug)?, reason);
-        // The rest of this loop is about a release that is withdrawn without its asset.
-        if leaves.contains_key(&slug.asset()) {
-            continue;
+        if !leaves.contains_key(&slug.asset()) {
+            releases
+                .entry(slug.asset())
+                .or_default()
+                .extend(slug.release_id());
         }
-        let had_words = clear_words(sources, slug, &mut set)?;
-        if had_words && !is_erasure(reason) {
-            let message = msg!("warning-words_withdrawn", where = %slug.asset());
-            set.warnings.push(Warning::new(message));
-        }
-        // Other nodes keep earlier versions of the asset, with the words of any of its releases.
-        if is_erasure(reason) {
-            set.warnings.push(Warning::new(
-                msg!("warning-erasure_words", where = %slug.asset()),
-            ));
-            let asset = sources.signed(&slug.asset())?;
-            if asset.is_some_and(|asset| asset.pictures().is_some()) {
-                let message = msg!("warning-erasure_pictures", where = %slug.asset());
-                set.warnings.push(Warning::new(message));
-            }
-        }
+    }
+    for (asset, ids) in &releases {
+        adjust_asset(sources, asset, ids, is_erasure(reason), &mut set)?;
     }
     set.warnings.extend(unlisting_warnings(sources, &set)?);
     if is_erasure(reason) {
@@ -116,22 +107,62 @@ pub(crate) fn plan(
     Plan::new(sources, snapshot, next, set)
 }
 
-/// Removes the search words of an asset if they come from its `release`. Returns whether they did.
-fn clear_words(
+/// Adds what follows for `asset` from the withdrawal of its releases `ids`.
+fn adjust_asset(
     sources: &PlanSources,
-    release: &Slug,
+    asset: &Slug,
+    ids: &BTreeSet<ReleaseId>,
+    erases: bool,
     set: &mut ChangeSet,
-) -> Result<bool, Failure> {
-    let slug = release.asset();
+) -> Result<(), Failure> {
+    let entry = sources.signed(asset)?;
     // The words of a blocked release stay until another one is published.
-    if sources.is_latest(release)?
-        && let Some(asset) = sources.signed(&slug)?
-        && let Some(cleared) = asset.without(FieldName::Words)
+    let loses_latest = !sources.latest_releases(asset)?.is_disjoint(ids);
+    if loses_latest
+        && let Some(entry) = &entry
+        && let Some(cleared) = entry.without(FieldName::Words)
     {
-        set.put(&cleared, Some(&asset));
-        return Ok(true);
+        set.put(&cleared, Some(entry));
+        if !erases {
+            let message = msg!("warning-words_withdrawn", where = %asset);
+            set.warnings.push(Warning::new(message));
+        }
     }
-    Ok(false)
+    if !erases {
+        return Ok(());
+    }
+
+    if loses_latest {
+        set_others_aside(sources, asset, ids, set)?;
+    }
+    // Other nodes keep earlier versions of the asset, with the words of any of its releases.
+    let message = msg!("warning-erasure_words", where = %asset);
+    set.warnings.push(Warning::new(message));
+    if entry.is_some_and(|entry| entry.pictures().is_some()) {
+        let message = msg!("warning-erasure_pictures", where = %asset);
+        set.warnings.push(Warning::new(message));
+    }
+    Ok(())
+}
+
+/// Sets aside all releases of `asset` but the `erased` ones. They may hold the same data, so none may take
+/// the offer unasked.
+fn set_others_aside(
+    sources: &PlanSources,
+    asset: &Slug,
+    erased: &BTreeSet<ReleaseId>,
+    set: &mut ChangeSet,
+) -> Result<(), Failure> {
+    for release in sources.releases(asset)?.all {
+        if !release.is_aside
+            && !erased.contains(&release.id())
+            && let Some(entry) = sources.signed(&asset.of_release(release.id()))?
+        {
+            let aside = entry.with_aside(true).map_err(Failure::internal)?;
+            set.put(&aside, Some(&entry));
+        }
+    }
+    Ok(())
 }
 
 /// Names the other releases of the assets that `set` erases releases of, and other assets with the same
@@ -139,7 +170,8 @@ fn clear_words(
 fn still_public(sources: &PlanSources, set: &ChangeSet) -> Result<Vec<Warning>, Failure> {
     let mut assets = BTreeSet::new();
     let mut erased = BTreeSet::new();
-    for slug in set.changes.iter().map(EntryChange::slug) {
+    let withdrawals = set.changes.iter().filter(|change| change.after.is_none());
+    for slug in withdrawals.map(EntryChange::slug) {
         if let Some(id) = slug.release_id() {
             assets.insert(slug.asset());
             erased.insert(id);

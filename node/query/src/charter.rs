@@ -4,6 +4,7 @@ mod messages;
 mod proposal;
 pub mod report;
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use kreisnetz_address::Contact;
@@ -12,13 +13,14 @@ use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_api::{
     ApiResponse, ApiResult, ApplyCharter, CharterData, CharterEffect, CharterOperation,
-    CharterProposal, CharterRelation, CharterRequest, CharterStatus, Warning,
+    CharterProposal, CharterRelation, CharterRequest, CharterStatus, OfferChange, Warning,
 };
 use kreisnetz_catalog::{Approval, Chain};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::reference::Reference;
+use kreisnetz_entries::release::History;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_replica::Scope;
+use kreisnetz_replica::{Scope, Snapshot, offer_change};
 
 use crate::{Context, Query, QueryView, RuntimeStatus};
 use kreisnetz_home::charter_file::{self, Update};
@@ -30,6 +32,30 @@ const TRUSTEES_ADVISED: usize = 5;
 /// The smallest number of trustees in which none decides alone and none is indispensable.
 const TRUSTEES_FIRST: usize = 3;
 const LAENDER_ADVISED: usize = 3;
+
+/// Says what each asset offers once `chain` has blocked single releases of it. An earlier release may take
+/// the place of a blocked one, although it has the same fault.
+fn offers_under(snapshot: &Snapshot, chain: &Chain) -> Result<Vec<OfferChange>, Failure> {
+    let blocked_now = &snapshot.membership.charter.blocked_entries;
+    let new_blocks = chain.blocked_entries.difference(blocked_now);
+    let releases = new_blocks.filter(|key| key.slug.release_id().is_some());
+    let assets: BTreeSet<_> = releases.map(EntryKey::asset).collect();
+
+    let mut offers = Vec::new();
+    for asset in assets {
+        if snapshot.derived.model.row(&asset).is_none() || chain.blocked.contains(&asset.publisher)
+        {
+            continue;
+        }
+        let before = History::new(snapshot.statements(&asset, blocked_now)?);
+        let after = History::new(snapshot.statements(&asset, &chain.blocked_entries)?);
+        offers.push(OfferChange {
+            slug: snapshot.name(&asset).into(),
+            ..offer_change(&asset.slug, &before, &after)
+        });
+    }
+    Ok(offers)
+}
 
 impl Query for CharterRequest {
     fn run(&self, context: &Context<'_>) -> ApiResult<CharterData> {
@@ -51,7 +77,7 @@ impl QueryView {
         match operation {
             CharterOperation::Examine(contents) => {
                 let chain = self.decode(contents)?;
-                Ok((self.respond(self.examine(&chain)), None))
+                Ok((self.respond(self.examine(&chain)?), None))
             }
             CharterOperation::Propose(request) => Ok((self.propose_charter(request)?, None)),
             CharterOperation::Take(request) => {
@@ -77,7 +103,7 @@ impl QueryView {
 
         let data = CharterData {
             contents: Some(hex::encode(chain.encode())),
-            ..self.examine(&chain)
+            ..self.examine(&chain)?
         };
         let mut response = self.warn_missing_addresses(self.respond(data));
         if chain.county_trustees().count() == 2 {
@@ -171,7 +197,7 @@ impl QueryView {
         let relation = relation(current, &chain);
         let data = CharterData {
             dry_run: request.dry_run,
-            ..self.examine(&chain)
+            ..self.examine(&chain)?
         };
         if relation == CharterRelation::Held {
             // The file may contain signatures missing from the stored copy.
@@ -208,7 +234,7 @@ impl QueryView {
         Ok((data, Some(update)))
     }
 
-    fn examine(&self, chain: &Chain) -> CharterData {
+    fn examine(&self, chain: &Chain) -> Result<CharterData, Failure> {
         let current = &self.membership.charter;
         let names = NameResolver::new(&self.derived, &self.membership, &[chain]);
         let relation = relation(current, chain);
@@ -219,6 +245,7 @@ impl QueryView {
             by_hand: false,
             changes: Vec::new(),
             lapsing: Vec::new(),
+            offers: Vec::new(),
             non_members: Vec::new(),
             other_identity: self.has_other_trustee_with_own_ags(chain),
             is_only_member: self.membership.is_alone(),
@@ -226,6 +253,7 @@ impl QueryView {
         if relation != CharterRelation::Held {
             effect.by_hand = needs_confirmation(relation, chain);
             effect.lapsing = names.lapsing_under(chain);
+            effect.offers = offers_under(self, chain)?;
             // The description already lists the changes from the predecessor.
             let is_predecessor = chain.predecessor() == Some(current.digest());
             if charter_file::is_founded(current) && !is_predecessor {
@@ -240,10 +268,10 @@ impl QueryView {
             effect.non_members = names.non_members(chain);
         }
 
-        CharterData {
+        Ok(CharterData {
             effect: Some(effect),
             ..names.describe(chain)
-        }
+        })
     }
 
     fn has_other_trustee_with_own_ags(&self, chain: &Chain) -> bool {

@@ -212,6 +212,9 @@ pub struct CharterEffect {
     pub changes: Vec<CharterChange>,
     /// Members that would lose their membership if the file were applied.
     pub lapsing: Vec<Publisher>,
+    /// What is on offer afterwards, for each asset of which the file newly blocks single releases. Here,
+    /// `slug` is `county/slug`.
+    pub offers: Vec<crate::OfferChange>,
     /// The publishers that a later version newly lists, although they are no members on this node.
     pub non_members: Vec<CharterParty>,
     /// Whether the charter lists this county as a trustee under a different identity.

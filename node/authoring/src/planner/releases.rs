@@ -59,7 +59,7 @@ struct Placement<'a> {
 
 impl Placement<'_> {
     fn reason_to_set_aside(&self) -> Option<AsideReason> {
-        self.release.reason_to_set_aside(self.history.latest()?)
+        self.release.reason_to_set_aside(self.history.benchmark()?)
     }
 
     fn has_new_version(&self) -> bool {
@@ -487,7 +487,7 @@ fn why_set_aside(placement: &Placement<'_>) -> Option<Message> {
     let actual = placement.release.version.as_deref()?;
     Some(match placement.reason_to_set_aside()? {
         AsideReason::Lower => {
-            let before = placement.history.latest()?.version.as_deref()?;
+            let before = placement.history.benchmark()?.version.as_deref()?;
             msg!("problem-version_lower", actual, before)
         }
         AsideReason::PreRelease => msg!("problem-version_preliminary", actual),

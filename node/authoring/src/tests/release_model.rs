@@ -509,7 +509,11 @@ impl History {
                 self.truth.owe(&Why::Withdrawn, [files]);
             }
             Maker::Erase(files) if listed.contains(&files) => {
+                let was_latest = self.catalog.latest().map(|latest| latest.manifest)
+                    == Some(self.manifests[&files]);
                 withdraw(&self.maker, &self.reference(files), "legal").await;
+                let falls_back = was_latest && Catalog::of(&self.maker).latest().is_some();
+                self.require(!falls_back, "P6: an erasure has moved the offer", files);
                 self.truth.owe(&Why::Erased, [files]);
             }
             Maker::Recall(files) if listed.contains(&files) => {
@@ -1007,9 +1011,9 @@ impl History {
         let latest = self.catalog.latest();
 
         let has_new_version = known.is_none_or(|known| version_of(&known) != version);
-        let is_lower = latest
-            .as_ref()
-            .is_some_and(|latest| version < version_of(latest));
+        let listed = self.catalog.live().filter_map(Release::from_entry);
+        let highest = listed.map(|release| version_of(&release)).max();
+        let is_lower = Some(version) < latest.as_ref().map(version_of).or(highest);
         let expected = if has_new_version && !is_lower {
             Some(self.manifests[&files])
         } else {

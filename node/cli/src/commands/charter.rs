@@ -405,6 +405,16 @@ fn render_effect(effect: &CharterEffect, screen: &Screen) -> String {
         .map(|one| change_with_vouchers(screen.language, one));
     let mut text = render_list(screen, &heading, changes);
     text += &lapsing(&effect.lapsing, screen);
+    for offer in &effect.offers {
+        text += &match &offer.after {
+            None => message_line(screen, msg!("charter-offer-none", ref = offer.slug)),
+            after if *after == offer.before => message_line(screen, offer.message()),
+            Some(_) => {
+                let message = msg!("charter-offer-moves", change = offer.message());
+                marked_line(screen, Mark::Warning, message)
+            }
+        };
+    }
     for party in &effect.non_members {
         let message = msg!("charter-non-member", party = name_with_digits(party));
         text += &marked_line(screen, Mark::Warning, message);

@@ -99,6 +99,7 @@ impl<'a> Selection<'a> {
         selection.apply_patterns(keep, drop)?;
         selection.ask(is_own)?;
         selection.erase_releases_with_their_assets();
+        selection.keep_aside_with_erasures();
 
         for slug in selection.absent() {
             if is_blocked(slug) {
@@ -263,6 +264,30 @@ impl<'a> Selection<'a> {
             let asset = self.chosen.get(&slug.asset()).copied();
             if erasure(asset).is_some() && erasure(newest).is_some() {
                 self.choose(slug, newest);
+            }
+        }
+    }
+
+    /// Keeps the releases aside that nobody has answered for, if a later erasure in their asset is taken. The
+    /// erasure has set them aside, because they may hold the same data.
+    fn keep_aside_with_erasures(&mut self) {
+        let is_newly_erased = |slug: &&Slug| {
+            let [trusted, newest] = self.sides(slug);
+            erasure(trusted).is_none() && erasure(newest).is_some() && self.takes_newest(slug)
+        };
+        let erased = self.chosen.keys().copied().filter(is_newly_erased);
+        let assets: BTreeSet<Slug> = erased.map(Slug::asset).collect();
+
+        for slug in self.unanswered.clone() {
+            let sides = self.sides(slug);
+            // Any other difference may be a thief's.
+            if assets.contains(&slug.asset())
+                && let [Some(trusted), Some(newest)] = sides.map(|leaf| self.entry_of(leaf?))
+                && trusted
+                    .with_aside(true)
+                    .is_ok_and(|aside| aside.digest() == newest.digest())
+            {
+                self.choose(slug, sides[1]);
             }
         }
     }
