@@ -8,6 +8,7 @@ pub(crate) mod gate;
 pub(crate) mod json;
 pub(crate) mod pictures;
 mod readme;
+pub(crate) mod recall_news;
 pub(crate) mod recalls;
 pub(crate) mod releases;
 pub(crate) mod show;

@@ -21,6 +21,7 @@ pub use entries::gate::{PermittedAsset, Requester};
 pub use entries::pictures::{
     GALLERY_FILE, Gallery, MANIFEST_FILE, Picture, PictureSource, README_FILE,
 };
+pub use entries::recall_news::RecallNews;
 pub use exports::public::{Offer, PublicView, PublicViews};
 pub use monitoring::status::{StatusContext, foreign_heads};
 pub use news::inbox::READ_IDS_KEY;

@@ -51,6 +51,8 @@ pub trait PageSource {
 pub trait PublicSource: PageSource {
     /// Returns the references of a member's listed entries.
     fn references(&self, publisher: &str) -> Result<Vec<String>, Failure>;
+    /// Returns the newest recalls of the entries that `request` finds.
+    fn recalls(&self, request: &SearchRequest) -> Result<Vec<crate::RecallNews>, Failure>;
     /// Equivalent to `kreisnetz invite`.
     fn invitation(&self) -> Result<String, Failure>;
 }

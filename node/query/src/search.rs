@@ -11,6 +11,7 @@ mod order;
 mod selection;
 mod share;
 
+use std::collections::BTreeSet;
 use std::time::Instant;
 
 use kreisnetz_api::failure::{Failure, failure};
@@ -21,6 +22,7 @@ use kreisnetz_api::{
     ApiResponse, ApiResult, CountyRequest, Offers, Programme, SearchData, SearchHit, SearchRequest,
     UntrustedText,
 };
+use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::schema::{self, Listing};
@@ -50,6 +52,31 @@ const RELATED_MAX: usize = 5;
 struct Style<'a> {
     lang: Language,
     words: Option<&'a WordMatches<'a>>,
+}
+
+/// Returns all entries that `request` finds, or `None` if it has neither words nor filters.
+pub(crate) fn filtered_keys(
+    view: &QueryView,
+    request: &SearchRequest,
+) -> Result<Option<BTreeSet<EntryKey>>, Failure> {
+    let filters = view.filters(request)?;
+    let selector = Selector::new(view, &filters, request.all, Some(&[]));
+    let candidates = if !request.q.trim().is_empty() {
+        let words = view.match_words(&request.q)?;
+        view.matching(
+            &words.results,
+            named_task(&request.q),
+            view.named_row(&request.q),
+        )
+    } else if filters.echoed.is_empty() {
+        return Ok(None);
+    } else {
+        view.listed(|row| selector.may_count(row))
+    };
+    let hits = selector.select(candidates).hits;
+    Ok(Some(
+        hits.iter().map(|hit| hit.row.entry_key.clone()).collect(),
+    ))
 }
 
 impl QueryView {

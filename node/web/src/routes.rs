@@ -76,8 +76,8 @@ fn public_route(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, Fail
         (["entries", county, slug, "files"], "") => {
             files::public_page(ui, &format!("{county}/{slug}"))
         }
-        (["entries"], "atom") => public::feed(ui, None),
-        (["tasks", id], "atom") => public::feed(ui, Some(id)),
+        (["entries"], "atom") => public::feed(ui, source, None),
+        (["tasks", id], "atom") => public::feed(ui, source, Some(id)),
         (["join"], "") => public::join(ui, source),
         (["invitation"], "txt") => public::invitation(source),
         (["robots"], "txt") => Ok(public::robots(ui)),

@@ -11,7 +11,7 @@ use kreisnetz_entries::entry::Status;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_replica::derived::{KnownPublisher, in_use};
-use kreisnetz_replica::{LiveEntry, Resolved, Scope};
+use kreisnetz_replica::{EntryState, LiveEntry, Resolved, Scope};
 
 use crate::entries::gate::Requester;
 use crate::solutions::item::{accompanying, best_text};
@@ -51,6 +51,9 @@ impl QueryView {
         } else {
             response = self.add_entry_warnings(response, &found, &request.reference)?;
         }
+        response
+            .warnings
+            .extend(bases_without_offer(self, &found, request.lang)?);
         response.warnings.extend(visibility_warnings(&found));
         Ok(response)
     }
@@ -216,6 +219,41 @@ impl Context<'_> {
         });
         Ok(response)
     }
+}
+
+/// Warns of each entry that the service `found` runs on, and that offers nothing at present.
+fn bases_without_offer(
+    view: &QueryView,
+    found: &LiveEntry<'_>,
+    lang: Language,
+) -> Result<Vec<Warning>, Failure> {
+    let row = view.derived.model.row(&found.key());
+    let Some(service) = row.filter(|row| row.kind == Some(Kind::Service)) else {
+        return Ok(Vec::new());
+    };
+
+    let mut warnings = Vec::new();
+    for base in view.derived.bases_of(service) {
+        let message = match view.entry(&base)? {
+            EntryState::Live(live) => {
+                let title = view.title(&live, lang);
+                if view.is_recalled(&live) {
+                    msg!("warning-base_recalled", title)
+                } else if live.release.is_some() && view.history(&base)?.offer().is_none() {
+                    msg!("warning-base_without_offer", title)
+                } else {
+                    continue;
+                }
+            }
+            EntryState::Withdrawn { .. } | EntryState::Erased { .. } | EntryState::Blocked => {
+                msg!("warning-base_gone")
+            }
+            _ => continue,
+        };
+        warnings.push(Warning::of_kind(WarningKind::Content, message));
+    }
+    warnings.dedup();
+    Ok(warnings)
 }
 
 fn links(found: &LiveEntry<'_>, lang: Language) -> Vec<Link> {

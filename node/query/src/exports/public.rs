@@ -28,6 +28,7 @@ use kreisnetz_replica::files::AssetFiles;
 use kreisnetz_replica::{Scope, Snapshot};
 
 use crate::entries::gate::{PermittedAsset, Requester};
+use crate::entries::recall_news::{self, RecallNews};
 use crate::page_source::{PageSource, PublicSource};
 use crate::sources::running_node::describe_file;
 use crate::{Gallery, QueryView, StartData};
@@ -337,6 +338,10 @@ impl PublicSource for PublicView {
             .iter()
             .map(|leaf| format!("{name}/{}", leaf.slug()))
             .collect())
+    }
+
+    fn recalls(&self, request: &SearchRequest) -> Result<Vec<RecallNews>, Failure> {
+        recall_news::newest(&self.view, request).map_err(redact_failure)
     }
 
     fn invitation(&self) -> Result<String, Failure> {

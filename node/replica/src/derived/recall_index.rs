@@ -83,6 +83,11 @@ impl Recalls {
         }
     }
 
+    /// Returns the entries that have a recall, even a lifted one.
+    pub fn entries(&self) -> impl Iterator<Item = &EntryKey> {
+        self.by_entry_key.keys()
+    }
+
     pub(super) fn for_entry_key(&self, entry_key: &EntryKey) -> &[Arc<Recall>] {
         self.by_entry_key.get(entry_key).map_or(&[], Vec::as_slice)
     }

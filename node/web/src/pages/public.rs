@@ -1,17 +1,19 @@
 //! Documents that only the public page has: how to join, the index, feeds, and files for search
 //! engines.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use askama::Template;
 use kreisnetz_api::TasksRequest;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{Entry, Moment, SearchHit, SearchRequest};
+use kreisnetz_api::{Entry, InboxKind, Moment, SearchRequest};
 use kreisnetz_entries::text::slugify;
+use kreisnetz_query::RecallNews;
 use kreisnetz_query::page_source::PublicSource;
 use kreisnetz_wording::text::{join_nonempty, line};
-use kreisnetz_wording::{labels, solution};
+use kreisnetz_wording::{labels, recalls, solution};
 
 use super::{search, tasks};
 use crate::exchange::Response;
@@ -51,7 +53,58 @@ struct Feed<'a> {
     id: String,
     title: String,
     updated: Moment,
-    hits: Vec<SearchHit>,
+    items: Vec<FeedItem>,
+}
+
+struct FeedItem {
+    /// A feed reader announces an item only if this is new.
+    id: String,
+    lang: String,
+    title: String,
+    author: String,
+    updated: Moment,
+    href: String,
+    summary: Option<String>,
+}
+
+impl FeedItem {
+    fn of_entry(ui: &Ui<'_>, entry: &Entry) -> Self {
+        let author = entry.mirror.as_ref().map(|mirror| &mirror.source);
+        Self {
+            id: format!("entry:{}:{}", entry.publisher.id, entry.reference),
+            lang: entry.lang.clone(),
+            title: recalls::marked(ui.language, line(&entry.title), entry.recalled),
+            author: line(author.unwrap_or(&entry.publisher.name)),
+            updated: entry.updated,
+            href: ui.entry_href(&entry.reference),
+            summary: entry.summary.as_ref().map(line),
+        }
+    }
+
+    fn of_recall(ui: &Ui<'_>, news: &RecallNews) -> Self {
+        let recall = &news.recall;
+        let kind = match recall.all_clear {
+            Some(_) => InboxKind::AllClear,
+            None => InboxKind::Recall,
+        };
+        // A withdrawn entry has no page.
+        let (name, href) = match &recall.title {
+            Some(title) => (line(title), ui.entry_href(&recall.reference)),
+            None => (
+                recall.reference.to_string(),
+                ui.publisher_href(&news.publisher),
+            ),
+        };
+        Self {
+            id: format!("{}:{}:{}", kind.name(), news.publisher.id, news.slug),
+            lang: ui.language.tag().to_owned(),
+            title: format!("{}: {name}", ui.say(kind.heading())),
+            author: line(&news.publisher.name),
+            updated: news.at,
+            href,
+            summary: Some(recalls::text(ui.language, recall)),
+        }
+    }
 }
 
 #[derive(Template)]
@@ -140,15 +193,20 @@ fn index_link(ui: &Ui<'_>, entry: &Entry) -> Link {
         .map_or_else(|| labels::tasks(ui.language, entry), line);
     let variant = labels::variant(ui.language, entry).unwrap_or_default();
     let note = join_nonempty([kind, origin, variant, summary], " · ");
-    Link::new(line(&entry.title), ui.entry_href(&entry.reference)).note(note)
+    let title = recalls::marked(ui.language, line(&entry.title), entry.recalled);
+    Link::new(title, ui.entry_href(&entry.reference)).note(note)
 }
 
 pub(crate) fn invitation(source: &dyn PublicSource) -> Result<Response, Failure> {
     Ok(Response::new(TEXT, source.invitation()? + "\n"))
 }
 
-/// Renders the newest hits of a search as an Atom feed, optionally only those for one task.
-pub(crate) fn feed(ui: &Ui<'_>, task: Option<&str>) -> Result<Response, Failure> {
+/// Renders the newest hits of a search and their recalls as an Atom feed, optionally only those for one task.
+pub(crate) fn feed(
+    ui: &Ui<'_>,
+    source: &dyn PublicSource,
+    task: Option<&str>,
+) -> Result<Response, Failure> {
     let mut search = search::request(ui);
     search.facet.extend(task.map(|id| format!("task={id}")));
     let request = SearchRequest {
@@ -158,7 +216,18 @@ pub(crate) fn feed(ui: &Ui<'_>, task: Option<&str>) -> Result<Response, Failure>
         ..search
     };
     let hits = ui.source.search(&request)?.data.items;
-    let newest = hits.iter().map(|hit| hit.entry.updated).max();
+    // The default kinds would count as a filter, which no withdrawn entry passes.
+    let mut filter = request.clone();
+    if ui.parameter("kind").is_none() {
+        filter.kind.clear();
+    }
+    let recalls = source.recalls(&filter)?;
+    let mut items: Vec<_> = recalls
+        .iter()
+        .map(|news| FeedItem::of_recall(ui, news))
+        .collect();
+    items.extend(hits.iter().map(|hit| FeedItem::of_entry(ui, &hit.entry)));
+    items.sort_by_key(|item| Reverse(item.updated));
 
     let id = match ui.public().and_then(|public| public.operator.as_ref()) {
         // An exported site may not know its URL.
@@ -178,8 +247,8 @@ pub(crate) fn feed(ui: &Ui<'_>, task: Option<&str>) -> Result<Response, Failure>
                 .chain(tasks),
             ": ",
         ),
-        updated: newest.unwrap_or(ui.now),
-        hits,
+        updated: items.first().map_or(ui.now, |item| item.updated),
+        items,
     };
     xml("application/atom+xml; charset=utf-8", &feed)
 }

@@ -5,15 +5,15 @@
   <updated>{{ updated }}</updated>
   <link href="{{ ui.absolute(ui.same_at(ui.path.trim_end_matches(".atom"))) }}"/>
   <link rel="self" href="{{ ui.absolute(ui.same_at(ui.path)) }}"/>
-  {%- for hit in hits %}
-  <entry xml:lang="{{ hit.entry.lang }}">
-    <id>urn:kreisnetz:entry:{{ hit.entry.publisher.id }}:{{ hit.entry.reference }}</id>
-    <title>{{ self::line(hit.entry.title) }}</title>
-    <author><name>{% if let Some(mirror) = hit.entry.mirror %}{{ self::line(mirror.source) }}{% else %}{{ self::line(hit.entry.publisher.name) }}{% endif %}</name></author>
-    <updated>{{ hit.entry.updated }}</updated>
-    <link href="{{ ui.absolute(ui.entry_href(hit.entry.reference)) }}"/>
-    {%- if let Some(summary) = hit.entry.summary %}
-    <summary>{{ self::line(summary) }}</summary>
+  {%- for item in items %}
+  <entry xml:lang="{{ item.lang }}">
+    <id>urn:kreisnetz:{{ item.id }}</id>
+    <title>{{ item.title }}</title>
+    <author><name>{{ item.author }}</name></author>
+    <updated>{{ item.updated }}</updated>
+    <link href="{{ ui.absolute(item.href) }}"/>
+    {%- if let Some(summary) = item.summary %}
+    <summary>{{ summary }}</summary>
     {%- endif %}
   </entry>
   {%- endfor %}
