@@ -1,5 +1,9 @@
 //! Recalls between real nodes: existing adopters are notified and new adoptions are refused.
 
+mod browser;
+mod following;
+mod told;
+mod views;
 pub(crate) mod warnings;
 
 use serde_json::Value;

@@ -1,7 +1,9 @@
 //! A release is a set of files. Which one is on offer, and who is warned of which.
 
 mod copies;
+mod falling_back;
 mod latest;
+mod one_offer;
 mod repeats;
 mod theft;
 
@@ -31,7 +33,7 @@ pub(crate) fn share(node: &Node, text: &str, flags: &str) -> CommandOutput {
 }
 
 /// Publishes a guide whose text is its version.
-fn release(node: &Node, version: &str) -> CommandOutput {
+pub(crate) fn release(node: &Node, version: &str) -> CommandOutput {
     share(node, version, &format!("--version {version}"))
 }
 

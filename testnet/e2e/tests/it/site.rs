@@ -280,9 +280,17 @@ fn sync_names_the_catalogs_that_a_site_omits() {
         .current_dir(town.folder());
     let _server = serve(server, port);
     let reader = town.visitor("reader");
-    reader
-        .line(&format!("connect http://127.0.0.1:{port}/www/"))
-        .ok();
+    let saver = town.visitor("saver");
+    for visitor in [&reader, &saver] {
+        visitor
+            .line(&format!("connect http://127.0.0.1:{port}/www/"))
+            .ok();
+    }
+    crate::releases::release(&town.nodes[1], "1.0").ok();
+    let invitation = crate::connecting::invitation(&town.nodes[1]);
+    saver.run(&["connect", &invitation]).ok();
+    crate::software::download(&saver, "luechow-dannenberg/leitfaden");
+    saver.set("network.site", &format!("http://127.0.0.1:{port}/www/"));
 
     town.nodes[0]
         .line("trust luechow-dannenberg/laden --block --yes")
@@ -296,6 +304,11 @@ fn sync_names_the_catalogs_that_a_site_omits() {
         synced.stderr.contains("delivered them: luechow-dannenberg"),
         "{synced:?}"
     );
+    assert_eq!(synced.code, 0);
+
+    // A recall of the saved files could be in the omitted catalog.
+    let synced = saver.line("sync");
+    assert_eq!(synced.code, 3, "{synced:?}");
 }
 
 #[test]
