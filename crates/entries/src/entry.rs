@@ -10,6 +10,7 @@
 //! cannot use.
 
 mod contact_details;
+mod facts;
 mod prose;
 mod reading;
 mod recall;

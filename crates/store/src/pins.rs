@@ -1,9 +1,8 @@
-//! Pins versions of other publishers' entries while this node's adoptions or evaluations refer to
-//! them.
+//! Pins versions of other publishers' entries while this node holds files that they name.
 //!
-//! A catalog only contains the current version of an entry. A node that adopted or evaluated an
-//! earlier version still needs that version to show later changes or recalls, and to republish its
-//! own entry. A pin is an extra reference in [`ENTRY_PLACES`], so the entry is stored only once and
+//! A catalog only contains the current version of an entry. A node that has adopted or saved files
+//! still needs the version that names them, in order to verify them.
+//! A pin is an extra reference in [`ENTRY_PLACES`], so the entry is stored only once and
 //! can be looked up by digest as usual.
 
 use std::collections::{BTreeMap, BTreeSet};

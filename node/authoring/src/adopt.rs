@@ -145,7 +145,7 @@ impl AdoptionTarget {
         local_release: LocalRelease,
     ) -> Result<Self, Failure> {
         let key = entry_key_of(&about);
-        let entry = snapshot.recorded_entry(&key, &local_release)?;
+        let entry = snapshot.signed_files(&key, &local_release)?;
         Ok(Self {
             about,
             label: snapshot.label(&key, &local_release)?,

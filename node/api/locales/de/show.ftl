@@ -11,7 +11,7 @@ show-diff =
         [one] 1 Feld
        *[other] { $count } Felder
     }
-show-diff-none = Seit Ihrer Version hat sich nichts geändert.
+show-diff-none = Die Version entspricht Ihrer. Texte werden nicht verglichen, weil frühere nicht aufbewahrt werden.
 show-expired = abgelaufen: Die Frist oder der letzte Termin ist vorbei
 show-files = Dateien
 show-files-known =

@@ -11,7 +11,7 @@ show-diff =
         [one] 1 field
        *[other] { $count } fields
     }
-show-diff-none = Nothing has changed since your version.
+show-diff-none = The version is the same as yours. Texts are not compared, because earlier ones are not kept.
 show-expired = expired: its deadline or last day has passed
 show-files = Files
 show-files-known =

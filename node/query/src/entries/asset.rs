@@ -84,12 +84,7 @@ impl QueryView {
         };
 
         // Whoever can edit a backup can swap the files together with the records that name them.
-        let digest = files.summary.digest;
-        let signed = self
-            .recorded_entry(entry_key, held)?
-            .and_then(|entry| entry.manifest());
-        let is_signed = signed.is_some_and(|files| files.digest() == digest)
-            || self.listed_release(entry_key, &digest)?.is_some();
+        let is_signed = self.signed_files(entry_key, held)?.is_some();
         Ok(Some(NamedAsset {
             reference: self.name(entry_key),
             entry_key: entry_key.clone(),

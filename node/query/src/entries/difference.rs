@@ -1,4 +1,4 @@
-//! Diffs the adopted or downloaded version of an entry against the current one.
+//! Compares the adopted or downloaded release of an entry with the current one.
 
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Language, msg};
@@ -15,8 +15,16 @@ use crate::QueryView;
 /// Bookkeeping fields excluded from the diff.
 const IGNORED: [&str; 2] = ["modified", "v"];
 
+/// The fields of two releases that are compared. None is free text, which its author may have removed.
+const COMPARED: [FieldName; 4] = [
+    FieldName::Version,
+    FieldName::Licence,
+    FieldName::Released,
+    FieldName::Commit,
+];
+
 impl QueryView {
-    /// Returns the changed fields and the releases since we adopted or downloaded the entry.
+    /// Returns the changed facts of the release, and the releases since we adopted or downloaded the entry.
     ///
     /// # Errors
     ///
@@ -27,11 +35,22 @@ impl QueryView {
         lang: Language,
     ) -> Result<(Vec<Difference>, Update), Failure> {
         let (signed_as, held) = self.compared_release(found)?;
-        let before = self
-            .recorded_entry(signed_as, held)?
-            // After an erasure, only the asset is left, and all fields of a release would seem new.
-            .filter(|before| held.release.is_none() || before.manifest().is_some())
-            .ok_or_else(|| failure!("error-not_found-adopted_version", ref = found.reference()))?;
+        let mut after = self.diffed_fields(&found.entry);
+        let mut before = Map::new();
+        let compared = if held.release.is_some() {
+            let release = self.signed_files(signed_as, held)?.ok_or_else(
+                || failure!("error-not_found-adopted_version", ref = found.reference()),
+            )?;
+            before = self.diffed_fields(&release);
+            &COMPARED[..]
+        } else {
+            let version = held.version().map(Value::from);
+            before.extend(version.map(|version| (FieldName::Version.as_str().to_owned(), version)));
+            &[FieldName::Version]
+        };
+        for fields in [&mut before, &mut after] {
+            fields.retain(|key, _| compared.iter().any(|name| name.as_str() == key));
+        }
 
         let files = held.manifest();
         let earlier_files = if files == found.to_local().manifest() {
@@ -47,13 +66,6 @@ impl QueryView {
             .map(|release| release.id().to_string());
         let releases = ReleaseInfo::between(&listed, own.as_deref(), shown.as_deref());
 
-        let [before, after] = [&before, &found.entry].map(|entry| {
-            let mut fields = self.diffed_fields(entry);
-            if earlier_files.is_some() {
-                fields.remove(FieldName::ReleaseNotes.as_str());
-            }
-            fields
-        });
         let update = Update {
             earlier_files,
             releases,

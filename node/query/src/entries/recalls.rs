@@ -322,8 +322,8 @@ impl QueryView {
             item.version_before = self.own_version(adoption);
             if item.title.is_none() && !self.membership.blocks(entry_key) {
                 item.title = self
-                    .adopted_entry(adoption)?
-                    .map(|entry| title(&entry, lang));
+                    .live_entry(entry_key)?
+                    .map(|live| title(&live.entry, lang));
             }
         }
         Ok(item)

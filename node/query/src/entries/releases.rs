@@ -6,37 +6,14 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Language, SuggestedCommand};
 use kreisnetz_api::{InboxEvent, InboxItem, ReleaseInfo, UntrustedText, moment_of};
 use kreisnetz_entries::EntryKey;
-use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::language::LangMap;
-use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::text::unescape_markup;
-use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_replica::LiveEntry;
 use kreisnetz_replica::derived::{Adoption, LocalRelease, in_use};
 
 use crate::QueryView;
 use crate::solutions::item::{best_text, title};
-
-/// Fields whose change is no revision: they only describe an entry, or have a message of their own.
-const WORDING: [FieldName; 16] = [
-    FieldName::Words,
-    FieldName::Pages,
-    FieldName::Searchable,
-    FieldName::Commit,
-    FieldName::Readme,
-    FieldName::Files,
-    FieldName::Pictures,
-    FieldName::Successor,
-    FieldName::Modified,
-    FieldName::Title,
-    FieldName::Summary,
-    FieldName::Description,
-    FieldName::Keywords,
-    FieldName::Features,
-    FieldName::ReleaseNotes,
-    FieldName::Mirror,
-];
 
 /// How an entry has changed since we adopted it.
 struct Change {
@@ -131,14 +108,6 @@ impl QueryView {
         )
     }
 
-    /// Returns the entry as it was when we adopted it, if it is known and stored.
-    pub(crate) fn adopted_entry(&self, adoption: &Adoption) -> Result<Option<Entry>, Failure> {
-        match self.derived.local_releases.adopted(adoption) {
-            Some(held) => self.recorded_entry(&adoption.target, held),
-            None => Ok(None),
-        }
-    }
-
     /// Describes the releases of `found` that are listed or recorded here, newest first.
     pub(crate) fn release_list(
         &self,
@@ -211,12 +180,12 @@ impl QueryView {
         let entry = &live.entry;
         let version_before = self.own_version(adoption);
         let name = live.reference();
-        let next = if self
+        let is_recorded = self
             .derived
             .local_releases
             .adopted_digest(adoption)
-            .is_some()
-        {
+            .is_some();
+        let next = if is_recorded && !matches!(event, InboxEvent::Revised) {
             SuggestedCommand::new(["show", &name, "--diff"])
         } else {
             SuggestedCommand::new(["show", &name])
@@ -261,14 +230,15 @@ impl QueryView {
         // A new identity's copy differs from the original in any case.
         let is_comparable =
             adoption.target == live.key() && held.is_some_and(|held| !held.differs_from(&offer));
+        let facts = entry.facts();
         let is_revised = is_comparable
-            && self
-                .adopted_entry(adoption)?
-                .is_some_and(|before| facts(&before) != facts(entry));
+            && held
+                .and_then(|held| held.facts)
+                .is_some_and(|before| before != facts);
         if is_revised && !entry.is_discontinued() && !self.is_recalled(live) {
             return Ok(Some(Change {
                 event: InboxEvent::Revised,
-                key: hex::encode(Tree::Map(facts(entry)).encode()),
+                key: hex::encode(entry.encoded_facts()),
             }));
         }
         Ok(None)
@@ -278,16 +248,4 @@ impl QueryView {
 /// Returns release notes as their changelog has them.
 fn best_notes(notes: Option<LangMap<'_>>, lang: Language) -> Option<UntrustedText> {
     best_text(notes, lang).map(|notes| unescape_markup(notes.as_untrusted()).into())
-}
-
-/// Returns all fields of `entry` except the descriptive ones listed in [`WORDING`].
-fn facts(entry: &Entry) -> TreeMap {
-    let fields = entry
-        .root()
-        .iter()
-        .chain(entry.body().into_iter().flat_map(TreeMap::iter));
-    fields
-        .filter(|(key, _)| *key != "body" && !WORDING.iter().any(|name| name.as_str() == *key))
-        .map(|(key, value)| (key, value.clone()))
-        .collect()
 }

@@ -224,13 +224,11 @@ impl QueryView {
                     "{reason} {:?}",
                     self.derived.local_releases.adopted_digest(adoption)
                 );
-                let adopted = self.adopted_entry(adoption)?;
                 let event = InboxEvent::Withdrawn {
                     withdrawal_reason: Some(reason.clone()),
                 };
                 Ok(Some(InboxItem {
                     about: Some(self.name(&adoption.key())),
-                    title: adopted.map(|entry| title(&entry, lang)),
                     version_before: self.own_version(adoption),
 
                     next: SuggestedCommand::new(["help", "withdrawn"]),

@@ -75,6 +75,9 @@ impl Sighting {
 pub struct LocalRelease {
     /// The objections at the last review. Only others raise a warning.
     pub(crate) seen: BTreeSet<Objection>,
+    /// The [digest of the facts](kreisnetz_entries::entry::Entry::facts) that the adopted entry stated.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub facts: Option<Digest>,
     /// `None` if it is unknown, which includes every entry without releases.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub release: Option<Release>,
@@ -132,6 +135,14 @@ impl LocalRelease {
         match &self.release {
             Some(release) => release.version.as_deref(),
             None => self.version.as_deref(),
+        }
+    }
+
+    /// Returns the entry that names the files, which is a release or has attachments, and its revision.
+    pub(crate) fn signed_files(&self, entry_key: &EntryKey) -> Option<(EntryKey, Option<Digest>)> {
+        match &self.release {
+            Some(release) => Some((entry_key.of_release(release.id()), self.release_revision)),
+            None => self.attachments.map(|_| (entry_key.clone(), self.revision)),
         }
     }
 
@@ -319,6 +330,7 @@ impl LocalReleases {
         for (index, local_release) in all.iter_mut().enumerate() {
             local_release.is_adopted = Some(index) == adopted;
             if local_release.is_adopted {
+                local_release.facts = new.facts;
                 local_release.revision = new.revision;
                 local_release.release_revision = new.release_revision;
                 local_release.version.clone_from(&new.version);

@@ -248,34 +248,49 @@ impl Snapshot {
         })
     }
 
-    /// Returns the entry with its release as they were when `local` was recorded. A restored home lacks
-    /// those revisions, and gets the current ones if the release is still listed.
-    pub fn recorded_entry(
+    /// Returns the signed entry that names the files of `local`: its release, or the entry with its
+    /// attachments. A restored home lacks that revision, and gets the current one if it has the same files.
+    pub fn signed_files(
         &self,
         entry_key: &EntryKey,
         local: &LocalRelease,
     ) -> Result<Option<Entry>, Failure> {
-        let Some(known) = self.derived.publisher(&entry_key.publisher) else {
+        let Some((key, revision)) = local.signed_files(entry_key) else {
             return Ok(None);
         };
-        let load = |key: &EntryKey, revision: Option<Digest>| {
-            if let Some(revision) = revision
-                && let Some(entry) = load_revision(&self.db, &revision).map_err(read_failure)?
-                && *entry.slug() == key.slug
-            {
-                return Ok::<_, Failure>(Some(entry.read(&known.writer()).entry));
-            }
-            if local.release.is_none() {
-                return Ok(None);
-            }
-            Ok(readable_entry(known, key, &self.db)?.map(|(_, entry)| entry))
-        };
+        let entry = self.revision_or_current(&key, revision)?;
+        Ok(entry.filter(|entry| entry.manifest().map(|files| files.digest()) == local.manifest()))
+    }
 
-        let release = match &local.release {
-            Some(release) => load(&entry_key.of_release(release.id()), local.release_revision)?,
-            None => None,
+    /// Records the facts of an adopted entry while its revision is still stored. Only their digest is kept.
+    pub(super) fn record_facts(
+        &self,
+        entry_key: &EntryKey,
+        local: &mut LocalRelease,
+    ) -> Result<(), Failure> {
+        if local.is_adopted && local.facts.is_none() && local.revision.is_some() {
+            let release = self.signed_files(entry_key, local)?;
+            let entry = self.revision_or_current(entry_key, local.revision)?;
+            local.facts = entry.map(|entry| entry.with_release(release.as_ref()).facts());
+        }
+        Ok(())
+    }
+
+    fn revision_or_current(
+        &self,
+        key: &EntryKey,
+        revision: Option<Digest>,
+    ) -> Result<Option<Entry>, Failure> {
+        let Some(known) = self.derived.publisher(&key.publisher) else {
+            return Ok(None);
         };
-        Ok(load(entry_key, local.revision)?.map(|entry| entry.with_release(release.as_ref())))
+        if let Some(revision) = revision
+            && let Some(entry) = load_revision(&self.db, &revision).map_err(read_failure)?
+            && *entry.slug() == key.slug
+        {
+            return Ok(Some(entry.read(&known.writer()).entry));
+        }
+        Ok(readable_entry(known, key, &self.db)?.map(|(_, entry)| entry))
     }
 
     /// Returns the other publishers whose files were saved here, under their current identities.

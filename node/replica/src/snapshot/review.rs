@@ -34,6 +34,7 @@ impl LocalReleases {
             for local_release in all.iter_mut().filter(|held| is_used || held.is_saved()) {
                 let objections = snapshot.standing_objections(entry_key, local_release)?;
                 snapshot.record_sighting(entry_key, local_release)?;
+                snapshot.record_facts(entry_key, local_release)?;
                 local_release.notice(objections, now);
 
                 // The publisher's recalls arrive again.

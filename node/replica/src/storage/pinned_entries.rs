@@ -1,5 +1,5 @@
-//! Pins the revisions of the entries that this county has adopted, so that it can compare them with
-//! later ones.
+//! Pins the signed entries that name the files which this county has adopted or saved, so that it can
+//! still verify them. Nothing else is pinned, because it would keep text that its author has removed.
 
 use std::collections::BTreeSet;
 
@@ -17,36 +17,23 @@ use crate::derived::{Adoption, Derived, LocalRelease};
 pub fn pinned_versions(derived: &Derived, own: PublisherId) -> BTreeSet<PinnedVersion> {
     let adoptions = derived.adoptions_by(own);
     let mut pinned: BTreeSet<_> = adoptions
-        .flat_map(|(_, adoption)| adopted_version(derived, adoption))
+        .filter_map(|(_, adoption)| adopted_version(derived, adoption))
         .collect();
-    // `show --diff` also compares with what was only downloaded.
     for (entry_key, held) in derived.local_releases.iter() {
         if held.has_files {
-            pinned.extend(revisions(entry_key, held));
+            pinned.extend(version_of(entry_key, held));
         }
     }
     pinned
 }
 
-fn adopted_version(derived: &Derived, adoption: &Adoption) -> Vec<PinnedVersion> {
-    match derived.local_releases.adopted(adoption) {
-        Some(held) => revisions(&adoption.target, held),
-        None => Vec::new(),
-    }
+fn adopted_version(derived: &Derived, adoption: &Adoption) -> Option<PinnedVersion> {
+    version_of(&adoption.target, derived.local_releases.adopted(adoption)?)
 }
 
-/// Returns the recorded revisions of the entry and of its release.
-fn revisions(entry_key: &EntryKey, held: &LocalRelease) -> Vec<PinnedVersion> {
-    let EntryKey { publisher, slug } = entry_key;
-    let mut versions = Vec::new();
-    versions.extend(
-        held.revision
-            .map(|digest| (*publisher, slug.clone(), digest)),
-    );
-    if let Some((release, digest)) = held.release.as_ref().zip(held.release_revision) {
-        versions.push((*publisher, slug.of_release(release.id()), digest));
-    }
-    versions
+fn version_of(entry_key: &EntryKey, held: &LocalRelease) -> Option<PinnedVersion> {
+    let (key, revision) = held.signed_files(entry_key)?;
+    Some((key.publisher, key.slug, revision?))
 }
 
 impl Storage {
