@@ -239,6 +239,12 @@ impl Entry {
         Self::from_root(root)
     }
 
+    /// Returns this asset without its logo and screenshots, which are its only files outside a release.
+    pub fn without_pictures(&self) -> Result<Self, EntryParseError> {
+        self.with_field(FieldName::Pictures, None)?
+            .with_field(FieldName::Files, None)
+    }
+
     /// Returns this release with the flag `aside` set or removed.
     pub fn with_aside(&self, is_aside: bool) -> Result<Self, EntryParseError> {
         self.with_field(FieldName::Aside, is_aside.then_some(Tree::Bool(true)))

@@ -593,6 +593,11 @@ pub struct WithdrawRequest {
     /// Also withdraws this county's vouch for this publisher, which must be pending, blocked by the
     /// charter or listed in it. `slugs` cannot name a vouch.
     pub vouch: Option<String>,
+    /// Whether an erasure includes the releases and entries that have its files. With `null`, they stay, and
+    /// the response lists them as `leftovers`.
+    pub copies: Option<bool>,
+    /// Slugs of own assets whose logo and screenshots an erasure removes.
+    pub pictures: Vec<String>,
     /// Reason code.
     #[schemars(transform = one_of(vocabulary::WITHDRAW_REASON.values()))]
     pub reason: String,

@@ -90,6 +90,8 @@ pub(crate) enum Origin {
     Undo,
     /// `publish --from`.
     Inherit,
+    /// `withdraw` for legal reasons or because of personal data.
+    Erasure,
 }
 
 #[derive(Default)]
@@ -101,6 +103,7 @@ pub(crate) struct ChangeSet {
     pub(crate) versions: Vec<VersionInUse>,
     pub(crate) problems: Vec<Problem>,
     pub(crate) warnings: Vec<Warning>,
+    pub(crate) leftovers: Option<kreisnetz_api::Leftovers>,
 }
 
 impl ChangeSet {

@@ -201,6 +201,7 @@ impl<N: Announce> Authoring<N> {
             changes,
             offers: plan.offers,
             doubtful: Vec::new(),
+            leftovers: plan.set.leftovers,
             shown: plan.digest,
             problems: plan.set.problems,
             is_alone: self.sources.snapshot().membership.is_alone(),

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, Problem, ProblemLevel, PublishData, UndoRequest, Warning};
-use kreisnetz_catalog::{CATALOG_BYTES_MAX, Change, Position, is_erasure};
+use kreisnetz_catalog::{CATALOG_BYTES_MAX, Change, Position};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Manifest;
@@ -175,12 +175,7 @@ fn is_content(change: &EntryChange) -> bool {
 pub(crate) fn is_possible(set: &ChangeSet) -> bool {
     // An erasure stands, and so does the removal of its words. An entry that was copied from an earlier
     // identity and then withdrawn could not be copied again.
-    !set.changes
-        .iter()
-        .filter_map(EntryChange::reason)
-        .any(is_erasure)
-        && set.origin == Origin::Command
-        && set.changes.iter().any(is_revertible)
+    set.origin == Origin::Command && set.changes.iter().any(is_revertible)
 }
 
 /// Saves what `set` replaces. Changes to technical entries leave the previous record in place, except

@@ -1,11 +1,14 @@
 //! `withdraw`: replaces entries with tombstones that state the reason.
 
+mod leftovers;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, PublishData, Warning, WithdrawRequest, choice};
 use kreisnetz_catalog::{Content, Leaf, Position, is_erasure};
+use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::{EntryName, Reference};
 use kreisnetz_entries::release::{Release, ReleaseId};
@@ -15,7 +18,7 @@ use kreisnetz_entries::{EntryKey, Slug};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::{Scope, Snapshot};
 
-use crate::plan::{ChangeSet, EntryChange, Plan, has_form};
+use crate::plan::{ChangeSet, EntryChange, Origin, Plan, has_form};
 use crate::{Announce, Authoring, PlanSources, vouch};
 
 /// The reason for a withdrawal that leaves the releases of an asset listed.
@@ -48,11 +51,85 @@ pub(crate) fn plan(
 ) -> Result<Plan, Failure> {
     let reason = choice::term("--reason", &request.reason, &WITHDRAW_REASON)?;
     let snapshot = sources.snapshot();
+    let erases = is_erasure(reason);
+    if !erases && !request.pictures.is_empty() {
+        return Err(failure!("error-usage-pictures"));
+    }
 
     let mut set = ChangeSet::default();
-    let named = select(sources, &snapshot, request, is_erasure(reason))?;
-    let mut leaves = named.clone();
-    for (slug, leaf) in named {
+    let mut leaves = BTreeMap::new();
+    let named = select(sources, &snapshot, request, erases)?;
+    add_leaves(sources, named, reason, &mut leaves, &mut set.warnings)?;
+
+    let mut copies = Vec::new();
+    if erases {
+        copies = leftovers::copies(sources, &leaves)?;
+    }
+    if request.copies == Some(true) {
+        let named = copies.drain(..).map(|copy| copy.leaf).collect();
+        add_leaves(sources, named, reason, &mut leaves, &mut set.warnings)?;
+    }
+
+    // The assets that stay, with the releases that they lose.
+    let mut assets: BTreeMap<Slug, BTreeSet<ReleaseId>> = BTreeMap::new();
+    for (slug, leaf) in &leaves {
+        set.withdraw(leaf, sources.signed(slug)?, reason);
+        assets
+            .entry(slug.asset())
+            .or_default()
+            .extend(slug.release_id());
+    }
+    let mut stripped = BTreeSet::new();
+    for name in &request.pictures {
+        let slug = named_leaf(sources, &snapshot, name, false)?.slug().asset();
+        assets.entry(slug.clone()).or_default();
+        stripped.insert(slug);
+    }
+    assets.retain(|asset, _| !leaves.contains_key(asset));
+
+    let mut pictures = Vec::new();
+    for (asset, ids) in &assets {
+        let Some(entry) = sources.signed(asset)? else {
+            continue;
+        };
+        let mut adjusted = adjust_asset(sources, &entry, ids, erases, &mut set)?;
+        if stripped.contains(asset) {
+            adjusted = adjusted.without_pictures().map_err(Failure::internal)?;
+        } else if entry.pictures().is_some() {
+            pictures.push(asset.to_string());
+        }
+        if adjusted.digest() != entry.digest() {
+            set.put(&adjusted, Some(&entry));
+        }
+    }
+
+    set.warnings.extend(unlisting_warnings(sources, &set)?);
+    if erases {
+        set.origin = Origin::Erasure;
+        set.warnings.extend(spared_releases(sources, &set)?);
+        set.warnings.extend(
+            [
+                msg!("warning-erasure_limits"),
+                msg!("warning-backup_advised"),
+            ]
+            .map(Warning::new),
+        );
+        leftovers::report(copies, pictures, request.copies.is_some(), reason, &mut set);
+    }
+    Plan::new(sources, snapshot, next, set)
+}
+
+/// Adds the `named` leaves to `leaves`, with the releases that they take along.
+fn add_leaves(
+    sources: &PlanSources,
+    named: Vec<Leaf>,
+    reason: &str,
+    leaves: &mut BTreeMap<Slug, Leaf>,
+    warnings: &mut Vec<Warning>,
+) -> Result<(), Failure> {
+    let snapshot = sources.snapshot();
+    for leaf in named {
+        let slug = leaf.slug().clone();
         // A withdrawn entry can still be erased. Otherwise an attacker with a stolen key could
         // prevent an erasure by withdrawing the entry first.
         if let Content::Withdrawn { reason: earlier } = leaf.content()
@@ -65,8 +142,7 @@ pub(crate) fn plan(
         }
 
         if is_erasure(reason) {
-            set.warnings
-                .extend(originals_warning(sources, &snapshot, &slug)?);
+            warnings.extend(originals_warning(sources, &snapshot, &slug)?);
         }
         // The releases go with their asset, which warns those who use them. If the asset is only
         // replaced, nothing is wrong with its files, so they stay.
@@ -77,72 +153,39 @@ pub(crate) fn plan(
                 .retain(|leaf| leaf.entry().is_some() || (is_erasure(reason) && !leaf.is_erased()));
             leaves.extend(releases.into_iter().map(|leaf| (leaf.slug().clone(), leaf)));
         }
+        leaves.insert(slug, leaf);
     }
-
-    // The releases that are withdrawn without their asset.
-    let mut releases: BTreeMap<Slug, BTreeSet<ReleaseId>> = BTreeMap::new();
-    for (slug, leaf) in &leaves {
-        set.withdraw(leaf, sources.signed(slug)?, reason);
-        if !leaves.contains_key(&slug.asset()) {
-            releases
-                .entry(slug.asset())
-                .or_default()
-                .extend(slug.release_id());
-        }
-    }
-    for (asset, ids) in &releases {
-        adjust_asset(sources, asset, ids, is_erasure(reason), &mut set)?;
-    }
-    set.warnings.extend(unlisting_warnings(sources, &set)?);
-    if is_erasure(reason) {
-        set.warnings.extend(still_public(sources, &set)?);
-        set.warnings.extend(
-            [
-                msg!("warning-erasure_limits"),
-                msg!("warning-backup_advised"),
-            ]
-            .map(Warning::new),
-        );
-    }
-    Plan::new(sources, snapshot, next, set)
+    Ok(())
 }
 
-/// Adds what follows for `asset` from the withdrawal of its releases `ids`.
+/// Adds what follows for `asset` from the withdrawal of its releases `ids`, and returns its new entry.
 fn adjust_asset(
     sources: &PlanSources,
-    asset: &Slug,
+    asset: &Entry,
     ids: &BTreeSet<ReleaseId>,
     erases: bool,
     set: &mut ChangeSet,
-) -> Result<(), Failure> {
-    let entry = sources.signed(asset)?;
+) -> Result<Entry, Failure> {
+    let slug = asset.slug();
     // The words of a blocked release stay until another one is published.
-    let loses_latest = !sources.latest_releases(asset)?.is_disjoint(ids);
-    if loses_latest
-        && let Some(entry) = &entry
-        && let Some(cleared) = entry.without(FieldName::Words)
-    {
-        set.put(&cleared, Some(entry));
-        if !erases {
-            let message = msg!("warning-words_withdrawn", where = %asset);
-            set.warnings.push(Warning::new(message));
-        }
-    }
-    if !erases {
-        return Ok(());
-    }
+    let loses_latest = !sources.latest_releases(slug)?.is_disjoint(ids);
+    let cleared = if loses_latest {
+        asset.without(FieldName::Words)
+    } else {
+        None
+    };
 
-    if loses_latest {
-        set_others_aside(sources, asset, ids, set)?;
+    if erases && loses_latest {
+        set_others_aside(sources, slug, ids, set)?;
     }
-    // Other nodes keep earlier versions of the asset, with the words of any of its releases.
-    let message = msg!("warning-erasure_words", where = %asset);
-    set.warnings.push(Warning::new(message));
-    if entry.is_some_and(|entry| entry.pictures().is_some()) {
-        let message = msg!("warning-erasure_pictures", where = %asset);
+    if erases && !ids.is_empty() {
+        let message = msg!("warning-erasure_words", where = %slug);
+        set.warnings.push(Warning::new(message));
+    } else if cleared.is_some() {
+        let message = msg!("warning-words_withdrawn", where = %slug);
         set.warnings.push(Warning::new(message));
     }
-    Ok(())
+    Ok(cleared.unwrap_or_else(|| asset.clone()))
 }
 
 /// Sets aside all releases of `asset` but the `erased` ones. They may hold the same data, so none may take
@@ -165,18 +208,15 @@ fn set_others_aside(
     Ok(())
 }
 
-/// Names the other releases of the assets that `set` erases releases of, and other assets with the same
-/// files. They may contain the same data.
-fn still_public(sources: &PlanSources, set: &ChangeSet) -> Result<Vec<Warning>, Failure> {
-    let mut assets = BTreeSet::new();
-    let mut erased = BTreeSet::new();
+/// Names the other releases of the assets that `set` erases releases of. They may contain the same data in
+/// other files.
+fn spared_releases(sources: &PlanSources, set: &ChangeSet) -> Result<Vec<Warning>, Failure> {
     let withdrawals = set.changes.iter().filter(|change| change.after.is_none());
-    for slug in withdrawals.map(EntryChange::slug) {
-        if let Some(id) = slug.release_id() {
-            assets.insert(slug.asset());
-            erased.insert(id);
-        }
-    }
+    let assets: BTreeSet<_> = withdrawals
+        .map(EntryChange::slug)
+        .filter(|slug| slug.release_id().is_some())
+        .map(Slug::asset)
+        .collect();
 
     let mut warnings = Vec::new();
     for slug in &assets {
@@ -189,7 +229,6 @@ fn still_public(sources: &PlanSources, set: &ChangeSet) -> Result<Vec<Warning>, 
             ));
         }
     }
-    warnings.extend(sources.same_files_warning(&assets, &erased)?);
     Ok(warnings)
 }
 
@@ -260,7 +299,7 @@ fn select(
     snapshot: &Snapshot,
     request: &WithdrawRequest,
     erases: bool,
-) -> Result<BTreeMap<Slug, Leaf>, Failure> {
+) -> Result<Vec<Leaf>, Failure> {
     let db = &sources.store_view.db;
     let leaves = db.leaves(&snapshot.own_id()).map_err(read_failure)?;
 
@@ -295,13 +334,12 @@ fn select(
         selected.extend(mirrors_from(sources, source)?);
     }
 
-    if selected.is_empty() {
+    if selected.is_empty() && request.pictures.is_empty() {
         return Err(failure!("error-usage-slug", value = ""));
     }
-    Ok(selected
-        .into_iter()
-        .map(|leaf| (leaf.slug().clone(), leaf))
-        .collect())
+    selected.sort_by(|a, b| a.slug().cmp(b.slug()));
+    selected.dedup_by(|a, b| a.slug() == b.slug());
+    Ok(selected)
 }
 
 /// Returns the live entries that match `pattern`, except the profile and technical entries.

@@ -533,6 +533,10 @@ impl Assets {
         if kept.retention.purpose == Purpose::Unassigned {
             return standing.requested_since.map(|_| Purpose::Unassigned);
         }
+        if standing.listing.is_none() && !standing.is_unsigned && self.went_with_erasure(&kept.set)
+        {
+            return None;
+        }
         if standing
             .listing
             .is_none_or(|listing| listing.demand == Demand::Past)
@@ -569,6 +573,20 @@ impl Assets {
 
     fn is_erased(&self, set: &FileSet) -> bool {
         self.store_view.snapshot().is_removed_everywhere(set)
+    }
+
+    /// Whether `set` is no release, and its asset has both erased a release and given up its pictures.
+    /// Pictures have no leaf of their own that could say that they are erased.
+    fn went_with_erasure(&self, set: &FileSet) -> bool {
+        // Other users of the store report read errors.
+        let db = &self.store_view.db;
+        let releases = db.release_leaves(&set.key()).unwrap_or_default();
+        let own_slug = set.slug.of_release(ReleaseId::of(&set.manifest));
+        let asset =
+            || load_revision(db, &db.leaf(&set.publisher, &set.slug).ok()??.entry()?.0).ok()?;
+        releases.iter().any(|leaf| leaf.is_erased())
+            && releases.iter().all(|leaf| *leaf.slug() != own_slug)
+            && asset().is_some_and(|asset| asset.pictures().is_none())
     }
 
     /// Whether the signed catalog still has the set's entry, even if it is blocked.

@@ -86,6 +86,7 @@ edit-hint-stage = Auch Interesse oder ein beendeter Einsatz hilft anderen Kreise
 edit-hint-summary = Ein Satz mit höchstens 150 Zeichen. Er erscheint in der Suche.
 edit-hint-tasks = Wählen Sie aus der Liste oder geben Sie ein Stichwort ein.
 edit-hint-update = Eine Warnung vor der früheren Version bleibt bestehen, bis die IT sie als erledigt vermerkt.
+edit-hint-withdraw-pictures = Sie gehören zum Eintrag und können dieselben Daten zeigen.
 edit-hint-withdraw-reason = Nur bei personenbezogenen Daten oder rechtlichen Gründen löschen alle Kreise ihre Kopien sofort. Nachträglich kann das nur die IT veranlassen.
 edit-hint-withdraw-versions = Ohne Auswahl wird der ganze Eintrag zurückgezogen.
 
@@ -162,6 +163,8 @@ edit-label-update = Wir haben auf die neueste Version umgestellt (nur interner V
 edit-label-url = Internetadresse
 edit-label-uses = Mit welcher Lösung wird der Dienst erbracht?
 edit-label-versions = Betroffene Versionen
+edit-label-withdraw-copies = Sollen auch die anderen Versionen und Einträge mit diesen Dateien gelöscht werden?
+edit-label-withdraw-pictures = Sollen auch Logo und Bildschirmfotos entfernt werden?
 edit-label-withdraw-reason = Grund
 
 edit-language-cs = Tschechisch

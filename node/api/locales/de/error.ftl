@@ -430,6 +430,7 @@ error-usage-other_county = --from gilt nur für eine frühere Identität Ihres K
     .form = { $name } ist keine frühere Identität Ihres Kreises.
 error-usage-own_entry = { $ref } ist Ihr eigener Eintrag; nachnutzen können Sie nur Einträge anderer Herausgeber
 error-usage-page_url = Diese Adresse ist nicht die Seite eines Eintrags: { $value }
+error-usage-pictures = --pictures gehört zu einer Löschung und verlangt den Grund „rechtlich“ oder „Personenbezug“
 error-usage-product_version = Zu einer Lösung von außerhalb gibt es im Netz weder Versionen noch Dateien; lassen Sie { $flag } weg
 error-usage-query = Die Anfrage ist fehlerhaft
 error-usage-query_bytes = Die Anfrage hat { $number } Bytes; gesucht wird mit höchstens { $limit }

@@ -398,7 +398,7 @@ help-command-show =
       --limit 10           Höchstzahl der Zeilen; --offset N überspringt N
       --files              seine Dateien mit SHA-256
       --versions           seine Versionen; bei einem Kreis die Katalogstände
-      --diff               was sich seit Ihrer Version geändert hat
+      --diff               neue Hinweise und Dateien seit Ihrer Version
       --file PFAD -o DATEI eine Datei davon holen und prüfen, ohne Nachnutzung
       --despite-recall     mit --file, auch trotz eines Rückrufs
 help-command-status =
@@ -468,6 +468,7 @@ help-command-withdraw =
     Mit einem Eintrag entfallen seine Versionen, außer beim Grund „ersetzt“.
 
       --reason GRUND       Irrtum, ersetzt, rechtlich oder Personenbezug
+      --pictures NAME      nur Logo und Bildschirmfotos dieser Lösung löschen
       --all                alles außer Profil, Knoten, Bürgschaften und Rückrufen
       --source QUELLE      alle aus dieser Quelle gespiegelten Einträge
 

@@ -25,10 +25,16 @@ warning-charter_two_trustees = Zwei Kreise als Treuhänder müssen sich stets ei
 warning-copy_final = Diese Übernahme lässt sich nicht rückgängig machen; einzelne Einträge können Sie danach zurückziehen
 warning-discontinued = Der Herausgeber hat { $where } eingestellt
 warning-entry_broken = { $ref } verletzt eine Regel für Einträge dieser Art, { $field }: { $why }
+warning-erasure_copy =
+    { $where } ist öffentlich und enthält { $count ->
+        [one] dieselbe Datei
+       *[other] { $count } derselben Dateien
+    }: { $files }
 warning-erasure_limits = Was Sie zurückziehen, zeigen die anderen Kreise nicht mehr an, sobald sie davon erfahren; binnen eines Tages löschen sie es. Ist der Rechner eines Kreises ausgeschaltet oder nicht verbunden, geschieht das entsprechend später. Wer die Dateien nachnutzt, wird gebeten, sie zu löschen. Nicht erreicht werden Sicherungen, Exporte und Ordner, in die jemand Dateien gespeichert hat. Der Name in der Internetadresse des Eintrags und die Versionsnummer bleiben öffentlich.
-warning-erasure_pictures = Logo und Bildschirmfotos von { $where } bleiben öffentlich, auch wenn sie aus diesen Dateien stammen. Sind sie ebenfalls betroffen, lassen Sie den ganzen Eintrag löschen
+warning-erasure_pictures = Logo und Bildschirmfotos von { $where } bleiben öffentlich, auch wenn sie aus diesen Dateien stammen
 warning-erasure_spares = Von { $where } bleibt öffentlich: { $releases }
-warning-erasure_words = Die Suchwörter aus diesen Dateien werden entfernt. Titel und Beschreibungen des Eintrags ({ $where }) bleiben aber öffentlich und können Text aus den Dateien enthalten; bitte prüfen Sie das. Bei anderen Kreisen kann all dies gespeichert bleiben, solange Sie nicht den ganzen Eintrag löschen lassen
+warning-erasure_withdrawn_copy = { $where } enthielt dieselben Dateien und ist nur zurückgezogen; andere Kreise müssen sie nicht löschen
+warning-erasure_words = Titel und Beschreibungen des Eintrags ({ $where }) bleiben öffentlich und können Text aus den Dateien enthalten. Lassen Sie in diesem Fall den ganzen Eintrag löschen
 warning-false_checksum = Die Dateiliste nennt eine falsche Prüfsumme; die Dateien werden nicht herausgegeben
 warning-field_hidden = { $where }: diese Angabe ist ungültig und wird nicht angezeigt
 warning-files_missing = Die Dateien der { $release } liegen auf diesem Knoten nicht vor. Hat sie auch kein anderer Knoten mehr, kann niemand sie herunterladen; veröffentlichen Sie sie sicherheitshalber erneut mit --latest

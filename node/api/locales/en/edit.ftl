@@ -86,6 +86,7 @@ edit-hint-stage = Interest, or a use that has ended, helps other counties too.
 edit-hint-summary = One sentence of up to 150 characters. It appears in search results.
 edit-hint-tasks = Choose from the list, or type a keyword.
 edit-hint-update = A warning about the earlier version stays until your IT marks it as resolved.
+edit-hint-withdraw-pictures = They belong to the entry, and may show the same data.
 edit-hint-withdraw-reason = Only for personal data or legal reasons do all counties delete their copies at once. Afterwards, only your IT can have them deleted.
 edit-hint-withdraw-versions = If you choose none, the whole entry is withdrawn.
 
@@ -162,6 +163,8 @@ edit-label-update = We have upgraded to the latest version (internal note only)
 edit-label-url = Web address
 edit-label-uses = What does the service run on?
 edit-label-versions = Affected versions
+edit-label-withdraw-copies = Should the other versions and entries with these files be erased too?
+edit-label-withdraw-pictures = Should the logo and the screenshots be removed too?
 edit-label-withdraw-reason = Reason
 
 edit-language-cs = Czech

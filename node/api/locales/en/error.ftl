@@ -413,6 +413,7 @@ error-usage-other_county = --from is only for an earlier identity of your county
     .form = { $name } is not an earlier identity of your county.
 error-usage-own_entry = { $ref } is your own; you can only adopt entries of others
 error-usage-page_url = this URL is not the page of an entry: { $value }
+error-usage-pictures = --pictures is part of an erasure, and needs the reason legal or personal-data
 error-usage-product_version = the network has neither versions nor files of a solution from outside; leave out { $flag }
 error-usage-query = the query string is malformed
 error-usage-query_bytes = the query has { $number } bytes; the limit is { $limit }

@@ -386,7 +386,7 @@ help-command-show =
       --limit 10           maximum number of rows; --offset N skips the first N
       --files              list its files with their SHA-256
       --versions           list its versions, or those of a county's catalog
-      --diff               show changes since the version you adopted or saved
+      --diff               show notes and files that are new since your version
       --file PATH -o FILE  download and verify one file without adopting
       --despite-recall     with --file, even though it is recalled
 help-command-status =
@@ -452,6 +452,7 @@ help-command-withdraw =
     warned. An entry takes its releases along, unless the reason is replaced.
 
       --reason CODE        mistake, replaced, legal or personal-data
+      --pictures SLUG      erase only the logo and screenshots of this asset
       --all                everything but your profile, node, vouches and recalls
       --source NAME        all entries mirrored from this source
 

@@ -609,6 +609,11 @@ view-until = until { $value }
 view-upkeep = Upkeep
 view-used-by = Used by
 view-uses = Uses
+withdraw-ask-copies =
+    { $copies }
+    Erase these too? [y/n]
+withdraw-ask-pictures = The logo and the screenshots of { $slug } may show the same data. Remove them too? [y/n]
 withdraw-go-on = The withdrawal will be public, and others keep their copies. Sign it? [y/n]
+withdraw-rest = The data may still be public. To erase the rest: { $command }
 withdrawal-blocked = blocked
 yes = yes

@@ -6,8 +6,8 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
-use crate::i18n::SuggestedCommand;
-use crate::{ContactInfo, Problem, Publisher};
+use crate::i18n::{Message, SuggestedCommand, msg};
+use crate::{ContactInfo, Problem, Publisher, terminal};
 
 /// Result of signing a new version of the local catalog.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
@@ -31,6 +31,9 @@ pub struct PublishData {
     /// The releases about which a recall with `before` has had to guess. Omitted if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub doubtful: Vec<crate::DoubtfulRelease>,
+    /// What may still show the data after an erasure. Omitted if there is nothing.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub leftovers: Option<Leftovers>,
     /// Digest of the changes. To approve the changes of a dry run, pass this value as `shown` in
     /// the real request.
     pub shown: String,
@@ -48,6 +51,42 @@ pub struct PublishData {
     pub contact_details: Vec<String>,
     /// Command that undoes the change.
     pub undo: Option<SuggestedCommand>,
+}
+
+/// What an erasure leaves public, although it may contain the same data.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct Leftovers {
+    pub copies: Vec<LeftoverCopy>,
+    /// The slugs of the assets that lose a release, and keep their logo or screenshots.
+    pub pictures: Vec<String>,
+    /// The command that erases all of that.
+    pub command: SuggestedCommand,
+}
+
+/// A release or an entry that has files of an erased one.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct LeftoverCopy {
+    /// Its name for `withdraw`: `slug` or `slug@version`.
+    pub name: String,
+    /// The paths that those files have there. Empty for a release that is withdrawn already.
+    pub files: Vec<String>,
+}
+
+impl LeftoverCopy {
+    /// The most paths that a message names.
+    const FILES_NAMED: usize = 5;
+
+    pub fn message(&self) -> Message {
+        if self.files.is_empty() {
+            return msg!("warning-erasure_withdrawn_copy", where = self.name);
+        }
+        let named = self.files.iter().take(Self::FILES_NAMED);
+        let mut files: Vec<_> = named.map(|path| terminal::line(path)).collect();
+        if self.files.len() > Self::FILES_NAMED {
+            files.push("…".to_owned());
+        }
+        msg!("warning-erasure_copy", where = self.name, count = self.files.len(), files = files.join(", "))
+    }
 }
 
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]

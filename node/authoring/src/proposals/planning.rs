@@ -179,10 +179,40 @@ fn planner_for(record: &Record, target: &Target, folder: PathBuf) -> Result<Make
             let request = WithdrawRequest {
                 slugs: ticked_releases(slug, values),
                 reason: required(values, "reason")?,
+                copies: answer(values, "copies"),
                 ..WithdrawRequest::default()
             };
-            Box::new(move |sources, next| withdraw::plan(sources, &request, next))
+            withdrawal_planner(request, answer(values, "pictures"))
         }
+    })
+}
+
+/// Plans a withdrawal. An erasure is refused until the author has decided about its leftovers.
+fn withdrawal_planner(request: WithdrawRequest, removes_pictures: Option<bool>) -> MakePlan {
+    Box::new(move |sources, next| {
+        let plan = withdraw::plan(sources, &request, next)?;
+        let Some(leftovers) = &plan.set.leftovers else {
+            return Ok(plan);
+        };
+
+        let copies = leftovers.copies.iter();
+        let mut questions: Vec<_> = copies
+            .map(|copy| Problem::error("", copy.message()).with_key("copies"))
+            .collect();
+        if removes_pictures.is_none() && !leftovers.pictures.is_empty() {
+            questions.push(missing_answer("pictures"));
+        }
+        if !questions.is_empty() {
+            return Err(invalid(questions));
+        }
+        if removes_pictures != Some(true) {
+            return Ok(plan);
+        }
+        let request = WithdrawRequest {
+            pictures: leftovers.pictures.clone(),
+            ..request.clone()
+        };
+        withdraw::plan(sources, &request, next)
     })
 }
 
@@ -289,9 +319,8 @@ fn file_changes(before: &[ManifestFile], after: &[ManifestFile]) -> Vec<FileChan
     changes
 }
 
-fn missing(input: &str) -> Failure {
-    let problem = Problem::error("", msg!("problem-missing"));
-    invalid(vec![problem.with_key(input)])
+fn missing_answer(input: &str) -> Problem {
+    Problem::error("", msg!("problem-missing")).with_key(input)
 }
 
 fn required(values: &Values, input: &str) -> Result<String, Failure> {
@@ -299,7 +328,7 @@ fn required(values: &Values, input: &str) -> Result<String, Failure> {
         .get(input)
         .filter(|value| !value.is_empty())
         .cloned()
-        .ok_or_else(|| missing(input))
+        .ok_or_else(|| invalid(vec![missing_answer(input)]))
 }
 
 /// Returns the references of the releases that the form has chosen, or else that of the entry.
@@ -313,6 +342,11 @@ fn ticked_releases(slug: &str, values: &Values) -> Vec<String> {
     } else {
         references
     }
+}
+
+/// Returns the answer to a question that has no default.
+fn answer(values: &Values, input: &str) -> Option<bool> {
+    lenient::boolean(values.get(input)?)
 }
 
 fn is_ticked(values: &Values, input: &str) -> bool {

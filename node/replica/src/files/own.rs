@@ -9,6 +9,7 @@ use kreisnetz_blobs::{Blob, BlobStore, FileSet, ImportError, Purpose, open_benea
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::ManifestSummary;
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
+use kreisnetz_entries::release::ReleaseId;
 use kreisnetz_identity::PublisherId;
 
 use super::{room_failure, write_failure};
@@ -40,6 +41,23 @@ impl OwnFiles {
             slug: slug.asset(),
             manifest: summary.digest(),
         });
+        self.of_set(set)
+    }
+
+    /// Returns the files of the withdrawn release `id` of our `asset`, or an empty list if they are gone.
+    pub fn of_withdrawn(&self, own: PublisherId, asset: &Slug, id: ReleaseId) -> Vec<ManifestFile> {
+        let is_it = |set: &FileSet| {
+            set.publisher == own && set.slug == *asset && ReleaseId::of(&set.manifest) == id
+        };
+        let found = self
+            .store
+            .kept()
+            .into_values()
+            .find(|kept| is_it(&kept.set));
+        self.of_set(found.map(|kept| kept.set))
+    }
+
+    fn of_set(&self, set: Option<FileSet>) -> Vec<ManifestFile> {
         let manifest = set.and_then(|set| self.store.manifest(&set.id()).ok().flatten());
         manifest.map_or_else(Vec::new, |manifest| manifest.files().to_vec())
     }

@@ -15,7 +15,7 @@ use kreisnetz_wording::text::line;
 
 use super::controls::{Builder, Control, Widget};
 use super::editor::{Editor, Outcome};
-use super::layout::{Layout, requires_task, writable};
+use super::layout::{LEFTOVERS, Layout, requires_task, writable};
 use super::wording::{self, Wording};
 use super::{prefill, tasks};
 use crate::links::Link;
@@ -165,11 +165,13 @@ pub(super) fn page(
         .is_some_and(|data| data.entry.version.is_some() && data.entry.mirror.is_none());
     let has_recall = about.as_ref().is_some_and(is_recalled);
     let releases = about.as_ref().map_or(&[][..], |data| &data.releases);
+    let is_faulty = |name: &str| mistakes.iter().any(|mistake| mistake.key == name);
     layout.first.retain(|field| match field.name {
         "versions" => !releases.is_empty(),
         // This box says that the county has upgraded, so it needs a use that is already published.
         "update" => (has_version || is_short || !releases.is_empty()) && proposal.slug.is_some(),
-        "despite_recall" => has_recall || mistakes.iter().any(|mistake| mistake.key == field.name),
+        "despite_recall" => has_recall || is_faulty(field.name),
+        name if LEFTOVERS.contains(&name) => is_faulty(name) || proposal.values.contains_key(name),
         _ => true,
     });
 

@@ -19,6 +19,8 @@ const PARTS: [&str; 4] = [
 ];
 pub(super) const REUSE: &str = "reuse";
 const ANSWER: &str = "answer";
+/// The questions that only some erasures raise.
+pub(super) const LEFTOVERS: [&str; 2] = ["copies", "pictures"];
 
 const PLAIN_TEXT: Shape = Shape::Line { max: 500 };
 const VERSIONS: Field = field(
@@ -78,7 +80,9 @@ impl Layout {
             }
             Action::Withdraw { .. } => {
                 let reason = field("reason", Shape::Term(&WITHDRAW_REASON), Required);
-                Self::simple("withdraw", vec![reason, VERSIONS])
+                let mut fields = vec![reason, VERSIONS];
+                fields.extend(LEFTOVERS.map(|name| field(name, Shape::Bool, Required)));
+                Self::simple("withdraw", fields)
             }
         })
     }

@@ -1,5 +1,7 @@
 //! A name published by mistake disappears from all output immediately, and then from all disks.
 
+mod following;
+mod marked_word;
 mod traces;
 
 use std::fs;

@@ -167,6 +167,36 @@ pub(crate) fn approve_guide(node: &Node) {
     expect(node, APPROVER, PROPOSAL, Some(&approval), 303);
 }
 
+/// Erases the release `id` of `slug` with the form, which has the `answers`. Fails with the page of the form
+/// if that asks for more.
+pub(crate) fn erase_in_form(
+    node: &Node,
+    slug: &str,
+    id: &str,
+    answers: &[(&str, &str)],
+) -> Result<(), String> {
+    let action = format!(r#"{{"type":"withdraw","slug":"{slug}"}}"#);
+    let mut form = Form::default()
+        .with("_action", &action)
+        .with("_kind", "asset")
+        .with("reason", "personal-data")
+        .with("versions[0]", id);
+    for (name, value) in answers {
+        form = form.with(name, value);
+    }
+    let headers = format!("{BROWSER}{APPROVER}");
+    let path = format!("{PROPOSAL}/form");
+    let (status, page) = send(via(node, "login.sock"), &path, &headers, Some(&form));
+    if status != 303 {
+        return Err(page);
+    }
+
+    let preview = expect(node, APPROVER, PROPOSAL, None, 200);
+    let approval = Form::decision("approve", digest(&preview));
+    expect(node, APPROVER, PROPOSAL, Some(&approval), 303);
+    Ok(())
+}
+
 /// Approves one proposal and discards another, which leaves two lines in the log.
 pub(crate) fn close_proposals(node: &Node) {
     for (path, operation) in [(DISCARDED, "discard"), (APPROVED, "approve")] {

@@ -45,6 +45,7 @@ fn plan() -> ApiResponse<PublishData> {
         contact_details: Vec::new(),
         offers: Vec::new(),
         doubtful: Vec::new(),
+        leftovers: None,
         dry_run: true,
         publisher: county("uelzen", "Uelzen", "03360"),
         epoch: 1,
