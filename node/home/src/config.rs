@@ -9,6 +9,7 @@ mod key;
 mod layer;
 mod load;
 mod location;
+pub mod login;
 mod proxy;
 mod settings;
 #[cfg(test)]

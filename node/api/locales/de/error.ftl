@@ -432,6 +432,7 @@ error-usage-own_entry = { $ref } ist Ihr eigener Eintrag; nachnutzen können Sie
 error-usage-page_url = Diese Adresse ist nicht die Seite eines Eintrags: { $value }
 error-usage-pictures = --pictures gehört zu einer Löschung und verlangt den Grund „rechtlich“ oder „Personenbezug“
 error-usage-product_version = Zu einer Lösung von außerhalb gibt es im Netz weder Versionen noch Dateien; lassen Sie { $flag } weg
+error-usage-proxy_password = --proxy darf kein Kennwort enthalten; es gehört in proxy.password_file
 error-usage-query = Die Anfrage ist fehlerhaft
 error-usage-query_bytes = Die Anfrage hat { $number } Bytes; gesucht wird mit höchstens { $limit }
 error-usage-query_filters = Die Filter haben zusammen { $number } Werte; höchstens { $limit } sind möglich

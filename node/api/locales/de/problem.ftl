@@ -28,6 +28,7 @@ problem-bad_version = „{ $actual }“ ist keine Version: höchstens 40 Zeichen
     .form = Bitte schreiben Sie die Version ohne Leerzeichen, etwa 2.1.
 problem-bases_not_saved = Der Stand der Dateien ließ sich nicht vermerken ({ $detail }); holen Sie den Text vor der nächsten Änderung mit { $kreisnetz } bearbeiten
     .form = Der Stand der Dateien ließ sich nicht vermerken ({ $detail }).
+problem-config_password = „{ $key }“ enthält ein Kennwort. Schreiben Sie name:kennwort in eine Datei, nennen Sie diese in proxy.password_file und geben Sie die Adresse ohne Anmeldedaten an
 problem-config_path_too_long = „{ $key }“ ergibt einen Pfad von { $actual } Bytes; ein Socket hat höchstens { $limit }
 problem-config_syntax = Die Schreibweise ist ungültig (TOML): { $detail }
 problem-config_unknown_key = unbekannter Name „{ $key }“

@@ -415,6 +415,7 @@ error-usage-own_entry = { $ref } is your own; you can only adopt entries of othe
 error-usage-page_url = this URL is not the page of an entry: { $value }
 error-usage-pictures = --pictures is part of an erasure, and needs the reason legal or personal-data
 error-usage-product_version = the network has neither versions nor files of a solution from outside; leave out { $flag }
+error-usage-proxy_password = --proxy must not have a password in it; that belongs in proxy.password_file
 error-usage-query = the query string is malformed
 error-usage-query_bytes = the query has { $number } bytes; the limit is { $limit }
 error-usage-query_filters = the filters have { $number } values in total; the limit is { $limit }

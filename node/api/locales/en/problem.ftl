@@ -28,6 +28,7 @@ problem-bad_version = "{ $actual }" is not a version: at most 40 characters with
     .form = Please write the version without spaces, such as 2.1.
 problem-bases_not_saved = which entries the files now match could not be noted ({ $detail }); before you change one, get its text with { $kreisnetz } edit
     .form = Which entries the files now match could not be noted ({ $detail }).
+problem-config_password = "{ $key }" has a password in it. Write name:password into a file, name that file in proxy.password_file, and give the address without them
 problem-config_path_too_long = "{ $key }" makes a path of { $actual } bytes; a socket has at most { $limit }
 problem-config_syntax = this is not TOML: { $detail }
 problem-config_unknown_key = unknown key "{ $key }"

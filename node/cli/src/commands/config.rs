@@ -101,6 +101,7 @@ fn run(session: &mut Session<'_>, args: ConfigArgs) -> Result<u8, Failure> {
 
 fn check(session: &mut Session<'_>, loaded: &LoadedConfig) -> Result<(), Failure> {
     check_settings(loaded)?;
+    loaded.require_no_password()?;
     note_unpublishable(session, loaded);
     note_missing_backup_folder(session, loaded);
     let text = session.say(msg!("config-ok"));

@@ -14,7 +14,7 @@ impl LoadedConfig {
             .filter(|entry| only.is_none_or(|only| only.name == entry.key.name))
             .map(|entry| ConfigKey {
                 key: entry.key.name.to_owned(),
-                value: json!(entry.value),
+                value: json!(entry.key.masked(&entry.value)),
                 default: json!(entry.key.default_value()),
                 origin: entry.origin.clone(),
             });

@@ -13,6 +13,7 @@ use super::CONFIG_BYTES_MAX;
 use super::key::Key;
 use super::layer::{Layers, nearest};
 use super::load::{LoadedConfig, finish, load_lenient};
+use super::login;
 use super::settings::{SECTIONS, keys};
 use crate::{PLAIN_MODE, SECRET_MODE, create_folder, io_failure, read_text, replace};
 
@@ -55,6 +56,7 @@ impl LoadedConfig {
             .retain(|problem| problem.key.as_deref() == Some(name));
         let changed = finish(layers, self.sources.clone())?;
         changed.require_valid()?;
+        changed.require_no_password()?;
         self.save(&after, system, dry_run)
     }
 
@@ -71,7 +73,8 @@ impl LoadedConfig {
             .transpose()
     }
 
-    /// Returns the value that the file itself has for `key`, whatever overrides it.
+    /// Returns the value that the file itself has for `key`, whatever overrides it. An address comes
+    /// without its login.
     pub fn written(&self, key: &Key, system: bool) -> Result<Option<String>, Failure> {
         let document = self.document(system)?;
         let (section, name) = key.parts();
@@ -79,6 +82,7 @@ impl LoadedConfig {
             .get(section)
             .and_then(|table| table.get(name)?.as_value());
         Ok(value.map(|value| match value.as_str() {
+            Some(text) if key.has_password(&text.into()) => login::without_login(text),
             Some(text) => text.to_owned(),
             None => value.clone().decorated("", "").to_string(),
         }))

@@ -9,7 +9,10 @@ use kreisnetz_entries::contact::is_email;
 use multiaddr::{Multiaddr, Protocol};
 use toml::Value;
 
+use super::login;
 use super::units::{Rate, Size};
+
+const PROXY_URL: &str = "proxy.url";
 
 /// Defines `Config`, a struct for each of its sections, and the table `SECTIONS`.
 macro_rules! settings {
@@ -310,6 +313,22 @@ impl Key {
         matches!(self.kind, Kind::Text(format) | Kind::List(format) if format.is_private)
     }
 
+    /// Whether `value` has a password in it. It is then refused as a new value, but works as a stored one.
+    pub(super) fn has_password(&self, value: &Value) -> bool {
+        self.name == PROXY_URL && value.as_str().is_some_and(login::has_password)
+    }
+
+    /// Returns `value` as it may be printed.
+    pub(super) fn masked(&self, value: &Value) -> Value {
+        match value {
+            Value::String(url) if self.name == PROXY_URL => login::mask_password(url).into(),
+            Value::Array(items) => {
+                Value::Array(items.iter().map(|item| self.masked(item)).collect())
+            }
+            _ => value.clone(),
+        }
+    }
+
     /// Splits the name into section and key.
     pub(super) fn parts(&self) -> (&'static str, &'static str) {
         self.name.split_once('.').unwrap_or((self.name, ""))
@@ -355,7 +374,10 @@ impl Key {
     /// Says that `value` is invalid, and which values are accepted.
     pub(super) fn objection(&self, value: &Value) -> Message {
         let key = self.name;
-        let value = value.to_string();
+        if self.has_password(value) {
+            return msg!("problem-config_password", key);
+        }
+        let value = self.masked(value).to_string();
         match self.kind {
             Kind::Bool => msg!("problem-config_wrong_switch", key, value),
             Kind::Count(least, limit) => {

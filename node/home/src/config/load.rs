@@ -158,6 +158,29 @@ impl LoadedConfig {
         failure(self.ignored.clone()).map_or(Ok(()), Err)
     }
 
+    /// Returns the problem with a stored setting that has a password in it. The setting still applies.
+    pub fn exposed_password(&self) -> Option<Problem> {
+        let mut entries = self.entries.iter();
+        let Entry {
+            key, value, origin, ..
+        } = entries.find(|entry| entry.key.has_password(&entry.value))?;
+        let problem = Problem::error(
+            origin.file.clone().unwrap_or_default(),
+            key.objection(value),
+        );
+        Some(
+            problem
+                .with_kind(ProblemKind::Setting)
+                .at(origin.line, None)
+                .with_key(key.name),
+        )
+    }
+
+    /// Fails if there is an [exposed password](Self::exposed_password).
+    pub fn require_no_password(&self) -> Result<(), Failure> {
+        failure(self.exposed_password().into_iter().collect()).map_or(Ok(()), Err)
+    }
+
     /// Returns these settings with those in the file at `path` on top. [`Self::ignored`] then lists only
     /// the faults of that file, because it may be meant to replace a faulty one.
     ///

@@ -59,7 +59,7 @@ settings! {
     /// The outbound proxy. The node tries to connect directly, through the proxy, and over HTTPS.
     proxy: Proxy {
         /// An address such as `http://proxy.intern:3128`, "env" to use `HTTPS_PROXY` and
-        /// `NO_PROXY`, or "none".
+        /// `NO_PROXY`, or "none". A login belongs in `password_file`.
         url: String = "env", Text(PROXY);
         /// Hosts, domains and ranges that bypass the proxy.
         except: Vec<String> = [], List(ANY_ITEM);

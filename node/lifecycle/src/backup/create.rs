@@ -15,12 +15,12 @@ use kreisnetz_replica::files::{AssetFiles, Demand};
 use super::access::access;
 use super::archive::Writer;
 use super::foreign::{Room, select};
-use super::members::{Member, list_members};
+use super::members::{Member, SETTINGS, list_members};
 use super::{CATALOG, METADATA, Metadata, SCHEMA};
 use super::{MEMBERS_MAX, files};
 use crate::backup::verify::VerifiedBackup;
-use kreisnetz_home::config::LoadedConfig;
-use kreisnetz_home::{AtomicFile, SECRET_MODE, io_failure, open_file};
+use kreisnetz_home::config::{CONFIG_BYTES_MAX, LoadedConfig, login};
+use kreisnetz_home::{AtomicFile, SECRET_MODE, io_failure, open_file, read_text};
 
 /// The metadata, the catalog and the checksums.
 const FIXED_MEMBERS: usize = 3;
@@ -153,6 +153,13 @@ impl Contents {
 }
 
 fn append_file(writer: &mut Writer<impl Write>, member: &Member) -> std::io::Result<()> {
+    // A backup is copied to other machines, so it holds no secrets.
+    if member.name == SETTINGS {
+        let stored = read_text(&member.path, CONFIG_BYTES_MAX)?;
+        let settings = login::change_urls(&stored, login::without_login);
+        return writer.append_member(SETTINGS, settings.len() as u64, settings.as_bytes());
+    }
+
     let source = open_file(&member.path)?;
     let bytes = source.metadata()?.len();
     writer.append_member(&member.name, bytes, source)

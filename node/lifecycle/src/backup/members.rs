@@ -11,9 +11,11 @@ use kreisnetz_home::proposals;
 use kreisnetz_home::{LOCAL_RELEASES_FILE, charter_file, io_failure, is_absent};
 use kreisnetz_replica::index::SYNONYMS_FILE;
 
+pub(super) const SETTINGS: &str = "config.toml";
+
 /// The files at the top of the home that a backup contains. Another one needs a new `SCHEMA`.
 const FILES: [&str; 6] = [
-    "config.toml",
+    SETTINGS,
     SYNONYMS_FILE,
     LOCAL_RELEASES_FILE,
     kreisnetz_home::INVITATION_ADDRESSES_FILE,

@@ -11,6 +11,7 @@ use kreisnetz_api::{BackupFilesData, BackupRestoreData, Moment};
 use kreisnetz_blobs::{BlobStore, Limits};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_home::HomeLock;
+use kreisnetz_home::config::login;
 use kreisnetz_replica::files::write_failure;
 
 use super::FILES_PREFIX;
@@ -44,12 +45,14 @@ impl Restore {
         let (catalog, charter) = backup.read_complete()?;
         clear_home::conflicting_paths(&home, replace)?;
 
+        // An older backup may have a password in the address of the proxy.
+        let settings = backup.text("config.toml")?;
         let preview = BackupRestoreData {
             dry_run: true,
             file: backup.name.clone(),
             contents: backup.contents_for(&backup.assets(&catalog))?,
             home: home.root().display().to_string(),
-            settings: backup.text("config.toml")?,
+            settings: settings.map(|text| login::change_urls(&text, login::mask_password)),
             policy: backup.text(kreisnetz_home::policy::FILE_NAME)?,
             network_check_digits: charter.map(|charter| charter.check_digits().to_string()),
             replaced: None,

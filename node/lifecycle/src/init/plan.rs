@@ -6,7 +6,7 @@ use kreisnetz_api::{Admission, Publisher};
 use kreisnetz_catalog::Chain;
 use kreisnetz_entries::contact::is_email;
 use kreisnetz_entries::naming::Claim;
-use kreisnetz_home::config::{LoadedConfig, proxy_authority};
+use kreisnetz_home::config::{LoadedConfig, login, proxy_authority};
 use kreisnetz_identity::{NetworkId, PublisherId};
 use kreisnetz_net::dial_rules::ascii_domain;
 
@@ -108,8 +108,11 @@ fn read_network_file(path: &std::path::Path) -> Result<Chain, Failure> {
     Ok(chain)
 }
 
-/// Accepts `env`, `none`, an empty text or the URL of a proxy.
+/// Accepts `env`, `none`, an empty text or the URL of a proxy without a password.
 pub fn check_proxy(proxy: &str) -> Result<(), Failure> {
+    if login::has_password(proxy) {
+        return Err(failure!("error-usage-proxy_password").hint(msg!("doctor-proxy-password-hint")));
+    }
     if !matches!(proxy, "env" | "none" | "") && proxy_authority(proxy).is_none() {
         return Err(
             failure!("error-usage-wrong_proxy", value = proxy).hint(msg!("hint-usage-wrong_proxy"))

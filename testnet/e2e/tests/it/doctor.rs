@@ -560,7 +560,7 @@ fn private_data_is_omitted_from_the_report() {
     let report = town.folder().join("report.txt");
     let uelzen = &mut town.nodes[0];
     for (key, value) in [
-        ("proxy.url", "http://uelzen:geheim@proxy.intern:3128"),
+        ("proxy.url", "http://geheim@proxy.intern:3128"),
         ("proxy.except", "[\"kreishaus.intern\"]"),
         ("network.external", "[\"/ip4/10.1.2.3/tcp/4480\"]"),
         (

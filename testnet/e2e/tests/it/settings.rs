@@ -4,6 +4,7 @@ use std::fs;
 
 use crate::assets::write_asset;
 use crate::portals::get;
+use crate::software::{assert_refused, assert_says};
 use crate::town::{Node, Town, free_port, wait_for, wrap_command};
 
 fn set(node: &Node, settings: &[(&str, &str)]) {
@@ -183,4 +184,42 @@ fn status_names_a_hidden_setting_until_it_is_unset() {
         assert!(unset.stdout.contains("The value is 30"), "{unset:?}");
     }
     assert!(!is_named());
+}
+
+#[test]
+fn password_in_the_proxy_address_is_refused_and_never_shown() {
+    const URL: &str = "http://netz:Erfunden7@127.0.0.1:9";
+    let mut town = Town::founded(1);
+    let backup = town.folder().join("backup.tar").display().to_string();
+    let node = &mut town.nodes[0];
+    let run = |node: &Node, line: &str| {
+        let output = node.line(line);
+        assert!(!format!("{output:?}").contains("Erfunden7"), "{output:?}");
+        output
+    };
+    for url in [URL, "socks5://netz:Erfunden7@proxy.intern"] {
+        assert_refused(
+            &run(node, &format!("config set proxy.url {url}")),
+            &["proxy.password_file"],
+        );
+    }
+
+    // An earlier version has stored it.
+    node.set("proxy.url", "stored");
+    let file = node.home.join("config.toml");
+    let settings = fs::read_to_string(&file).unwrap();
+    fs::write(&file, settings.replace("\"stored\"", &format!("\"{URL}\""))).unwrap();
+    node.start();
+    node.wait_responsive();
+    node.publish_service("bus", "Rufbus");
+
+    assert_refused(&run(node, "config check"), &["proxy.password_file"]);
+    assert_says(&run(node, "status"), &["proxy.password_file"]);
+    for line in ["config show", "config show --json", "config get proxy.url"] {
+        assert_says(&run(node, line).ok(), &["netz:***@127.0.0.1:9"]);
+    }
+    run(node, &format!("backup create {backup}")).ok();
+    let saved = String::from_utf8_lossy(&fs::read(&backup).unwrap()).into_owned();
+    assert!(saved.contains("http://127.0.0.1:9") && !saved.contains("Erfunden7"));
+    run(node, "config set proxy.url none").ok();
 }
