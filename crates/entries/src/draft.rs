@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 
 pub use content::Content;
 pub use context::{Context, ListedFile, RefError};
-pub use exclude::{assigns_password, is_excluded, is_secret_name, secret_line};
+pub use exclude::is_excluded;
 pub(crate) use files::is_picture;
 use jiff::civil::Date;
 use lower::{Lowered, Lowering};

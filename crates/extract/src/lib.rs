@@ -20,6 +20,8 @@ pub use text::{dropped_words, merge_words};
 
 use self::text::Text;
 
+/// Number of bytes by which a format is recognised.
+const START_BYTES: usize = 256;
 const ZIP: &[u8] = b"PK\x03\x04";
 const PDF: &[u8] = b"%PDF-";
 /// Starts the files of Office up to 2003, and encrypted ones of any version (MS-CFB, section 2.2).
@@ -42,6 +44,8 @@ pub struct Reading {
     pub is_plain_text: bool,
     pub hidden: BTreeSet<Hidden>,
     pub hidden_sheets: Vec<String>,
+    /// The persons whom the file's properties name as its author or its last editor.
+    pub authors: BTreeSet<String>,
     /// Why words are missing. A spreadsheet has none without a reason.
     pub obstacle: Option<Obstacle>,
 }
@@ -60,6 +64,10 @@ pub enum Hidden {
     Fields,
     Attachments,
     Macros,
+    /// The copy that a workbook keeps of the data behind a pivot table, or of another workbook's cells.
+    Cache,
+    /// Pages of a PDF as they were before an update that was appended to the file.
+    Revisions,
 }
 
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
@@ -68,7 +76,7 @@ pub enum Obstacle {
     NoText,
     Password,
     Damaged,
-    /// The format is an older one, such as `.doc`.
+    /// No parser knows the format, such as `.doc` or `.xlsb`.
     Format,
     /// Reading took too much time or memory.
     Limit,
@@ -89,7 +97,8 @@ impl From<Obstacle> for Reading {
 enum Format {
     Pdf,
     Office,
-    Legacy,
+    /// A document for which there is no parser.
+    Unsupported,
     Markdown,
     Plain,
 }
@@ -98,37 +107,57 @@ impl Format {
     /// Recognises a document by the `start` of its content, or else by its `name`.
     fn of(name: &str, start: &[u8]) -> Option<Self> {
         let is_office = contains(start, b"[Content_Types].xml") || contains(start, b"opendocument");
+        // OpenDocument and Office can also save a document as one XML file.
+        let is_flat = start.starts_with(b"<?xml")
+            && (contains(start, b"<office:document ") || contains(start, b"<?mso-application"));
         let name = name.to_lowercase();
         Some(match name.rsplit(['.', '/']).next()? {
             _ if start.starts_with(PDF) => Self::Pdf,
             _ if start.starts_with(ZIP) && is_office => Self::Office,
-            _ if start.starts_with(COMPOUND_FILE) || start.starts_with(RTF) => Self::Legacy,
+            _ if start.starts_with(COMPOUND_FILE) || start.starts_with(RTF) => Self::Unsupported,
+            _ if is_flat => Self::Unsupported,
+            "key" if start.starts_with(ZIP) => Self::Unsupported,
             "pdf" => Self::Pdf,
             "docx" | "docm" | "dotx" | "dotm" | "pptx" | "pptm" | "ppsx" | "potx" | "xlsx"
-            | "xlsm" | "xltx" | "odt" | "ott" | "odp" | "otp" | "ods" => Self::Office,
+            | "xlsm" | "xltx" | "xltm" | "ppsm" | "potm" | "odt" | "ott" | "odp" | "otp"
+            | "ods" | "ots" | "odg" => Self::Office,
+            "doc" | "xls" | "ppt" | "xlsb" | "fodt" | "fods" | "fodp" | "fodg" | "sxw" | "sxc"
+            | "sxi" | "pages" | "numbers" | "wpd" | "wps" | "vsdx" | "one" | "xps" | "oxps" => {
+                Self::Unsupported
+            }
             "md" | "markdown" => Self::Markdown,
             "txt" | "rst" | "adoc" | "readme" => Self::Plain,
             _ => return None,
         })
     }
 
+    const fn is_plain_text(self) -> bool {
+        matches!(self, Self::Markdown | Self::Plain)
+    }
+
     fn parse(self, bytes: &[u8]) -> Reading {
         let text = match self {
             Self::Pdf => pdf::parse(bytes),
             Self::Office => office::parse(bytes),
-            Self::Legacy => Err(office::legacy_obstacle(bytes)),
+            Self::Unsupported => Err(office::legacy_obstacle(bytes)),
             Self::Markdown => plain::markdown(bytes),
             Self::Plain => plain::lines(bytes),
         };
         let may_be_scan = matches!(self, Self::Pdf | Self::Office)
             && text.as_ref().is_ok_and(|text| !text.is_spreadsheet);
         let mut reading = text.map_or_else(Reading::from, Text::finish);
-        reading.is_plain_text = matches!(self, Self::Markdown | Self::Plain);
+        reading.is_plain_text = self.is_plain_text();
         if may_be_scan && reading.words.is_empty() {
             reading.obstacle.get_or_insert(Obstacle::NoText);
         }
         reading
     }
+}
+
+/// Whether [`read`] takes the file `name`, which begins with `start`, for text or Markdown.
+pub fn is_plain_text(name: &str, start: &[u8]) -> bool {
+    let start = &start[..start.len().min(START_BYTES)];
+    Format::of(name, start).is_some_and(Format::is_plain_text)
 }
 
 fn contains(bytes: &[u8], part: &[u8]) -> bool {

@@ -25,11 +25,23 @@ pub(crate) fn parse(bytes: &[u8]) -> Result<Text, Obstacle> {
     names.sort_by_key(|name| (name.len(), name.clone()));
 
     let package = Package { archive, names };
-    if package.names.iter().any(|name| name == odf::MANIFEST) {
-        odf::parse(&package)
+    let mut text = if package.names.iter().any(|name| name == odf::MANIFEST) {
+        odf::parse(&package)?
     } else {
-        ooxml::parse(&package)
+        ooxml::parse(&package)?
+    };
+
+    for part in ["docProps/core", "meta."] {
+        // Damaged properties are no reason to give up the text.
+        let _ = package.each(part, |root| {
+            for role in ["creator", "initial-creator", "lastModifiedBy"] {
+                for name in descendants(root, role).filter_map(|node| node.text()) {
+                    text.add_author(name);
+                }
+            }
+        });
     }
+    Ok(text)
 }
 
 /// Tells an encrypted file (MS-OFFCRYPTO, section 2.3.4.4) from one in an old format.
@@ -88,6 +100,12 @@ impl Package<'_> {
         let mut archive = self.archive.clone();
         let member = archive.by_name(sheet).map_err(|_| Obstacle::Damaged)?;
         worksheet::hides_values(BufReader::new(member)).map_err(|_| Obstacle::Damaged)
+    }
+
+    fn caches_values(&self, part: &str) -> Result<bool, Obstacle> {
+        let mut archive = self.archive.clone();
+        let member = archive.by_name(part).map_err(|_| Obstacle::Damaged)?;
+        worksheet::caches_values(BufReader::new(member)).map_err(|_| Obstacle::Damaged)
     }
 }
 

@@ -3,6 +3,7 @@
 mod characters;
 mod lines;
 mod page;
+mod revisions;
 
 use lopdf::{Dictionary, Document, Object};
 
@@ -42,6 +43,16 @@ pub(crate) fn parse(bytes: &[u8]) -> Result<Text, Obstacle> {
         }
     }
 
+    let author = document
+        .trailer
+        .get_deref(b"Info", &document)
+        .and_then(Object::as_dict)
+        .and_then(|info| info.get_deref(b"Author", &document))
+        .and_then(lopdf::decode_text_string);
+    if let Ok(name) = author {
+        text.add_author(&name);
+    }
+
     let skips_layers = text.reading.hidden.contains(&Hidden::Text);
     let mut spent = 0;
     for (number, id) in pages {
@@ -66,10 +77,14 @@ pub(crate) fn parse(bytes: &[u8]) -> Result<Text, Obstacle> {
         text.headings
             .extend(outline.toc.into_iter().map(|item| (item.level, item.title)));
     }
+
+    if revisions::has_replaced_pages(bytes, document) {
+        text.reading.hidden.insert(Hidden::Revisions);
+    }
     Ok(text)
 }
 
-/// Recognises markup annotations (section 12.5.6.2), embedded files (7.11.4), scripts (12.6.4.16) and
+/// Recognises comments (section 12.5.6), embedded files (7.11.4), scripts (12.6.4.16) and
 /// layers that are switched off (8.11.4.3).
 fn hidden(document: &Document, dictionary: &Dictionary) -> Option<Hidden> {
     let name = |key| {
@@ -81,17 +96,33 @@ fn hidden(document: &Document, dictionary: &Dictionary) -> Option<Hidden> {
     let layers_off = dictionary
         .get_deref(b"OFF", document)
         .and_then(Object::as_array);
-    match name(b"Subtype") {
-        b"Text" | b"FreeText" | b"Highlight" | b"Underline" | b"StrikeOut" | b"Caret"
-        | b"Popup" | b"Redact" => Some(Hidden::Comments),
-        _ if is_filled_field(document, dictionary) => Some(Hidden::Fields),
-        _ if dictionary.has(b"EF") => Some(Hidden::Attachments),
-        _ if dictionary.has(b"JS") => Some(Hidden::Macros),
-        _ if layers_off.is_ok_and(|layers| !layers.is_empty()) || name(b"BaseState") == b"OFF" => {
-            Some(Hidden::Text)
-        }
-        _ => None,
+    if is_comment(document, dictionary) {
+        Some(Hidden::Comments)
+    } else if is_filled_field(document, dictionary) {
+        Some(Hidden::Fields)
+    } else if dictionary.has(b"EF") {
+        Some(Hidden::Attachments)
+    } else if dictionary.has(b"JS") {
+        Some(Hidden::Macros)
+    } else if layers_off.is_ok_and(|layers| !layers.is_empty()) || name(b"BaseState") == b"OFF" {
+        Some(Hidden::Text)
+    } else {
+        None
     }
+}
+
+/// Whether `dictionary` is an annotation, other than a link or a form field. Any of them can carry a
+/// text, and a drawn shape is the usual way to cover a name.
+fn is_comment(document: &Document, dictionary: &Dictionary) -> bool {
+    let name = |key| {
+        dictionary
+            .get_deref(key, document)
+            .and_then(Object::as_name)
+            .ok()
+    };
+    // An annotation need not state its type, but it must have a position.
+    let is_annotation = dictionary.has(b"Rect") || name(b"Type") == Some(b"Annot");
+    is_annotation && !matches!(name(b"Subtype"), None | Some(b"Link" | b"Widget"))
 }
 
 /// Whether `field` is a field of a form, and has a value (section 12.7.3).

@@ -11,7 +11,7 @@ use std::time::Duration;
 use rustix::process::{Resource, Rlimit, getegid, geteuid, getuid, setrlimit};
 use rustix::thread::{set_no_new_privs, set_thread_res_gid, set_thread_res_uid};
 
-use crate::{Format, Obstacle, Reading};
+use crate::{Format, Obstacle, Reading, START_BYTES};
 
 /// The child's first argument. The second is the format.
 const ARGUMENT: &str = "__read-document";
@@ -19,8 +19,6 @@ const ARGUMENT: &str = "__read-document";
 const MEMORY_BYTES_MAX: u64 = 192 << 20;
 const OUTPUT_BYTES_MAX: u64 = 32 << 10;
 const TIME_MAX: Duration = Duration::from_secs(20);
-/// Number of bytes by which a format is recognised.
-const START_BYTES: u64 = 256;
 const REMEMBERED_MAX: usize = 256;
 
 /// Whether this program has called [`enter`]. A test harness has not, and cannot serve as the child.
@@ -97,7 +95,7 @@ fn parse(format: Format, mut input: impl Read) -> io::Result<Reading> {
 pub fn read(name: &str, mut file: File) -> io::Result<Option<Reading>> {
     let mut start = Vec::new();
     file.rewind()?;
-    (&file).take(START_BYTES).read_to_end(&mut start)?;
+    (&file).take(START_BYTES as u64).read_to_end(&mut start)?;
     let Some(format) = Format::of(name, &start) else {
         return Ok(None);
     };

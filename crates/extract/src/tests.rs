@@ -160,6 +160,13 @@ fn pdf_with(
     contents: &[&[u8]],
     prepare: impl FnOnce(&mut lopdf::Document) -> Dictionary,
 ) -> Reading {
+    Format::Pdf.parse(&pdf_bytes(contents, prepare))
+}
+
+fn pdf_bytes(
+    contents: &[&[u8]],
+    prepare: impl FnOnce(&mut lopdf::Document) -> Dictionary,
+) -> Vec<u8> {
     let mut document = lopdf::Document::with_version("1.5");
     let font = prepare(&mut document);
     let mut kids: Vec<Object> = Vec::new();
@@ -181,7 +188,60 @@ fn pdf_with(
 
     let mut bytes = Vec::new();
     document.save_to(&mut bytes).unwrap();
-    Format::Pdf.parse(&bytes)
+    bytes
+}
+
+#[test]
+fn every_annotation_but_links_and_fields_is_a_comment() {
+    let has_comments = |subtype: &str| {
+        let reading = pdf_with(&[b""], |document| {
+            document.add_object(dictionary! { "Subtype" => subtype, "Rect" => vec![0.into(); 4] });
+            dictionary! {}
+        });
+        reading.hidden.contains(&Hidden::Comments)
+    };
+    for subtype in [
+        "Text", "Square", "Circle", "Line", "Polygon", "Ink", "Squiggly", "Stamp",
+    ] {
+        assert!(has_comments(subtype), "{subtype}");
+    }
+    assert!(!has_comments("Link") && !has_comments("Widget"));
+}
+
+#[test]
+fn only_an_update_that_replaces_content_leaves_a_revision() {
+    let has_revisions = |replaced: lopdf::ObjectId| {
+        let original = pdf_bytes(&[b"BT (Geheimname) Tj ET"], |_| dictionary! {});
+        let mut update = lopdf::IncrementalDocument::load_from(&original[..]).unwrap();
+        let stream = Stream::new(dictionary! {}, b"BT ET".to_vec());
+        update.new_document.set_object(replaced, stream);
+        let mut bytes = Vec::new();
+        update.save_to(&mut bytes).unwrap();
+        Format::Pdf
+            .parse(&bytes)
+            .hidden
+            .contains(&Hidden::Revisions)
+    };
+    // The first object is the content of the page.
+    assert!(has_revisions((1, 0)));
+    assert!(!has_revisions((99, 0)));
+}
+
+#[test]
+fn only_a_link_with_values_is_a_cache() {
+    for (link, expected) in [
+        ("<book><cell r='A1'><v>Erika</v></cell></book>", true),
+        (
+            "<book><sheetNames><sheetName val='A'/></sheetNames></book>",
+            false,
+        ),
+    ] {
+        let reading = office(&[
+            ("xl/workbook.xml", "<workbook/>"),
+            ("xl/externalLinks/externalLink1.xml", link),
+        ]);
+        assert_eq!(reading.hidden.contains(&Hidden::Cache), expected, "{link}");
+    }
 }
 
 #[test]

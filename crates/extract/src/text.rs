@@ -17,6 +17,7 @@ const TITLE_CHARS_MAX: usize = 100;
 /// Further on, a text mentions other types and tasks than its own.
 const OPENING_CHARS_MAX: usize = 150;
 const HEADINGS_MAX: usize = 20;
+const AUTHORS_MAX: usize = 4;
 /// Fewer numbered lines may be dates or a list.
 const NUMBERED_MIN: usize = 3;
 const HEADING_CHARS_MAX: usize = 80;
@@ -49,6 +50,13 @@ impl Text {
             self.headings.push((level, paragraph.to_owned()));
         }
         self.body.push('\n');
+    }
+
+    pub(crate) fn add_author(&mut self, name: &str) {
+        let name = shorten(&clean_line(name), HEADING_CHARS_MAX);
+        if !name.is_empty() && self.reading.authors.len() < AUTHORS_MAX {
+            self.reading.authors.insert(name);
+        }
     }
 
     pub(crate) fn finish(self) -> Reading {

@@ -23,6 +23,7 @@ pub mod endpoint;
 mod entry;
 pub mod facets;
 pub mod failure;
+mod finding;
 pub mod health;
 pub mod i18n;
 pub mod openapi;
@@ -40,6 +41,7 @@ pub use entry::{
     Admission, AdoptionCounts, DISPUTED_INFIX, Entry, File, FileCounts, Freshness, Mirror, Product,
     Publisher, PublisherKind,
 };
+pub use finding::{Finding, FindingKind};
 pub use problem::{Problem, ProblemKind, ProblemLevel};
 pub use request::*;
 pub use response::acknowledge::*;

@@ -7,6 +7,7 @@ use kreisnetz_entries::schema::{Issue, Level};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::finding::Finding;
 use crate::i18n::{Family, Message, msg};
 use crate::terminal;
 
@@ -37,6 +38,8 @@ pub enum ProblemKind {
         /// The path, followed by the line if that is known.
         place: String,
     },
+    /// A file has content that is probably private. The author may allow it.
+    Private { finding: Finding },
     /// The version or the files were published before. The author may allow it.
     Repeat,
     /// A new release is set aside because of its version. The author may make it the latest instead.

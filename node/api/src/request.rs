@@ -525,6 +525,10 @@ pub struct DraftText {
     pub links: BTreeSet<String>,
     /// The git commit that the files come from.
     pub commit: Option<String>,
+    /// What only the folder that the files were copied from shows: its dot files and ignored files.
+    pub findings: BTreeSet<crate::Finding>,
+    /// The findings that may be published. That of a folder covers the files in it.
+    pub allow: BTreeSet<crate::Finding>,
     /// The files and folders that may be published although they look like secrets.
     pub allow_secrets: BTreeSet<String>,
     /// Whether the files may have the version of other files, be those of a withdrawn release, or have

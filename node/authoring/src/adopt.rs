@@ -5,8 +5,6 @@
 //! An adoption in the browser does not wait for the files, because a clerk's declaration of
 //! interest must not fail while a holder is offline.
 
-use std::path::PathBuf;
-
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{
@@ -26,7 +24,7 @@ use toml::Table;
 
 use crate::editing::Values;
 use crate::plan::{Plan, VersionInUse};
-use crate::planner::Planner;
+use crate::planner::{Planner, Uploads};
 use crate::{Announce, Authoring, PlanSources, draft_text, form_values};
 
 mod product;
@@ -276,20 +274,20 @@ fn values(request: &AdoptRequest) -> Values {
     flags.chain(tasks).collect()
 }
 
-/// Plans an adoption with `values` as the changed fields. `request` says what is adopted, and `folder`
-/// holds the adoption's own files.
+/// Plans an adoption with `values` as the changed fields. `request` says what is adopted, and `uploads`
+/// are the adoption's own files.
 pub(crate) fn plan(
     sources: &PlanSources,
     request: &AdoptRequest,
     values: &Values,
-    folder: Option<PathBuf>,
+    uploads: Option<Uploads>,
     next: Position,
 ) -> Result<(Plan, PlannedAdoption), Failure> {
     let mut planner = Planner::new(sources, next)?;
     let selection = select(&planner, request, values)?;
     check_estimate(selection.before.as_ref(), request)?;
 
-    let planned = add(&mut planner, request, selection, values, folder)?;
+    let planned = add(&mut planner, request, selection, values, uploads)?;
     Ok((planner.finish()?, planned))
 }
 
@@ -299,7 +297,7 @@ fn add(
     request: &AdoptRequest,
     selection: Selection,
     values: &Values,
-    folder: Option<PathBuf>,
+    uploads: Option<Uploads>,
 ) -> Result<PlannedAdoption, Failure> {
     let sources = planner.sources;
     let Selection {
@@ -330,7 +328,7 @@ fn add(
         Some(before) => before.slug().clone(),
         None => planner.slug_for(&fields)?,
     };
-    let checked = planner.check_fields(slug.as_str(), &slug, &fields, folder)?;
+    let checked = planner.check_fields(slug.as_str(), &slug, &fields, uploads)?;
     let Some(adoption) = checked.entry.clone() else {
         return Err(crate::planner::invalid(checked.problems));
     };

@@ -15,6 +15,20 @@ pub const LIFETIME_DAYS: i64 = 30;
 /// Stored values are trimmed and never empty.
 pub type Values = BTreeMap<String, String>;
 
+/// The values that each upload has put into its form, by the name of the file.
+pub type Suggestions = BTreeMap<String, Values>;
+
+/// The input in the row of a file by which its author allows what is probably private in it.
+pub const ALLOW: &str = "allow";
+
+/// Returns the name of the [`ALLOW`] input for the file `path`, if `values` list it.
+pub fn allow_input(values: &Values, path: &str) -> Option<String> {
+    values.iter().find_map(|(name, value)| {
+        let row = name.strip_suffix(".path")?;
+        (field_of(row) == "files" && value == path).then(|| format!("{row}.{ALLOW}"))
+    })
+}
+
 /// Returns the top-level field that an input belongs to, such as `costs` for `costs[0].eur`.
 pub fn field_of(name: &str) -> &str {
     name.split(['.', '[']).next().unwrap_or(name)
@@ -139,6 +153,7 @@ pub struct Proposal {
     /// Slug of the entry, if it is already published.
     pub slug: Option<String>,
     pub values: Values,
+    pub suggested: Suggestions,
     /// Identifies the current version of the entry that the form replaces. Empty if there is none.
     pub base: String,
     /// Whether the form was filled in for another version of the entry. It cannot be signed until
@@ -168,6 +183,7 @@ pub struct Edit {
     pub fields: BTreeSet<String>,
     /// The posted form values. Uploaded files that they do not reference are deleted.
     pub values: Values,
+    pub suggested: Suggestions,
 }
 
 /// The body of a POST.

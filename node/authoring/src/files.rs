@@ -1,19 +1,21 @@
 //! The gate that every file passes before it is published.
 //!
 //! The browser uploads files into a proposal, and the command line [stages](stage) a copy beside the
-//! proposals. `admit` then cleans these copies, by content, and names what it cannot remove.
-//! Checkouts and folders of software keep their bytes, and are only searched for secrets.
+//! proposals. `admit` then cleans the pictures among these copies, and stops at what is probably
+//! private. Checkouts and folders of software keep their bytes.
 
 use std::collections::BTreeSet;
 use std::io::{self, Read};
 use std::path::Path;
 
-use self::remarks::{Remark, Remarks, enumerate};
+use self::inspection::{Candidate, Inspection};
+use self::public::PublicFiles;
+use self::remarks::{Remark, enumerate};
 use file_format::FileFormat;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, msg};
-use kreisnetz_api::{DraftText, Problem, ProblemKind, ProblemLevel};
-use kreisnetz_entries::draft::{Draft, assigns_password, is_secret_name, secret_line};
+use kreisnetz_api::{DraftText, Problem, ProblemLevel};
+use kreisnetz_entries::draft::Draft;
 use kreisnetz_entries::manifest::{FileMode, ManifestFile, hazards};
 use kreisnetz_entries::path::{PICTURE_COPIES, SafePath, WHOLE_FOLDER};
 use kreisnetz_entries::schema;
@@ -23,16 +25,24 @@ use kreisnetz_home::{
 
 use crate::publiccode::has_contacts;
 
+mod attributes;
+pub(crate) mod datasets;
 pub(crate) mod git;
+mod inspection;
+mod leftovers;
 mod metadata;
+pub(crate) mod names;
+mod passwords;
+pub(crate) mod public;
 pub(crate) mod remarks;
+mod secrets;
 pub(crate) mod staging;
 pub(crate) mod tree;
 
 pub use staging::stage;
 
-/// Number of bytes at the start of each file that are scanned for secrets.
-const SECRET_SCAN_BYTES: u64 = 1024 * 1024;
+/// Number of bytes at the start of each file that are scanned for secrets and dumps.
+const SCANNED_BYTES: u64 = 1024 * 1024;
 /// Maximum size of a file that is loaded to find its metadata.
 const INSPECTED_BYTES_MAX: u64 = 64 << 20;
 
@@ -60,21 +70,22 @@ pub(crate) fn located(draft: &Draft, key: &schema::Path, problem: Problem) -> Pr
 
 /// Cleans the copies in `folder` of the files that `draft` lists, and hashes those that may be published.
 ///
-/// `public` are the files that the entry has now.
+/// `current` are the files that the entry has now.
 pub(crate) fn admit(
     draft: &Draft,
     input: &DraftText,
     folder: &Path,
-    public: &[ManifestFile],
+    current: &[ManifestFile],
+    public: &PublicFiles<'_>,
     problems: &mut Vec<Problem>,
 ) -> Result<Vec<ManifestFile>, Failure> {
-    let public: BTreeSet<_> = public.iter().map(ManifestFile::sha256).collect();
+    let current: BTreeSet<_> = current.iter().map(ManifestFile::sha256).collect();
     let mut listed = draft.files();
     // A picture may also be in a listed folder. The first matching listing counts below, so
     // pictures come first.
     listed.sort_by_key(|file| !file.is_picture);
 
-    let mut remarks = Remarks::default();
+    let mut inspection = Inspection::new(input, public);
     let mut admitted = Vec::new();
     for name in staged_names(folder).map_err(|error| io_failure(folder, &error))? {
         let Some(listing) = listed
@@ -94,40 +105,37 @@ pub(crate) fn admit(
         };
 
         let staged = folder.join(&name);
-        let start =
-            read_prefix(&staged, SECRET_SCAN_BYTES).map_err(|error| io_failure(&staged, &error))?;
+        let failed = |error| io_failure(&staged, &error);
+        let start = read_prefix(&staged, SCANNED_BYTES).map_err(failed)?;
+        let format = open_file(&staged)
+            .and_then(FileFormat::from_reader)
+            .map_err(failed)?;
         let file_name = path.parts().last().unwrap_or_default().to_lowercase();
-        let keeps_bytes = is_verbatim(input, &name) && !listing.is_picture;
-        if ["publiccode.yml", "publiccode.yaml"].contains(&&*file_name) && has_contacts(&start) {
-            remarks.warn(Remark::FilesContacts, &name);
+        if names::is_publiccode(&file_name) && has_contacts(&start) {
+            inspection.remarks.warn(Remark::FilesContacts, &name);
         }
-        let is_verbatim_software = keeps_bytes && draft.is_software();
-        if !is_verbatim_software {
-            inspect(&staged, &name, listing.is_picture, keeps_bytes, &mut report)?;
+
+        let is_in_tree = is_verbatim(input, &name) && !listing.is_picture;
+        if is_cleanable(format) && !is_in_tree {
+            clean_image(&staged, &name, listing.is_picture, &mut report)?;
+        } else if metadata::may_occur(format) && !(is_in_tree && draft.is_software()) {
+            report_metadata(&staged, &name, format, &mut report);
         }
 
         let file = hash(folder, path)?.with_mode(mode(input, &name, &start));
-        if !public.contains(file.sha256()) {
-            let line = secret_line(&start);
-            if is_secret_name(&file_name) || line.is_some() {
-                let is_allowed = input
-                    .allow_secrets
-                    .iter()
-                    .any(|allowed| Path::new(&name).starts_with(allowed));
-                if is_allowed {
-                    remarks.warn(Remark::FilesAllowed, &name);
-                } else {
-                    let place = line.map_or(name.clone(), |line| format!("{name}:{line}"));
-                    let message = msg!("problem-file_secret", detail = place);
-                    let kind = ProblemKind::Secret {
-                        path: name.clone(),
-                        place,
-                    };
-                    report(Problem::error("", message).with_kind(kind));
-                }
-            } else if assigns_password(&start) {
-                remarks.warn(Remark::FilesPassword, &name);
-            }
+        // A release has few new files among many, and the others had their remarks when they were new.
+        if !(is_in_tree && current.contains(file.sha256())) {
+            let candidate = Candidate {
+                file: &file,
+                location: &staged,
+                start: &start,
+                format,
+                is_in_tree,
+            };
+            inspection
+                .check(&candidate)?
+                .into_iter()
+                .for_each(&mut report);
         }
         if is_invalid_on_windows(&name) {
             report(warning(msg!("problem-file_windows", path = name)));
@@ -135,6 +143,7 @@ pub(crate) fn admit(
         admitted.push(file);
     }
 
+    let mut remarks = inspection.remarks;
     // Staging has left out those of a folder, but a draft can also list them one by one.
     for (path, _) in hazards(&admitted) {
         remarks.add(ProblemLevel::Error, Remark::FilesUnsafe, path.as_str());
@@ -209,26 +218,6 @@ fn is_invalid_on_windows(path: &str) -> bool {
         .any(|part| part.contains(['?', '"', '<', '>', '|']) || part.ends_with(['.', ' ']))
 }
 
-/// Cleans one file in place unless it `keeps_bytes`, or else names its metadata. Doing so again changes
-/// nothing.
-fn inspect(
-    path: &Path,
-    name: &str,
-    is_picture: bool,
-    keeps_bytes: bool,
-    report: &mut impl FnMut(Problem),
-) -> Result<(), Failure> {
-    let failed = |error| io_failure(path, &error);
-    let format = FileFormat::from_reader(open_file(path).map_err(failed)?).map_err(failed)?;
-    if is_cleanable(format) && !keeps_bytes {
-        return clean_image(path, name, is_picture, report);
-    }
-    if metadata::may_occur(format) {
-        report_metadata(path, name, format, report);
-    }
-    Ok(())
-}
-
 pub(crate) fn is_cleanable(format: FileFormat) -> bool {
     matches!(
         format,
@@ -239,6 +228,7 @@ pub(crate) fn is_cleanable(format: FileFormat) -> bool {
 }
 
 /// Removes the metadata from a JPEG or PNG file, and shrinks it if it is a picture of its entry.
+/// Doing so again changes nothing.
 fn clean_image(
     path: &Path,
     name: &str,

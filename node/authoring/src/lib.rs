@@ -351,6 +351,21 @@ impl PlanSources {
         plan::distinct_files(sets.flatten())
     }
 
+    /// Returns the SHA-256 of each file of our entries and their releases.
+    fn public_digests(&self) -> Result<BTreeSet<[u8; 32]>, Failure> {
+        let leaves = self
+            .store_view
+            .db
+            .leaves(&self.own())
+            .map_err(read_failure)?;
+        let mut digests = BTreeSet::new();
+        for leaf in leaves {
+            let files = self.published_files(self.signed(leaf.slug())?.as_ref());
+            digests.extend(files.iter().map(|file| *file.sha256()));
+        }
+        Ok(digests)
+    }
+
     fn leaf(&self, slug: &Slug) -> Result<Option<Leaf>, Failure> {
         self.store_view
             .db

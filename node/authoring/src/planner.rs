@@ -1,12 +1,12 @@
 //! The one validation: converts drafts into entries, and collects the changes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Message, msg};
-use kreisnetz_api::{Difference, DraftText, Problem, ProblemKind, ProblemLevel};
+use kreisnetz_api::{Difference, DraftText, Finding, Problem, ProblemKind, ProblemLevel};
 use kreisnetz_catalog::{Content, Position};
 use kreisnetz_entries::draft::{self, Context, Draft, order};
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
@@ -22,6 +22,7 @@ use toml::Table;
 
 use self::releases::Retractions;
 use self::uses::Uses;
+use crate::files::public::PublicFiles;
 use crate::plan::{ChangeSet, Plan};
 use crate::{PlanSources, draft_text, files, publiccode};
 
@@ -64,6 +65,15 @@ pub(crate) struct Planner<'a> {
     published_words: Option<BTreeMap<Slug, usize>>,
     /// Loaded for the first new release.
     retractions: Option<Retractions>,
+    public: PublicFiles<'a>,
+}
+
+/// The files that came with a form.
+#[derive(Clone)]
+pub(crate) struct Uploads {
+    pub(crate) folder: PathBuf,
+    /// What their author has ticked.
+    pub(crate) allowed: BTreeSet<Finding>,
 }
 
 /// The result of validating one draft.
@@ -112,6 +122,7 @@ impl<'a> Planner<'a> {
             content: draft::Content::default(),
             published_words: None,
             retractions: None,
+            public: PublicFiles::new(sources),
             sources,
             snapshot,
             own,
@@ -133,10 +144,12 @@ impl<'a> Planner<'a> {
             problems.push(Problem::error(draft.file(), msg!("problem-draft_vouch")));
         }
 
-        let public = self.sources.published_files(before.as_ref());
+        let current = self.sources.published_files(before.as_ref());
         // These fields describe the current draft. `draft.resolve` gets them through the planner.
         self.supplied = match &folder {
-            Some(folder) => files::admit(draft, input, folder, &public, &mut problems)?,
+            Some(folder) => {
+                files::admit(draft, input, folder, &current, &self.public, &mut problems)?
+            }
             None => Vec::new(),
         };
         self.has_whole_folder = input.verbatim.contains(WHOLE_FOLDER);
@@ -217,13 +230,19 @@ impl<'a> Planner<'a> {
         label: &str,
         slug: &Slug,
         fields: &Table,
-        folder: Option<PathBuf>,
+        uploads: Option<Uploads>,
     ) -> Result<Checked, Failure> {
+        let (folder, allow) = match uploads {
+            Some(Uploads { folder, allowed }) => (Some(folder), allowed),
+            None => (None, BTreeSet::new()),
+        };
         let text = toml::to_string(fields).map_err(Failure::internal)?;
         let mut checked = match Draft::parse_as(slug.as_str(), label, &text) {
             Ok(draft) => {
-                // A form has no flags. Its preview warns, and somebody approves that.
                 let input = DraftText {
+                    is_generated: true,
+                    allow,
+                    // The preview of a form warns of a repeat, and somebody approves that.
                     allow_repeat: true,
                     latest: has_upload(&draft, folder.as_deref()).then_some(true),
                     ..DraftText::default()
@@ -274,9 +293,9 @@ impl<'a> Planner<'a> {
         &mut self,
         slug: &Slug,
         fields: &Table,
-        folder: Option<PathBuf>,
+        uploads: Option<Uploads>,
     ) -> Result<(), Failure> {
-        let checked = self.check_fields(slug.as_str(), slug, fields, folder)?;
+        let checked = self.check_fields(slug.as_str(), slug, fields, uploads)?;
         let problems = self.accept(checked);
         self.set.problems.extend(problems);
         Ok(())

@@ -16,7 +16,8 @@ pub use upload::{ReceivedFile, safe_file_name};
 use std::collections::BTreeSet;
 
 use crate::editing::{
-    Action, Edit, Preview, Proposal, ProposalFile, ProposalService, Summary, User, Values, field_of,
+    Action, Edit, Preview, Proposal, ProposalFile, ProposalService, Suggestions, Summary, User,
+    Values, allow_input, field_of,
 };
 use crate::form_values::to_values;
 use crate::planner::Planner;
@@ -102,6 +103,12 @@ impl<N: Announce> ProposalService for UserProposals<'_, N> {
             .iter()
             .filter(|file| record.names_file(file.name()))
             .collect();
+        // What was allowed for a file does not hold for another of the same name.
+        for upload in &uploads {
+            if let Some(input) = allow_input(&record.values, upload.name()) {
+                record.values.remove(&input);
+            }
+        }
         if record.values != values_before || !uploads.is_empty() {
             record.revision = token();
         }
@@ -221,6 +228,7 @@ impl<N: Announce> UserProposals<'_, N> {
             base: target.base(),
             fields: BTreeSet::new(),
             values: Values::new(),
+            suggested: Suggestions::new(),
             slug: None,
             entry_keys: BTreeSet::new(),
             signing: None,
@@ -291,6 +299,7 @@ impl<N: Announce> UserProposals<'_, N> {
             files,
             summary: record.summary,
             values: record.values,
+            suggested: record.suggested,
         })
     }
 
@@ -356,6 +365,7 @@ fn apply(record: &mut Record, edit: &Edit) {
     record.values.retain(|name, _| !is_posted(name));
     record.values.extend(posted);
     record.fields.extend(edit.fields.iter().cloned());
+    record.suggested.clone_from(&edit.suggested);
     record.base.clone_from(&edit.base);
 }
 

@@ -12,7 +12,7 @@ mod release;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use file_format::{FileFormat, Kind as FormatKind};
+use file_format::FileFormat;
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{DraftText, File, Problem, ProblemLevel};
@@ -33,9 +33,11 @@ use self::fields::{
     english_summary, fields_of, is_fit, is_main, is_software, path_of, report_unfit, role_of,
     take_list, text_of,
 };
+use crate::files::datasets::is_spreadsheet;
 use crate::files::git::{self, Checkout};
 use crate::files::is_cleanable;
-use crate::files::remarks::{Remarks, enumerate};
+use crate::files::names::{SPREADSHEETS, has_extension, is_licence, is_publiccode};
+use crate::files::remarks::Remarks;
 use crate::files::staging::stage_only;
 use crate::files::tree::Tree;
 use crate::planner::stem;
@@ -44,9 +46,6 @@ use crate::publiccode::Publiccode;
 const DOCUMENTS: &[&str] = &[
     "pdf", "docx", "doc", "dotx", "odt", "ott", "rtf", "md", "txt", "pptx", "ppt", "odp", "bpmn",
     "jpg", "jpeg", "png",
-];
-const SPREADSHEETS: &[&str] = &[
-    "csv", "tsv", "xlsx", "xlsm", "xlsb", "xltx", "xls", "ods", "fods",
 ];
 const PACKAGES: &[&str] = &[
     "zip", "tar", "gz", "tgz", "xz", "bz2", "zst", "deb", "rpm", "jar", "war",
@@ -193,7 +192,7 @@ impl Share {
         }
 
         let (packages, mut others): (Vec<_>, Vec<_>) = shares.into_iter().partition(|share| {
-            share.tree.is_none() && !is_document(&share.name) && share.spreadsheets().is_none()
+            share.tree.is_none() && !is_document(&share.name) && !share.is_spreadsheet()
         });
         if let Some(source) = others.iter_mut().find(|share| is_source(share)) {
             for package in packages {
@@ -208,7 +207,7 @@ impl Share {
         let is_own_file = package.parent() == self.path && self.has_file(&package.name);
         // The package goes to the top of the release, where a folder can have its name too.
         let is_taken = self
-            .files()
+            .exported_files()
             .chain(self.packages.iter().map(Self::name))
             .any(|path| Path::new(&path.to_lowercase()).starts_with(&name));
         if is_taken && !is_own_file {
@@ -240,20 +239,26 @@ impl Share {
         self.path.parent().unwrap_or(&self.path)
     }
 
+    /// Returns the files from which texts and pictures may be read, also those that are not published.
     fn files(&self) -> impl Iterator<Item = &str> {
+        let files = self.tree.iter().flat_map(Tree::readable_files);
+        files.map(|file| file.path().as_str())
+    }
+
+    fn exported_files(&self) -> impl Iterator<Item = &str> {
         let files = self.tree.iter().flat_map(Tree::files);
         files.map(|file| file.path().as_str())
     }
 
     /// Returns the path of the README. A link to it has no text of its own.
     fn readme(&self) -> Option<&str> {
-        let files = self.tree.iter().flat_map(Tree::files);
+        let files = self.tree.iter().flat_map(Tree::readable_files);
         let texts = files.filter(|file| !matches!(file.mode(), FileMode::Link(_)));
         readme::pick(texts.map(|file| file.path().as_str()))
     }
 
     fn visible_files(&self) -> impl Iterator<Item = &str> {
-        self.files()
+        self.exported_files()
             .filter(|path| !path.split('/').any(is_excluded))
     }
 
@@ -264,34 +269,15 @@ impl Share {
         !self.visible_files().all(is_document)
     }
 
-    /// Names this if it is a spreadsheet under any name, or those in a plain folder. A list of software
-    /// often has columns that must not become public.
-    pub fn spreadsheets(&self) -> Option<String> {
-        if self.checkout.is_some() {
-            return None;
-        }
-
-        let mut paths: Vec<String> = match &self.tree {
-            Some(_) => self
-                .visible_files()
-                .map(|path| format!("{}/{path}", self.name))
-                .collect(),
-            None => vec![self.name.clone()],
-        };
-        let has_spreadsheet_format = |path: &str| {
-            let opened = self
-                .home
-                .as_user(&self.path, || open_beneath(self.parent(), path));
-            let Ok(file) = opened else {
-                return false;
-            };
-            FileFormat::from_reader(file)
-                .is_ok_and(|format| format.kind() == FormatKind::Spreadsheet)
-        };
-        paths.retain(|path| {
-            has_extension(path, SPREADSHEETS) || has_spreadsheet_format(path.as_str())
-        });
-        (!paths.is_empty()).then(|| enumerate(&paths))
+    /// Whether this file is a spreadsheet under any name.
+    fn is_spreadsheet(&self) -> bool {
+        let opened = self
+            .home
+            .as_user(&self.path, || open_beneath(self.parent(), &self.name));
+        let format = opened
+            .ok()
+            .and_then(|file| FileFormat::from_reader(file).ok());
+        is_spreadsheet(&self.name, format.unwrap_or_default())
     }
 
     /// Returns the files at the top of the folder whose name in lower case `is_wanted`.
@@ -331,7 +317,7 @@ impl Share {
             Some(Digest::of(&bytes).to_string())
         };
         let ours: BTreeMap<_, _> = self
-            .files()
+            .exported_files()
             .filter(|path| is_wanted(path))
             .map(|path| (path, digest(path)))
             .collect();
@@ -389,7 +375,7 @@ impl Share {
     /// Whether the licence files are those of `published`, except for the years of their copyright.
     fn differs_only_in_years(&self, published: &Published) -> bool {
         let terms = |text: Option<&String>| text.map(|text| evidence::without_years(text));
-        let own = self.files().filter(|path| is_licence(path));
+        let own = self.exported_files().filter(|path| is_licence(path));
         let ours: BTreeMap<_, _> = own
             .map(|path| (path, terms(self.read(path).as_ref())))
             .collect();
@@ -412,7 +398,7 @@ impl Share {
     }
 
     fn has_file(&self, path: &str) -> bool {
-        self.files().any(|file| file == path)
+        self.exported_files().any(|file| file == path)
     }
 
     pub const fn is_checkout(&self) -> bool {
@@ -862,7 +848,7 @@ impl Share {
             files.retain(|file| {
                 path_of(file)
                     .strip_prefix(PICTURE_COPIES)
-                    .is_none_or(|original| self.has_file(original))
+                    .is_none_or(|original| self.files().any(|file| file == original))
             });
         }
         fields.insert("files".into(), files.into());
@@ -887,26 +873,6 @@ impl Share {
     }
 }
 
-/// Whether `path` is a licence file at the top, or in the folder that the REUSE standard has for them.
-fn is_licence(path: &str) -> bool {
-    let path = path.to_lowercase();
-    match path.split_once('/') {
-        Some((folder, _)) => folder == "licenses",
-        None => ["licen", "copying", "lizenz"]
-            .iter()
-            .any(|word| path.contains(word)),
-    }
-}
-
 fn is_document(path: &str) -> bool {
     has_extension(path, DOCUMENTS) || has_extension(path, SPREADSHEETS)
-}
-
-fn is_publiccode(name: &str) -> bool {
-    ["publiccode.yml", "publiccode.yaml"].contains(&name)
-}
-
-fn has_extension(path: &str, extensions: &[&str]) -> bool {
-    path.rsplit_once('.')
-        .is_some_and(|(_, extension)| extensions.contains(&extension.to_lowercase().as_str()))
 }

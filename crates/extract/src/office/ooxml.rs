@@ -12,6 +12,15 @@ use crate::{Hidden, Obstacle, Text};
 const BODY_LEVEL: usize = 10;
 
 pub(super) fn parse(package: &Package<'_>) -> Result<Text, Obstacle> {
+    // Other formats use the same package, such as Visio's and the binary workbook.
+    let is_known = |prefix: &&str| !package.parts(prefix).is_empty();
+    if !["word/", "ppt/", "xl/workbook", "xl/worksheets/"]
+        .iter()
+        .any(is_known)
+    {
+        return Err(Obstacle::Format);
+    }
+
     let mut reader = Reader::default();
     package.each("word/styles.", |root| reader.add_styles(root))?;
     for part in ["document", "footnotes", "endnotes"] {
@@ -53,7 +62,19 @@ pub(super) fn parse(package: &Package<'_>) -> Result<Text, Obstacle> {
             hidden.insert(Hidden::Cells);
         }
     }
-    for part in ["word/comments.", "ppt/comments/", "xl/comments"] {
+    for prefix in ["xl/pivotCache/", "xl/externalLinks/"] {
+        for part in package.parts(prefix) {
+            if package.caches_values(part)? {
+                hidden.insert(Hidden::Cache);
+            }
+        }
+    }
+    for part in [
+        "word/comments.",
+        "ppt/comments/",
+        "xl/comments",
+        "xl/threadedComments/",
+    ] {
         package.each(part, |root| {
             hidden.extend(root.first_element_child().map(|_| Hidden::Comments))
         })?;

@@ -1,6 +1,7 @@
-//! Finds values in the hidden rows and columns of an Excel sheet (ECMA-376, part 1, section 18.3.1).
+//! Finds values that Excel does not show: in hidden rows and columns (ECMA-376, part 1, section 18.3.1),
+//! and in the caches of pivot tables (18.10.1) and of linked workbooks (18.14).
 //!
-//! The sheet is read tag by tag, because the tree of a long list would exceed the memory limit.
+//! A part is read tag by tag, because the tree of a long list would exceed the memory limit.
 
 use std::io::{self, BufRead};
 
@@ -37,6 +38,20 @@ pub(super) fn hides_values(xml: impl BufRead) -> io::Result<bool> {
                 return Ok(true);
             }
             _ => {}
+        }
+    }
+    Ok(false)
+}
+
+/// Whether a cache has a string, a number, a date or the value of a cell.
+pub(super) fn caches_values(xml: impl BufRead) -> io::Result<bool> {
+    for piece in xml.split(b'<') {
+        let piece = piece?;
+        let piece = String::from_utf8_lossy(&piece);
+        let name = piece.split(|c: char| c == '>' || c.is_whitespace()).next();
+        let local_name = name.and_then(|name| name.rsplit(':').next());
+        if matches!(local_name, Some("s" | "n" | "d" | "v")) {
+            return Ok(true);
         }
     }
     Ok(false)

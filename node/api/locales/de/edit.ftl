@@ -4,6 +4,7 @@ edit-add = { $value } hinzufügen
 edit-add-entry = Weiteren Eintrag angeben
 edit-after = Künftig
 edit-again = Erneut bearbeiten? [J/n]
+edit-allow = Ich habe diese Datei geprüft. Sie darf unverändert öffentlich werden.
 edit-answer-we-use = Wir nutzen { $names }.
 
 edit-approve = Freigeben und veröffentlichen

@@ -122,6 +122,7 @@ error-import_invalid-document_link = { $file } ist eine Verknüpfung
 error-import_invalid-document_unreadable = { $file } lässt sich nicht lesen ({ $why })
 error-import_invalid-download = { $url } lässt sich nicht laden: { $why }
 error-import_invalid-empty = { $file } ist leer
+error-import_invalid-export_ignored = nichts zu veröffentlichen: export-ignore schließt alle Dateien in { $file } aus
 error-import_invalid-git = { $file } liegt in einem Git-Arbeitsverzeichnis, das git nicht lesen kann: { $why }
 error-import_invalid-group = Gruppe { $group } des Wiederherstellungsschlüssels enthält einen Tippfehler
 error-import_invalid-groups = Der Wiederherstellungsschlüssel hat 8 Gruppen, nicht { $groups }
@@ -173,7 +174,6 @@ error-missing_input-neighbours = Dieser Datenordner gehört zu keinem Kreis; fü
 error-missing_input-network = Dieser Rechner ist noch mit keinem Netz verbunden
 
 error-missing_input-recall_versions = Bitte geben Sie an, welche Versionen betroffen sind
-error-missing_input-spreadsheet = Von { $names } würden alle Zeilen und Blätter öffentlich, auch ausgeblendete
 error-missing_input-vouches = Diese Bürgschaften können von Ihnen oder von einem Angreifer stammen; Sie müssen über jede entscheiden
 error-moved = der Kreis ist auf einen anderen Rechner umgezogen; dieser signiert nichts mehr
 
@@ -353,6 +353,7 @@ error-usage-address =
         [no_address] es ist keine Adresse bekannt
        *[other] { $why }
     }
+error-usage-allow = --allow { $value } nennt nicht Art und Pfad
 error-usage-answer_encoding = Ihr Terminal hat die Antwort nicht in UTF-8 gesendet
 error-usage-argument_encoding = „{ $value }“ ist nicht in UTF-8 kodiert
 error-usage-body = Der Inhalt der Anfrage ist ungültig: { $what }

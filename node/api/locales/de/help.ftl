@@ -302,6 +302,7 @@ help-command-publish =
       --requirements       die Antworten
       --searchable=nein    den Text eines Dokuments nicht durchsuchbar machen
       --replace KURZNAME   der Eintrag, dessen neue Version das ist
+      --allow ART:PFAD     vermutlich Vertrauliches zulassen, etwa Kommentare
       --allow-secret PFAD  trotz vermuteter Zugangsdaten veröffentlichen
       --latest[=nein]      anbieten oder nicht (sonst ja, außer bei niedrigeren
                            Versionen und Vorabversionen)

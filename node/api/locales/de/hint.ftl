@@ -56,6 +56,7 @@ hint-disk_full-files = Platz schaffen oder assets.total bzw. assets.free_min sen
 hint-disk_full-not_saved = wählen Sie einen Ort mit Schreibrecht und genug Platz: --to ORDNER
 hint-draft_invalid = korrigieren Sie die Angaben und wiederholen Sie den Befehl
 
+hint-draft_invalid-findings = entfernen Sie Vertrauliches; falls alles öffentlich werden darf, ergänzen Sie: { $flags }
 hint-draft_invalid-repeat = falls das gewollt ist, ergänzen Sie: --allow-repeat
 hint-draft_invalid-secrets = entfernen und ändern Sie echte Zugangsdaten; für jede unbedenkliche Datei oder ihren Ordner: --allow-secret PFAD
 hint-encoding_invalid = aus anderer Quelle noch einmal holen
@@ -112,6 +113,7 @@ hint-import_invalid-document_link = geben Sie die Datei selbst an
 hint-import_invalid-document_unreadable = prüfen Sie den Namen, die Größe und die Zugriffsrechte
 hint-import_invalid-download = die Datei mit dem Browser laden, dann: { $kreisnetz } import DATEI
 hint-import_invalid-empty = nennen Sie eine Datei oder einen Ordner mit Inhalt
+hint-import_invalid-export_ignored = falls sie öffentlich sein dürfen, entfernen Sie die Regel aus .gitattributes und checken Sie das ein, oder veröffentlichen Sie eine Kopie des Ordners
 hint-import_invalid-git = git muss installiert sein; das Verzeichnis muss Ihnen gehören und alle eingecheckten Dateien enthalten
 hint-import_invalid-identity = init legt identity.cbor im Datenordner ab
 hint-import_invalid-invitation_download =
@@ -168,7 +170,6 @@ hint-missing_input-recall_versions = geben Sie { $ref }@VERSION, --before VERSIO
     .form = Kreuzen Sie mindestens eine an.
 hint-missing_input-sheet = die Datei des Wiederherstellungsblatts mit --sheet DATEI angeben oder den Befehl im Terminal ausführen
 
-hint-missing_input-spreadsheet = um alles zu teilen, nennen Sie die Art: --type Datensatz, Vorlage oder Software
 hint-missing_input-vouches =
     nennen Sie Ihre eigenen mit --keep NAME, sonst können Mitglieder ausscheiden, und die übrigen mit --drop NAME
     am Terminal werden Sie ohne --yes gefragt
@@ -367,6 +368,7 @@ hint-unknown_command-search =
 hint-unknown_field = wählen Sie aus den genannten Feldern
 
 hint-usage = kreisnetz hilfe
+hint-usage-allow = schreiben Sie ART:PFAD, etwa comments:konzept.docx; die Arten sind { $kinds }
 hint-usage-answer_encoding = stellen Sie den Zeichensatz Ihres Terminalprogramms auf UTF-8 um und wiederholen Sie den Befehl
 hint-usage-argument_encoding =
     { hint-usage-answer_encoding }

@@ -25,6 +25,8 @@ publish-files-held =
        *[other] Die Dateien von { $slug } haben auch { $count } andere Knoten.
     }
 publish-files-more = … und { $count } weitere, alle mit: --dry-run --json
+publish-findings = Diese Dateien enthalten vermutlich Vertrauliches:
+publish-findings-go-on = Haben Sie jede geprüft, und darf all das öffentlich werden? [j/n]
 publish-go-on = Diese Angaben werden im Namen Ihres Kreises signiert und veröffentlicht. Sie können sie später ändern, aber Kopien bei anderen nicht zurückholen. Signieren? [j/n]
 publish-go-on-or-correct =
     Diese Angaben werden im Namen Ihres Kreises signiert und veröffentlicht. Sie können sie später ändern, aber Kopien bei anderen nicht zurückholen.
@@ -48,11 +50,14 @@ publish-nothing-ever = Nichts zu veröffentlichen; der Katalog von { $name } hat
 publish-profile-contact = Öffentlicher Kontakt (aus Ihrem Profil): { $contact }
 publish-reason = Grund: { $reason }
 publish-repeat-go-on = Trotzdem veröffentlichen? [j/n]
+publish-secret-key = enthält anscheinend einen privaten Schlüssel
+publish-secret-login = enthält anscheinend eine Adresse mit Kennwort
+publish-secret-name = hat einen Namen, der für Dateien mit Kennwörtern oder Schlüsseln üblich ist
+publish-secret-password = legt anscheinend ein Kennwort fest
+publish-secret-token = enthält anscheinend ein Zugangstoken
 publish-secrets = Diese Dateien enthalten möglicherweise Kennwörter, Schlüssel oder Zugangstoken:
 publish-secrets-go-on = Haben Sie jede geprüft, und dürfen alle öffentlich werden? [j/n]
 publish-shared = Für jeden dieser Einträge gilt:
-publish-spreadsheet = Von { $names } werden alle Zeilen und Blätter öffentlich, auch ausgeblendete.
-publish-spreadsheet-go-on = Fortfahren? [j/n]
 publish-warnings-above = { $count ->
         [one] Bitte lesen Sie auch die Warnung weiter oben.
        *[other] Bitte lesen Sie auch die Warnungen weiter oben.

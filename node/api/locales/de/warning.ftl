@@ -69,6 +69,7 @@ warning-other_offer = Der Herausgeber bietet { $release } an. So wechseln Sie: {
 warning-out_of_touch = Diesem Knoten liegt von keinem anderen Mitglied etwas Neueres als vom { $where } vor. Womöglich war er selbst nicht verbunden, und als inaktiv angezeigte Herausgeber sind aktiv; siehe { $kreisnetz } status
     .form = Diesem Knoten liegt von keinem anderen Mitglied etwas Neueres als vom { $where } vor. Womöglich war er selbst nicht verbunden, und als inaktiv angezeigte Herausgeber sind aktiv.
 warning-profile_unsigned = Ihr Profil wurde nicht signiert: { $where }
+warning-publish_stops = Ohne --dry-run hält der Befehl bei vermutlich vertraulichen Inhalten an. Falls alle öffentlich werden dürfen, bestätigen Sie das am Terminal oder ergänzen Sie: { $flags }
 warning-recall_covers = Zurückgerufen wird: { $releases }. Gewarnt werden auch Kreise, deren Version unbekannt oder nicht mehr aufgeführt ist
 warning-recall_earlier_identity = Wer die Dateien der anderen Identität Ihres Kreises hat ({ $where }), erhält diesen Rückruf erst, wenn die Treuhänder diese gesperrt haben
 warning-recall_follows = { $where } enthält dieselben Dateien und wird daher ebenfalls zurückgerufen: { $releases }

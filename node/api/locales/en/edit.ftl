@@ -4,6 +4,7 @@ edit-add = Add: { $value }
 edit-add-entry = Name another entry
 edit-after = After
 edit-again = Edit it again? [Y/n]
+edit-allow = I have checked this file. It may become public as it is.
 edit-answer-we-use = We use { $names }.
 
 edit-approve = Approve and publish

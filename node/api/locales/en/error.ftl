@@ -122,6 +122,7 @@ error-import_invalid-document_link = { $file } is a symbolic link
 error-import_invalid-document_unreadable = { $file } cannot be read ({ $why })
 error-import_invalid-download = { $url } cannot be fetched: { $why }
 error-import_invalid-empty = { $file } is empty
+error-import_invalid-export_ignored = nothing to publish: export-ignore leaves out all files of { $file }
 error-import_invalid-git = { $file } is in a git checkout that git cannot read: { $why }
 error-import_invalid-group = group { $group } of the recovery key is mistyped
 error-import_invalid-groups = the recovery key has 8 groups, not { $groups }
@@ -173,7 +174,6 @@ error-missing_input-neighbours = this data folder belongs to no county, so "neig
 error-missing_input-network = this machine is not connected to a network yet
 
 error-missing_input-recall_versions = please say which versions are affected
-error-missing_input-spreadsheet = every row and every sheet of { $names } would become public, also hidden ones
 error-missing_input-vouches = these vouches may be your own or a thief's, so you have to decide about each
 error-moved = the county has moved to another machine; this one signs nothing
 
@@ -353,6 +353,7 @@ error-usage-address =
         [no_address] no address is known
        *[other] { $why }
     }
+error-usage-allow = --allow { $value } does not name a kind and a path
 error-usage-answer_encoding = your terminal did not send the answer as UTF-8
 error-usage-argument_encoding = "{ $value }" is not valid UTF-8
 error-usage-body = the body of the request is not accepted: { $what }

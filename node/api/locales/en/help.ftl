@@ -293,6 +293,7 @@ help-command-publish =
       --requirements       the answers
       --searchable=no      do not publish the words of a document for the search
       --replace SLUG       the entry that this is a new version of
+      --allow KIND:PATH    publish what is probably private, such as comments
       --allow-secret PATH  publish this file or folder despite suspected secrets
       --latest[=false]     offer it or not (default: yes, unless its version is
                            lower or a pre-release)

@@ -56,6 +56,7 @@ hint-disk_full-files = free some space, or lower assets.total or assets.free_min
 hint-disk_full-not_saved = choose a place where you may write and that has room: --to DIR
 hint-draft_invalid = correct them and run the command again
 
+hint-draft_invalid-findings = remove what is private; if all of it may become public, add: { $flags }
 hint-draft_invalid-repeat = if that is intended, add: --allow-repeat
 hint-draft_invalid-secrets = remove real secrets, and change them; for each harmless file or folder, add: --allow-secret PATH
 hint-encoding_invalid = fetch it again from another source
@@ -112,6 +113,7 @@ hint-import_invalid-document_link = name the file itself
 hint-import_invalid-document_unreadable = check its name, its size and its permissions
 hint-import_invalid-download = fetch the file with a browser, then: { $kreisnetz } import FILE
 hint-import_invalid-empty = name a file or a folder with content
+hint-import_invalid-export_ignored = if they may be public, remove the rule from .gitattributes and commit that, or publish a copy of the folder
 hint-import_invalid-git = git must be installed, the checkout must belong to you, and a partial clone must have all files of its commit
 hint-import_invalid-identity = init writes identity.cbor into the home
 hint-import_invalid-invitation_download =
@@ -168,7 +170,6 @@ hint-missing_input-recall_versions = give { $ref }@VERSION, --before VERSION or 
     .form = Tick at least one.
 hint-missing_input-sheet = name the file of the recovery sheet with --sheet FILE, or run the command in a terminal
 
-hint-missing_input-spreadsheet = to share it all, say what it is: --type dataset, template or software
 hint-missing_input-vouches =
     name yours with --keep SLUG, or members may be expelled; name the others with --drop SLUG
     at a terminal and without --yes, you are asked
@@ -367,6 +368,7 @@ hint-unknown_command-search =
 hint-unknown_field = choose from the fields that are listed
 
 hint-usage = kreisnetz help
+hint-usage-allow = write KIND:PATH, such as comments:konzept.docx; the kinds are { $kinds }
 hint-usage-answer_encoding = set the character encoding of your terminal program to UTF-8, and run the command again
 hint-usage-argument_encoding =
     { hint-usage-answer_encoding }

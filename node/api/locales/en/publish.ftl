@@ -25,6 +25,8 @@ publish-files-held =
        *[other] { $count } other nodes have the files of { $slug }, too.
     }
 publish-files-more = … and { $count } more, all of them with: --dry-run --json
+publish-findings = These files have content that is probably private:
+publish-findings-go-on = Have you checked each one, and may all of this become public? [y/n]
 publish-go-on = This will be signed and published on behalf of your county. You can change it later, but others may keep the copies they have made. Sign it? [y/n]
 publish-go-on-or-correct =
     This will be signed and published on behalf of your county. You can change it later, but others may keep the copies they have made.
@@ -48,11 +50,14 @@ publish-nothing-ever = Nothing to publish; the catalog of { $name } has no entri
 publish-profile-contact = Public contact (from your profile): { $contact }
 publish-reason = Reason: { $reason }
 publish-repeat-go-on = Publish it all the same? [y/n]
+publish-secret-key = seems to hold a private key
+publish-secret-login = seems to hold an address with a password in it
+publish-secret-name = has a name that is usual for files with passwords or keys
+publish-secret-password = seems to set a password
+publish-secret-token = seems to hold an access token
 publish-secrets = These files look as if they hold passwords, keys or access tokens:
 publish-secrets-go-on = Have you checked each one, and may all of them become public? [y/n]
 publish-shared = For each of these assets:
-publish-spreadsheet = Every row and every sheet of { $names } will be public, also hidden ones.
-publish-spreadsheet-go-on = Go on? [y/n]
 publish-warnings-above = { $count ->
         [one] Please also read the warning above.
        *[other] Please also read the warnings above.

@@ -69,6 +69,7 @@ warning-other_offer = the publisher offers { $release }. To change to it: { $kre
 warning-out_of_touch = this node has nothing newer than { $where } from any other member. It may have been offline itself, so publishers shown as silent may be active; see { $kreisnetz } status
     .form = this node has nothing newer than { $where } from any other member. It may have been offline itself, so publishers shown as silent may be active.
 warning-profile_unsigned = your profile was not signed: { $where }
+warning-publish_stops = without --dry-run, this stops at content that is probably private. If all of it may become public, confirm that at a terminal, or add: { $flags }
 warning-recall_covers = this recall covers { $releases }. It also warns those whose version is unknown or no longer listed
 warning-recall_earlier_identity = this recall does not reach those who have the files of your county's other identity ({ $where }) until the trustees block that one
 warning-recall_follows = { $where } has the same files, so this recall covers it too: { $releases }

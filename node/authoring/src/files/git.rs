@@ -1,7 +1,7 @@
 //! Reads a commit with the user's `git`.
 //!
-//! `git archive` would omit and alter files by `.gitattributes`, and the working tree can hide local
-//! passwords. So names and modes come from `ls-tree`, and bytes from `cat-file`.
+//! `git archive` would run the repository's filters, and the working tree can hide local passwords. So
+//! names and modes come from `ls-tree`, bytes from `cat-file`, and attributes from `check-attr`.
 //!
 //! Somebody else may have written the repository's settings, and many of them name a program. So only
 //! commands that read objects and names are run here. Whatever compares the content of the working
@@ -17,17 +17,31 @@ use jiff::civil::Date;
 use jiff::fmt::strtime;
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_home::Home;
+use kreisnetz_home::{Home, io_failure};
 use unicode_normalization::UnicodeNormalization;
 
-/// Maximum size of a licence text or a `.gitattributes` that is read.
+/// Maximum size of a licence text or a `.gitignore` that is read.
 pub(crate) const TEXT_BYTES_MAX: u64 = 256 << 10;
+
+/// The options with which git writes a complete index into one file, and runs no hook afterwards.
+const SCRATCH_INDEX: [&str; 8] = [
+    "-c",
+    "core.hooksPath=/dev/null",
+    "-c",
+    "core.splitIndex=false",
+    "-c",
+    "core.sparseCheckout=false",
+    "-c",
+    "core.protectNTFS=false",
+];
 
 /// A folder that git tracks, at the commit that is checked out.
 #[derive(Clone, Debug)]
 pub(crate) struct Checkout {
     home: Home,
     folder: PathBuf,
+    /// How many folders lie between this one and the top of the working tree, counting this one.
+    pub(super) depth: usize,
     pub(crate) commit: String,
     /// The commit's tags, the highest version first.
     pub(crate) tags: Vec<String>,
@@ -40,6 +54,24 @@ pub(crate) struct Object {
     pub(crate) mode: String,
     pub(crate) id: String,
     pub(crate) size: u64,
+}
+
+impl Object {
+    pub(super) fn is_regular_file(&self) -> bool {
+        self.mode.starts_with("100")
+    }
+
+    pub(super) fn is_submodule(&self) -> bool {
+        self.mode == "160000"
+    }
+}
+
+/// An answer of `git check-attr`.
+pub(super) struct Attribute {
+    pub(super) path: Vec<u8>,
+    pub(super) name: String,
+    /// `set` for an attribute without a value.
+    pub(super) value: String,
 }
 
 /// Whether `folder` is the top of a working tree.
@@ -89,7 +121,7 @@ impl Checkout {
                     .hint(msg!("hint-import_invalid-bare")),
             );
         }
-        let Some((mut checkout, depth)) = Self::find(home, folder) else {
+        let Some(mut checkout) = Self::find(home, folder) else {
             return Ok(None);
         };
 
@@ -104,7 +136,7 @@ impl Checkout {
         {
             checkout.tags = checkout.read_tags()?;
             Ok(Some(checkout))
-        } else if depth > 0 {
+        } else if checkout.depth > 0 {
             Ok(None)
         } else {
             Err(
@@ -114,24 +146,23 @@ impl Checkout {
         }
     }
 
-    /// Returns the working tree around `folder`, without a commit, and how deep the folder lies in it.
-    fn find(home: &Home, folder: &Path) -> Option<(Self, usize)> {
+    /// Returns the working tree around `folder`, without a commit.
+    fn find(home: &Home, folder: &Path) -> Option<Self> {
         let depth = home.as_user(folder, || {
             folder.canonicalize().ok()?.ancestors().position(is_top)
         })?;
-        let checkout = Self {
+        Some(Self {
             home: home.clone(),
             folder: folder.to_owned(),
+            depth,
             commit: String::new(),
             tags: Vec::new(),
-        };
-        Some((checkout, depth))
+        })
     }
 
     /// Whether git ignores all of `folder`, as with a build.
     pub(crate) fn ignores_all(home: &Home, folder: &Path) -> bool {
-        Self::find(home, folder)
-            .is_some_and(|(around, _)| around.run(&["check-ignore", "."]).is_ok())
+        Self::find(home, folder).is_some_and(|around| around.run(&["check-ignore", "."]).is_ok())
     }
 
     /// Returns the files that git ignores at or below `name` in `folder`, with composed names.
@@ -140,7 +171,7 @@ impl Checkout {
         folder: &Path,
         name: &str,
     ) -> Result<Vec<String>, Failure> {
-        let Some((around, _)) = Self::find(home, folder) else {
+        let Some(around) = Self::find(home, folder) else {
             return Ok(Vec::new());
         };
         // On disk, a file from a Mac has a decomposed name.
@@ -163,7 +194,7 @@ impl Checkout {
         let mut texts = Vec::new();
         for object in self.list("--full-tree")? {
             let name = decode_leniently(&object.path);
-            let is_small_file = object.mode.starts_with("100") && object.size <= TEXT_BYTES_MAX;
+            let is_small_file = object.is_regular_file() && object.size <= TEXT_BYTES_MAX;
             if is_small_file && is_wanted(&name) {
                 let text = self.text(&["cat-file", "blob", &object.id])?;
                 texts.push((name, text));
@@ -196,6 +227,59 @@ impl Checkout {
         lines
             .map(|line| parse(line).ok_or_else(|| self.failure("unexpected output of ls-tree")))
             .collect()
+    }
+
+    /// Returns those of the attributes `names` that the commit gives to `paths`.
+    pub(super) fn attributes(
+        &self,
+        names: &[&str],
+        paths: &BTreeSet<Vec<u8>>,
+    ) -> Result<Vec<Attribute>, Failure> {
+        // Before version 2.40, git reads attributes only from the working tree or from an index. Both
+        // may differ from the commit, so it gets an index of its own.
+        let temporary = std::env::temp_dir();
+        let scratch = self.home.as_user(&temporary, tempfile::tempdir);
+        let scratch = scratch.map_err(|error| io_failure(&temporary, &error))?;
+        let answer = self.check_attributes(&scratch.path().join("index"), names, paths);
+        self.home.as_user(&temporary, || drop(scratch));
+
+        let answer = answer?;
+        let fields: Vec<&[u8]> = answer.split(|byte| *byte == 0).collect();
+        let (triples, _) = fields.as_chunks();
+        let given = triples
+            .iter()
+            .filter(|[_, _, value]| !matches!(*value, b"unspecified" | b"unset"));
+        let attributes = given.map(|[path, name, value]| Attribute {
+            path: path.to_vec(),
+            name: decode_leniently(name),
+            value: decode_leniently(value),
+        });
+        Ok(attributes.collect())
+    }
+
+    fn check_attributes(
+        &self,
+        index: &Path,
+        names: &[&str],
+        paths: &BTreeSet<Vec<u8>>,
+    ) -> Result<Vec<u8>, Failure> {
+        let with_index = |arguments: &[&str]| {
+            let mut git = command(&[&SCRATCH_INDEX[..], arguments].concat());
+            git.env("GIT_INDEX_FILE", index);
+            git
+        };
+        self.output(
+            with_index(&["read-tree", "--no-recurse-submodules", &self.commit]),
+            &[],
+        )?;
+
+        let mut input = Vec::new();
+        for path in paths {
+            input.extend(path);
+            input.push(0);
+        }
+        let arguments = [&["check-attr", "--cached", "--stdin", "-z"], names].concat();
+        self.output(with_index(&arguments), &input)
     }
 
     /// Returns the paths that git tracks or would add. An untracked folder is one path.
@@ -299,7 +383,7 @@ impl Checkout {
         blobs: &[(&str, T)],
         mut receive: impl FnMut(&T, &mut dyn Read) -> Result<(), Failure>,
     ) -> Result<(), Failure> {
-        let mut child = self.spawn(&["cat-file", "--batch"], Stdio::null())?;
+        let mut child = self.spawn(command(&["cat-file", "--batch"]), Stdio::null())?;
         let mut input = child.stdin.take().expect("stdin is piped");
         let mut output = BufReader::new(child.stdout.take().expect("stdout is piped"));
         let failed = |error: io::Error| self.failure(error);
@@ -328,10 +412,19 @@ impl Checkout {
     }
 
     fn run(&self, arguments: &[&str]) -> Result<Vec<u8>, Failure> {
-        let output = self
-            .spawn(arguments, Stdio::piped())?
-            .wait_with_output()
-            .map_err(|error| self.failure(error))?;
+        self.output(command(arguments), &[])
+    }
+
+    fn output(&self, git: Command, input: &[u8]) -> Result<Vec<u8>, Failure> {
+        let mut child = self.spawn(git, Stdio::piped())?;
+        let mut stdin = child.stdin.take().expect("stdin is piped");
+        // Git answers while it reads, and would wait forever once the pipe for its answers is full.
+        let output = std::thread::scope(|scope| {
+            // If git stops reading, its exit code says why.
+            scope.spawn(move || stdin.write_all(input));
+            child.wait_with_output()
+        });
+        let output = output.map_err(|error| self.failure(error))?;
         if !output.status.success() {
             let message = String::from_utf8_lossy(&output.stderr);
             return Err(self.failure(message.lines().next().unwrap_or_default()));
@@ -339,23 +432,10 @@ impl Checkout {
         Ok(output.stdout)
     }
 
-    fn spawn(&self, arguments: &[&str], stderr: Stdio) -> Result<Child, Failure> {
-        let mut git = Command::new("git");
-        git.args(["--no-optional-locks", "--no-replace-objects"]);
-        // Reading the index starts this program. Old versions of git take `false` for its name.
-        git.args(["-c", "core.fsmonitor="]);
-        // A partial clone fetches missing objects with programs that its settings name. Old versions
-        // of git know only the second variable, which here lists a name that no protocol has.
-        git.env("GIT_NO_LAZY_FETCH", "1");
-        git.env("GIT_ALLOW_PROTOCOL", "none");
-        git.args(arguments);
+    fn spawn(&self, mut git: Command, stderr: Stdio) -> Result<Child, Failure> {
         git.stdin(Stdio::piped())
             .stdout(Stdio::piped())
             .stderr(stderr);
-        // In a hook, these name the hook's repository.
-        for name in ["GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE"] {
-            git.env_remove(name);
-        }
         self.home
             .spawn_as_user(&self.folder, &mut git)
             .map_err(|error| self.failure(error))
@@ -365,4 +445,21 @@ impl Checkout {
         failure!("error-import_invalid-git", file = self.folder.display(), %why)
             .hint(msg!("hint-import_invalid-git"))
     }
+}
+
+fn command(arguments: &[&str]) -> Command {
+    let mut git = Command::new("git");
+    git.args(["--no-optional-locks", "--no-replace-objects"]);
+    // Reading the index starts this program. Old versions of git take `false` for its name.
+    git.args(["-c", "core.fsmonitor="]);
+    // A partial clone fetches missing objects with programs that its settings name. Old versions
+    // of git know only the second variable, which here lists a name that no protocol has.
+    git.env("GIT_NO_LAZY_FETCH", "1");
+    git.env("GIT_ALLOW_PROTOCOL", "none");
+    git.args(arguments);
+    // In a hook, these name the hook's repository.
+    for name in ["GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE"] {
+        git.env_remove(name);
+    }
+    git
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use kreisnetz_api::i18n::{Message, msg};
-use kreisnetz_api::{Problem, ProblemKind, ProblemLevel};
+use kreisnetz_api::{FindingKind, Problem, ProblemKind, ProblemLevel};
 
 /// Maximum number of file names in a message that need not name all.
 const NAMED_MAX: usize = 20;
@@ -12,6 +12,7 @@ const NAMED_MAX: usize = 20;
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) enum Remark {
     DocumentAttachments,
+    DocumentCache,
     DocumentCells,
     DocumentChanges,
     DocumentComments,
@@ -25,12 +26,18 @@ pub(crate) enum Remark {
     DocumentNotes,
     DocumentPages,
     DocumentPassword,
+    DocumentRevisions,
     DocumentSheets,
     DocumentSlides,
     FilesAllowed,
     FilesAttributes,
     FilesContacts,
+    FilesDatabase,
     FilesDespiteGit,
+    FilesEnvironment,
+    FilesExportIgnored,
+    FilesExportKept,
+    FilesGitignore,
     FilesHidden,
     FilesIgnored,
     FilesLeftOut,
@@ -39,16 +46,37 @@ pub(crate) enum Remark {
     FilesOutward,
     FilesPassword,
     FilesRepository,
+    FilesSpreadsheet,
     FilesSubmodules,
+    FilesTables,
     FilesUncommitted,
     FilesUnnamed,
     FilesUnsafe,
 }
 
 impl Remark {
-    fn message(self, names: &str) -> Message {
+    /// Returns what the author has to allow, if this stops a publication.
+    pub(super) const fn finding(self) -> Option<FindingKind> {
+        Some(match self {
+            Self::DocumentChanges => FindingKind::Changes,
+            Self::DocumentComments => FindingKind::Comments,
+            Self::DocumentHiddenText | Self::DocumentSheets | Self::DocumentSlides => {
+                FindingKind::Hidden
+            }
+            Self::DocumentCache => FindingKind::Cache,
+            Self::DocumentRevisions => FindingKind::Revisions,
+            Self::FilesDatabase => FindingKind::Database,
+            Self::FilesSpreadsheet => FindingKind::Spreadsheet,
+            Self::FilesHidden => FindingKind::Dotfile,
+            Self::FilesGitignore => FindingKind::Ignored,
+            _ => return None,
+        })
+    }
+
+    pub(super) fn message(self, names: &str) -> Message {
         match self {
             Self::DocumentAttachments => msg!("problem-document_attachments", names),
+            Self::DocumentCache => msg!("problem-document_cache", names),
             Self::DocumentCells => msg!("problem-document_cells", names),
             Self::DocumentChanges => msg!("problem-document_changes", names),
             Self::DocumentComments => msg!("problem-document_comments", names),
@@ -62,12 +90,18 @@ impl Remark {
             Self::DocumentNotes => msg!("problem-document_notes", names),
             Self::DocumentPages => msg!("problem-document_pages", names),
             Self::DocumentPassword => msg!("problem-document_password", names),
+            Self::DocumentRevisions => msg!("problem-document_revisions", names),
             Self::DocumentSheets => msg!("problem-document_sheets", names),
             Self::DocumentSlides => msg!("problem-document_slides", names),
             Self::FilesAllowed => msg!("problem-files_allowed", names),
             Self::FilesAttributes => msg!("problem-files_attributes", names),
             Self::FilesContacts => msg!("problem-files_contacts", names),
+            Self::FilesDatabase => msg!("problem-files_database", names),
             Self::FilesDespiteGit => msg!("problem-files_despite_git", names),
+            Self::FilesEnvironment => msg!("problem-files_environment", names),
+            Self::FilesExportIgnored => msg!("problem-files_export_ignored", names),
+            Self::FilesExportKept => msg!("problem-files_export_kept", names),
+            Self::FilesGitignore => msg!("problem-files_gitignore", names),
             Self::FilesHidden => msg!("problem-files_hidden", names),
             Self::FilesIgnored => msg!("problem-files_ignored", names),
             Self::FilesLeftOut => msg!("problem-files_left_out", names),
@@ -76,7 +110,9 @@ impl Remark {
             Self::FilesOutward => msg!("problem-files_outward", names),
             Self::FilesPassword => msg!("problem-files_password", names),
             Self::FilesRepository => msg!("problem-files_repository", names),
+            Self::FilesSpreadsheet => msg!("problem-files_spreadsheet", names),
             Self::FilesSubmodules => msg!("problem-files_submodules", names),
+            Self::FilesTables => msg!("problem-files_tables", names),
             Self::FilesUncommitted => msg!("problem-files_uncommitted", names),
             Self::FilesUnnamed => msg!("problem-files_unnamed", names),
             Self::FilesUnsafe => msg!("problem-files_unsafe", names),
@@ -100,7 +136,10 @@ impl Remarks {
     /// Takes back that git leaves the file `name` out, because it is published in another way.
     pub(crate) fn include(&mut self, name: &str) {
         for ((_, remark), names) in &mut self.0 {
-            if matches!(remark, Remark::FilesUncommitted | Remark::FilesIgnored) {
+            if matches!(
+                remark,
+                Remark::FilesUncommitted | Remark::FilesIgnored | Remark::FilesExportIgnored
+            ) {
                 names.retain(|other| other != name);
             }
         }

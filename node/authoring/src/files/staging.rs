@@ -10,13 +10,13 @@ use kreisnetz_blobs::{ScanError, open_beneath};
 use kreisnetz_entries::draft::{Draft, ListedFile, is_excluded};
 use kreisnetz_entries::manifest::{FileMode, IMAGE_BYTES_MAX};
 use kreisnetz_entries::path::{PICTURE_COPIES, WHOLE_FOLDER};
-use kreisnetz_home::{Home, read_file};
+use kreisnetz_home::Home;
 use toml_edit::DocumentMut;
 
 use super::git::{Checkout, is_repository};
 use super::remarks::{Remark, Remarks};
 use super::tree::Tree;
-use super::{INSPECTED_BYTES_MAX, copy, located};
+use super::{INSPECTED_BYTES_MAX, copy, leftovers, located};
 use crate::draft_text;
 
 /// Copies the files that the draft `text` lists to `target`, and records their modes in it. They are
@@ -105,6 +105,8 @@ struct Staging<'a> {
     text: &'a mut DraftText,
     draft: Draft,
     target: &'a Path,
+    /// The folders that were copied as they are.
+    trees: Vec<Tree>,
     remarks: Remarks,
     problems: Vec<Problem>,
 }
@@ -119,6 +121,7 @@ impl<'a> Staging<'a> {
             text,
             draft,
             target,
+            trees: Vec::new(),
             remarks: Remarks::default(),
             problems: Vec::new(),
         })
@@ -162,7 +165,20 @@ impl<'a> Staging<'a> {
         } else {
             format!("{name}/")
         };
-        let tree = Tree::list(self.home, &path, checkout, prefix, &mut self.remarks)?;
+        let is_tracked = checkout.is_some();
+        let tree = Tree::list(
+            self.home,
+            &path,
+            checkout,
+            prefix.clone(),
+            &mut self.remarks,
+        )?;
+        if !is_tracked {
+            let names = tree.files().map(|file| tree.name_of(file));
+            self.text
+                .findings
+                .extend(leftovers::find(self.home, &path, &prefix, names)?);
+        }
         tree.copy_to(self.target, &mut self.remarks)?;
 
         self.text.verbatim.insert(name.to_owned());
@@ -174,6 +190,7 @@ impl<'a> Staging<'a> {
             };
             paths.insert(file.path().to_string());
         }
+        self.trees.push(tree);
         Ok(())
     }
 
@@ -218,6 +235,11 @@ impl<'a> Staging<'a> {
         for name in skipped {
             self.remarks.warn(Remark::FilesLeftOut, name);
         }
+
+        let prefix = format!("{}/", file.path);
+        let inside = names.iter().filter_map(|name| name.strip_prefix(&prefix));
+        let found = leftovers::find(self.home, &folder.join(file.path.as_str()), &prefix, inside)?;
+        self.text.findings.extend(found);
 
         for name in names {
             // A nested checkout is skipped: its working tree contains ignored files.
@@ -277,12 +299,14 @@ impl<'a> Staging<'a> {
             .filter(|file| file.is_picture)
         {
             let original = file.path.as_str().trim_start_matches(PICTURE_COPIES);
-            let staged = self.target.join(original);
-            if !super::is_verbatim(self.text, original) || !staged.is_file() {
+            // The tree also has what `export-ignore` has kept out of the copy.
+            let mut trees = self.trees.iter();
+            let Some(bytes) = trees.find_map(|tree| tree.read(original, INSPECTED_BYTES_MAX + 1))
+            else {
                 continue;
-            }
+            };
 
-            if let Some(cleaned) = cleaned_picture(&staged) {
+            if let Some(cleaned) = cleaned_picture(bytes) {
                 let path = format!("{PICTURE_COPIES}{original}");
                 copy(&cleaned[..], &self.target.join(&path))?;
                 if let Some(item) = document["files"]
@@ -308,8 +332,10 @@ impl<'a> Staging<'a> {
 }
 
 /// Returns a picture as an entry may list it. Other formats than PNG and JPEG stay as they are.
-fn cleaned_picture(path: &Path) -> Option<Vec<u8>> {
-    let bytes = read_file(path, INSPECTED_BYTES_MAX).ok()?;
+fn cleaned_picture(bytes: Vec<u8>) -> Option<Vec<u8>> {
+    if bytes.len() as u64 > INSPECTED_BYTES_MAX {
+        return None;
+    }
     if super::is_cleanable(file_format::FileFormat::from_bytes(&bytes)) {
         return kreisnetz_pictures::fit(kreisnetz_pictures::without_metadata(bytes)?);
     }

@@ -1,5 +1,6 @@
-//! A folder that is published exactly as it is: a git commit, or a plain folder of software.
+//! A folder whose files keep their bytes: a git commit, or a plain folder of software.
 
+use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::{self, BufReader, Read};
 use std::os::unix::ffi::OsStrExt;
@@ -17,21 +18,14 @@ use kreisnetz_entries::path::SafePath;
 use kreisnetz_home::{Home, io_failure, open_file, read_prefix};
 use unicode_normalization::UnicodeNormalization;
 
+use super::attributes::Attributes;
 use super::copy;
-use super::git::{Checkout, TEXT_BYTES_MAX, is_repository};
-use super::remarks::{Remark, Remarks};
+use super::git::{Checkout, Object, is_repository};
+use super::names::{is_licence_text, is_publiccode};
+use super::remarks::{Remark, Remarks, enumerate};
 
 /// The prefix of a Git LFS pointer file.
-const LFS_POINTER: &[u8] = b"version https://git-lfs.github.com/spec/";
-
-/// The attributes by which a checkout or `git archive` differs from the commit.
-const REWRITING_ATTRIBUTES: [&str; 5] = [
-    "eol=crlf",
-    "export-ignore",
-    "export-subst",
-    "ident",
-    "working-tree-encoding",
-];
+pub(super) const LFS_POINTER: &[u8] = b"version https://git-lfs.github.com/spec/";
 
 /// The files of a folder, listed but not yet read.
 #[derive(Debug)]
@@ -42,6 +36,8 @@ pub(crate) struct Tree {
     prefix: String,
     /// Each file without its digests, and where its content is.
     files: Vec<(ManifestFile, Content)>,
+    /// The files of the commit that `export-ignore` keeps from being published.
+    withheld: Vec<(ManifestFile, Content)>,
     checkout: Option<Checkout>,
 }
 
@@ -69,6 +65,7 @@ impl Tree {
             folder: folder.to_owned(),
             prefix,
             files: Vec::new(),
+            withheld: Vec::new(),
             checkout: checkout.clone(),
         };
         match checkout {
@@ -95,12 +92,21 @@ impl Tree {
         self.files.iter().map(|(file, _)| file)
     }
 
+    /// Like [`Self::files`], with those that can be [read](Self::read) but are not published.
+    pub(crate) fn readable_files(&self) -> impl Iterator<Item = &ManifestFile> {
+        self.files
+            .iter()
+            .chain(&self.withheld)
+            .map(|(file, _)| file)
+    }
+
     /// Returns up to `limit` bytes of a file as it would be published. A link has none, because following
     /// it could end at a file that is not in the tree.
     pub(crate) fn read(&self, path: &str, limit: u64) -> Option<Vec<u8>> {
         let (file, content) = self
             .files
             .iter()
+            .chain(&self.withheld)
             .find(|(file, _)| file.path().as_str() == path)?;
         let mut bytes = Vec::new();
         match (file.mode(), content) {
@@ -122,7 +128,7 @@ impl Tree {
     }
 
     /// Returns the path of `file` in the folder.
-    fn name_of<'a>(&self, file: &'a ManifestFile) -> &'a str {
+    pub(super) fn name_of<'a>(&self, file: &'a ManifestFile) -> &'a str {
         &file.path().as_str()[self.prefix.len()..]
     }
 
@@ -143,11 +149,36 @@ impl Tree {
 
     fn add_checkout(&mut self, checkout: &Checkout, remarks: &mut Remarks) -> Result<(), Failure> {
         let mut uncommitted = checkout.local_paths()?;
-        for object in checkout.objects()? {
+        let objects = checkout.objects()?;
+        let attributes = Attributes::of(checkout, &objects)?;
+        let mut conversions: BTreeMap<&str, Vec<String>> = BTreeMap::new();
+        let mut has_exports = false;
+        for object in objects {
             let path = Path::new(std::ffi::OsStr::from_bytes(&object.path));
-            uncommitted.remove(&*path.to_string_lossy());
+            let name = path.to_string_lossy();
+            uncommitted.remove(&*name);
+
+            match attributes.export_ignored(&object) {
+                // Nobody may use a program without knowing its terms.
+                Some(_) if is_licence_text(&name) || is_publiccode(&name) => {
+                    remarks.warn(Remark::FilesExportKept, &*name);
+                }
+                Some(marked) => {
+                    remarks.add(ProblemLevel::Note, Remark::FilesExportIgnored, marked);
+                    self.withhold(&name, &object);
+                    continue;
+                }
+                None => has_exports = true,
+            }
+            for conversion in attributes.conversions(&object) {
+                conversions
+                    .entry(conversion)
+                    .or_default()
+                    .push(name.to_string());
+            }
+
             let mode = match object.mode.as_str() {
-                "160000" => {
+                _ if object.is_submodule() => {
                     remarks.warn(Remark::FilesSubmodules, path.to_string_lossy());
                     continue;
                 }
@@ -163,6 +194,20 @@ impl Tree {
             self.add(path, object.size, mode, Content::Blob { id: object.id })?;
         }
 
+        if !has_exports {
+            return Err(failure!(
+                "error-import_invalid-export_ignored",
+                file = self.folder.display()
+            )
+            .hint(msg!("hint-import_invalid-export_ignored")));
+        }
+
+        for (conversion, names) in conversions {
+            remarks.warn(
+                Remark::FilesAttributes,
+                format!("{} ({conversion})", enumerate(&names)),
+            );
+        }
         for path in uncommitted {
             remarks.warn(Remark::FilesUncommitted, path);
         }
@@ -170,6 +215,17 @@ impl Tree {
             remarks.add(ProblemLevel::Note, Remark::FilesIgnored, path);
         }
         Ok(())
+    }
+
+    /// Keeps a file readable that is not published. No entry could refer to one with an unfit name.
+    fn withhold(&mut self, name: &str, object: &Object) {
+        if object.is_regular_file()
+            && let Ok(path) = format!("{}{name}", self.prefix).parse()
+        {
+            let file = ManifestFile::new(path, object.size, [0; 32], [0; 32]);
+            let id = object.id.clone();
+            self.withheld.push((file, Content::Blob { id }));
+        }
     }
 
     fn add_folder(&mut self, at: &Path, remarks: &mut Remarks) -> Result<(), Failure> {
@@ -191,9 +247,6 @@ impl Tree {
             if entry.file_name() == ".git" {
                 remarks.warn(Remark::FilesRepository, path.to_string_lossy());
                 continue;
-            }
-            if entry.file_name().as_bytes().starts_with(b".") {
-                remarks.warn(Remark::FilesHidden, path.to_string_lossy());
             }
 
             let metadata = home.as_user(&folder, || entry.metadata()).map_err(failed)?;
@@ -277,7 +330,6 @@ impl Tree {
         };
         checkout.read_blobs(&blobs, |path, content| copy(content, &target.join(path)))?;
 
-        self.name_attributes(checkout, remarks)?;
         let sparse = checkout.sparse_paths()?;
         for file in self.files() {
             let name = self.name_of(file);
@@ -287,33 +339,6 @@ impl Tree {
                 remarks.warn(Remark::FilesLfs, file.path().as_str());
             } else if !sparse.contains(name) && !self.is_unchanged(file, &staged) {
                 remarks.warn(Remark::FilesUncommitted, name);
-            }
-        }
-        Ok(())
-    }
-
-    /// Names the attributes that the author may expect to apply.
-    fn name_attributes(&self, checkout: &Checkout, remarks: &mut Remarks) -> Result<(), Failure> {
-        let is_attributes = |path: &str| Path::new(path).ends_with(".gitattributes");
-        // Those at the top also cover a subfolder that is published alone.
-        let at_top = checkout.texts_at_top(is_attributes)?;
-        let mut texts: Vec<String> = at_top.into_iter().map(|(_, text)| text).collect();
-        for path in self.files().map(|file| file.path().as_str()) {
-            if is_attributes(path)
-                && let Some(bytes) = self.read(path, TEXT_BYTES_MAX)
-            {
-                texts.push(String::from_utf8_lossy(&bytes).into_owned());
-            }
-        }
-
-        let lines = texts.iter().flat_map(|text| text.lines());
-        let rules = lines.filter(|line| !line.trim_start().starts_with('#'));
-        for attribute in rules.flat_map(|rule| rule.split_whitespace().skip(1)) {
-            if REWRITING_ATTRIBUTES
-                .iter()
-                .any(|name| attribute.starts_with(name))
-            {
-                remarks.warn(Remark::FilesAttributes, attribute);
             }
         }
         Ok(())

@@ -12,7 +12,7 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::{FileMode, ManifestFile};
 use kreisnetz_entries::{Slug, readme, schema};
-use kreisnetz_extract::{Hidden, Obstacle, Reading, dropped_words, merge_words};
+use kreisnetz_extract::{Obstacle, Reading, dropped_words, merge_words};
 use kreisnetz_home::{io_failure, open_file};
 
 use super::Planner;
@@ -57,7 +57,13 @@ impl Planner<'_> {
                     if !reading.is_plain_text {
                         may_hide_text.push(file.path().to_string());
                     }
-                    remark(&mut remarks, file.path().as_str(), reading);
+                    // `files::admit` has named the documents that could not be read at all.
+                    let name = file.path().as_str();
+                    match reading.obstacle {
+                        Some(Obstacle::NoText) => remarks.warn(Remark::DocumentNoText, name),
+                        Some(Obstacle::Parts) => remarks.warn(Remark::DocumentPages, name),
+                        _ => {}
+                    }
                 }
 
                 let reading = reading.unwrap_or_default();
@@ -211,38 +217,4 @@ fn name_words(file: &ManifestFile) -> String {
         .unwrap_or_default();
     stem.to_string_lossy()
         .replace(|c: char| !c.is_alphanumeric(), " ")
-}
-
-fn remark(remarks: &mut Remarks, name: &str, reading: &Reading) {
-    for hidden in &reading.hidden {
-        let remark = match hidden {
-            Hidden::Changes => Remark::DocumentChanges,
-            Hidden::Comments => Remark::DocumentComments,
-            Hidden::Notes => Remark::DocumentNotes,
-            Hidden::Text => Remark::DocumentHiddenText,
-            Hidden::Slides => Remark::DocumentSlides,
-            Hidden::Cells => Remark::DocumentCells,
-            Hidden::Fields => Remark::DocumentFields,
-            Hidden::Attachments => Remark::DocumentAttachments,
-            Hidden::Macros => Remark::DocumentMacros,
-        };
-        remarks.warn(remark, name);
-    }
-    if !reading.hidden_sheets.is_empty() {
-        remarks.warn(
-            Remark::DocumentSheets,
-            format!("{name} ({})", reading.hidden_sheets.join(", ")),
-        );
-    }
-    if let Some(obstacle) = reading.obstacle {
-        let remark = match obstacle {
-            Obstacle::NoText => Remark::DocumentNoText,
-            Obstacle::Password => Remark::DocumentPassword,
-            Obstacle::Damaged => Remark::DocumentDamaged,
-            Obstacle::Format => Remark::DocumentFormat,
-            Obstacle::Limit => Remark::DocumentLimit,
-            Obstacle::Parts => Remark::DocumentPages,
-        };
-        remarks.warn(remark, name);
-    }
 }

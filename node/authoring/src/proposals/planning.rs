@@ -17,7 +17,7 @@ use super::store::Record;
 use super::target::{Target, values_of};
 use crate::editing::{Action, EntryChange, FileChange, Preview, Values, field_of};
 use crate::plan::Plan;
-use crate::planner::{Planner, invalid};
+use crate::planner::{Planner, Uploads, invalid};
 use crate::{Announce, Authoring, PlanSources, adopt, form_values, recall, withdraw};
 
 type MakePlan = Box<dyn Fn(&PlanSources, Position) -> Result<Plan, Failure> + Send + Sync>;
@@ -67,7 +67,8 @@ pub(super) fn preview(
     folder: PathBuf,
     next: Position,
 ) -> Result<(Preview, Prepared), Failure> {
-    let make_plan = planner_for(record, target, folder)?;
+    let allowed = record.allowed();
+    let make_plan = planner_for(record, target, Uploads { folder, allowed })?;
     let mut plan = make_plan(sources, next).map_err(with_input)?;
     let changes = entry_changes(sources, &plan)?;
 
@@ -142,8 +143,7 @@ fn entry_changes(sources: &PlanSources, plan: &Plan) -> Result<Vec<EntryChange>,
     Ok(changes.collect())
 }
 
-/// Plans a proposal whose uploads are in `folder`.
-fn planner_for(record: &Record, target: &Target, folder: PathBuf) -> Result<MakePlan, Failure> {
+fn planner_for(record: &Record, target: &Target, uploads: Uploads) -> Result<MakePlan, Failure> {
     let values = &record.values;
 
     Ok(match &record.summary.action {
@@ -156,9 +156,9 @@ fn planner_for(record: &Record, target: &Target, folder: PathBuf) -> Result<Make
                 no_files: true,
                 ..AdoptRequest::default()
             };
-            adoption_planner(request, edited(Kind::Adoption, record, target), folder)
+            adoption_planner(request, edited(Kind::Adoption, record, target), uploads)
         }
-        Action::New { .. } | Action::Change { .. } => edit_planner(record, target, folder)?,
+        Action::New { .. } | Action::Change { .. } => edit_planner(record, target, uploads)?,
         Action::Recall { slug } => {
             let request = RecallRequest {
                 reason: Some(required(values, "reason")?),
@@ -216,10 +216,10 @@ fn withdrawal_planner(request: WithdrawRequest, removes_pictures: Option<bool>) 
     })
 }
 
-/// Plans an adoption whose own files are in `folder`.
-fn adoption_planner(request: AdoptRequest, values: Values, folder: PathBuf) -> MakePlan {
+/// Plans an adoption, which may have files of its own.
+fn adoption_planner(request: AdoptRequest, values: Values, uploads: Uploads) -> MakePlan {
     Box::new(move |sources, next| {
-        let (mut plan, _) = adopt::plan(sources, &request, &values, Some(folder.clone()), next)?;
+        let (mut plan, _) = adopt::plan(sources, &request, &values, Some(uploads.clone()), next)?;
         // The form does not ask which release the county runs.
         for version in &mut plan.set.versions {
             version.is_assumed = true;
@@ -228,8 +228,8 @@ fn adoption_planner(request: AdoptRequest, values: Values, folder: PathBuf) -> M
     })
 }
 
-/// Plans a new or changed entry whose uploaded files are in `folder`.
-fn edit_planner(record: &Record, target: &Target, folder: PathBuf) -> Result<MakePlan, Failure> {
+/// Plans a new or changed entry.
+fn edit_planner(record: &Record, target: &Target, uploads: Uploads) -> Result<MakePlan, Failure> {
     let kind = target.kind.parse().map_err(Failure::internal)?;
     let values = edited(kind, record, target);
     let published_slug = target.entry.as_ref().map(|entry| entry.slug().clone());
@@ -246,7 +246,7 @@ fn edit_planner(record: &Record, target: &Target, folder: PathBuf) -> Result<Mak
             Some(slug) => slug.clone(),
             None => planner.slug_for(&fields)?,
         };
-        planner.add_fields(&slug, &fields, Some(folder.clone()))?;
+        planner.add_fields(&slug, &fields, Some(uploads.clone()))?;
         planner.finish()
     }))
 }

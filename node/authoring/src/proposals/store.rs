@@ -7,8 +7,9 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicU64;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use crate::editing::{Action, ProposalFile, Summary, User, Values, field_of};
+use crate::editing::{ALLOW, Action, ProposalFile, Suggestions, Summary, User, Values, field_of};
 use kreisnetz_api::failure::{Failure, failure};
+use kreisnetz_api::{Finding, FindingKind};
 use kreisnetz_blobs::BlobStore;
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::draft::is_excluded;
@@ -36,6 +37,8 @@ pub(super) struct Record {
     /// The top-level fields that the author has posted. A short form has only some.
     pub(super) fields: BTreeSet<String>,
     pub(super) values: Values,
+    #[serde(default)]
+    pub(super) suggested: Suggestions,
     /// Slug of our published entry that the proposal applies to.
     pub(super) slug: Option<String>,
     /// The entries that the proposal concerns, unless they were already erased or blocked when it
@@ -89,6 +92,22 @@ impl Record {
         self.values
             .iter()
             .any(|(input, value)| is_file_input(input) && value == name)
+    }
+
+    /// Returns the findings that the author has allowed. The box of a file covers all that it has.
+    pub(super) fn allowed(&self) -> BTreeSet<Finding> {
+        let mut allowed = BTreeSet::new();
+        for row in crate::form_values::rows(&self.values, "files") {
+            if let Some(path) = self.values.get(&format!("files[{row}].path"))
+                && self.values.contains_key(&format!("files[{row}].{ALLOW}"))
+            {
+                allowed.extend(FindingKind::ALL.map(|kind| Finding {
+                    kind,
+                    path: path.clone(),
+                }));
+            }
+        }
+        allowed
     }
 
     pub(super) fn require_access(&self, user: &User) -> Result<(), Failure> {

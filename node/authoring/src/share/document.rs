@@ -6,7 +6,8 @@ use kreisnetz_extract::Reading;
 use kreisnetz_query::suggest_task;
 use toml::Table;
 
-use super::{PACKAGES, evidence, has_extension};
+use super::{PACKAGES, evidence};
+use crate::files::names::has_extension;
 
 /// The types that are offered, each with the parts of words that suggest it. The first match wins.
 pub const TYPES: [(AssetType, &str); 13] = [

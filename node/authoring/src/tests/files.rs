@@ -23,7 +23,7 @@ async fn publish(role: &str, files: &[(&str, Vec<u8>)]) -> (Vec<Problem>, Vec<(S
     let (request, mut problems) = node.stage("plan");
     problems.extend(node.authoring.publish(request).await.unwrap().data.problems);
     problems
-        .retain(|problem| problem.slug.starts_with("file") || problem.slug == "document_changes");
+        .retain(|problem| problem.slug.starts_with("file") || problem.slug == "document_macros");
     let published = node
         .authoring
         .sources
@@ -123,15 +123,16 @@ async fn names_that_windows_refuses_are_reported() {
 async fn document_is_recognised_by_its_content() {
     let document = archive(&[
         ("[Content_Types].xml", b""),
-        ("word/document.xml", b"<ins><t>Plan</t></ins>"),
-        ("docProps/core.xml", b"<dc:creator>Max Muster</dc:creator>"),
+        ("word/document.xml", b"<t>Plan</t>"),
+        ("word/vbaProject.bin", b""),
+        ("docProps/core.xml", b"<creator>Max Muster</creator>"),
     ]);
     let (problems, _) = publish("main", &[("plan.bin", document)]).await;
     let slugs: Vec<_> = problems
         .iter()
         .map(|problem| problem.slug.as_str())
         .collect();
-    assert_eq!(slugs, ["document_changes"]);
+    assert_eq!(slugs, ["file_metadata", "document_macros"]);
 }
 
 fn archive(members: &[(&str, &[u8])]) -> Vec<u8> {

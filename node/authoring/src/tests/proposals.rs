@@ -64,6 +64,7 @@ fn typed(shown: &Proposal, changes: &[(&str, &str)]) -> Edit {
         base: shown.base.clone(),
         fields: values.keys().map(|name| field_of(name).into()).collect(),
         values,
+        suggested: shown.suggested.clone(),
     }
 }
 

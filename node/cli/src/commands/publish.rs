@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use kreisnetz_api::ApiResult;
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{ApiResponse, ProblemLevel, PublishData, PublishRequest};
+use kreisnetz_api::{ApiResponse, Finding, FindingKind, ProblemLevel, PublishData, PublishRequest};
 use kreisnetz_authoring::share::Share;
 use kreisnetz_entries::path::{SafePath, SafePathError};
 
@@ -16,6 +16,7 @@ use self::questions::{Answers, Description};
 use crate::args::{parse_bool, parse_number};
 use crate::connect::Node;
 use crate::handover::{self};
+use crate::output::OutputFormat;
 use crate::progress::waiting;
 use crate::prompts::{Choice, yes_or_no};
 use crate::render::layout::message_line;
@@ -38,6 +39,8 @@ pub(super) struct PublishArgs {
     paths: Vec<PathBuf>,
     #[command(flatten)]
     answers: Answers,
+    #[arg(long, value_name = "KIND:PATH", requires = "paths")]
+    allow: Vec<String>,
     #[arg(long, value_name = "PATH", requires = "paths", value_parser = parse_path)]
     allow_secret: Vec<SafePath>,
     #[arg(long, requires = "paths")]
@@ -75,6 +78,11 @@ async fn read_input(
     node: &Node,
     args: &PublishArgs,
 ) -> Result<(Input, Vec<Described>), Failure> {
+    let allowed: Vec<Finding> = args
+        .allow
+        .iter()
+        .map(|text| parse_finding(text))
+        .collect::<Result<_, _>>()?;
     let mut input = Input::new(session);
     let shares = add_paths(session, &mut input, args)?;
 
@@ -94,6 +102,7 @@ async fn read_input(
         draft
             .allow_secrets
             .extend(args.allow_secret.iter().map(SafePath::to_string));
+        draft.allow.extend(allowed.iter().cloned());
         draft.allow_repeat = args.allow_repeat;
         draft.latest = args.latest;
     }
@@ -104,6 +113,21 @@ async fn read_input(
 
 fn parse_path(text: &str) -> Result<SafePath, SafePathError> {
     SafePath::parse_lenient(text.trim_end_matches('/'))
+}
+
+/// Parses the value of `--allow`.
+fn parse_finding(text: &str) -> Result<Finding, Failure> {
+    let finding = text.split_once(':').and_then(|(name, path)| {
+        let mut kinds = FindingKind::ALL.into_iter();
+        Some(Finding {
+            kind: kinds.find(|kind| kind.name().eq_ignore_ascii_case(name))?,
+            path: parse_path(path).ok()?.to_string(),
+        })
+    });
+    finding.ok_or_else(|| {
+        let kinds = FindingKind::ALL.map(FindingKind::name).join(", ");
+        failure!("error-usage-allow", value = text).hint(msg!("hint-usage-allow", kinds))
+    })
 }
 
 /// Adds the paths on the command line to `input`. Returns those that are no drafts, which the user
@@ -151,6 +175,8 @@ pub(super) struct Publication<'a> {
     shares: Vec<Described>,
     /// What is printed below the result.
     note: String,
+    /// Whether the warnings were printed before signing, although nobody was asked to confirm them.
+    has_warned: bool,
 }
 
 impl<'a> Publication<'a> {
@@ -176,6 +202,7 @@ impl<'a> Publication<'a> {
             args,
             shares: Vec::new(),
             note: String::new(),
+            has_warned: false,
         };
         Ok((request, publication))
     }
@@ -243,6 +270,63 @@ impl<'a> Publication<'a> {
         };
         waiting(&mut session.output, phase, self.input.call(node, request)).await
     }
+
+    /// Sends the dry run `request`, and asks for the consent that it lacks.
+    async fn plan_with_consent(
+        &mut self,
+        session: &mut Session<'_>,
+        node: &Node,
+        request: &mut PublishRequest,
+    ) -> ApiResult<PublishData> {
+        match self.call(session, node, request).await {
+            Ok(planned) => Ok(planned),
+            Err(failure) => {
+                consent::ask(session, &mut self.input, failure)?;
+                request.drafts.clone_from(&self.input.request.drafts);
+                self.call(session, node, request).await
+            }
+        }
+    }
+
+    /// For `--yes`: prints the warnings while nothing is signed yet.
+    async fn warn_first(
+        &mut self,
+        session: &mut Session<'_>,
+        node: &Node,
+        request: &mut PublishRequest,
+    ) -> Result<(), Failure> {
+        request.dry_run = true;
+        let planned = self.plan_with_consent(session, node, request).await?;
+        request.dry_run = false;
+
+        // JSON is one document, which has the warnings too.
+        if session.output.format == OutputFormat::Text {
+            session
+                .output
+                .wrapped_text(&preview::cautions(&planned.data, session.screen))?;
+            self.has_warned = true;
+        }
+        Ok(())
+    }
+
+    /// For `--dry-run`: previews the publication as it would be once its findings are allowed.
+    async fn rehearse(
+        &mut self,
+        session: &mut Session<'_>,
+        node: &Node,
+        mut request: PublishRequest,
+    ) -> ApiResult<PublishData> {
+        let failure = match self.call(session, node, &request).await {
+            Err(failure) if consent::has_only_findings(&failure) => failure,
+            result => return result,
+        };
+        consent::allow(&mut request.drafts, failure.problems());
+        let response = self.call(session, node, &request).await?;
+        Ok(response.warn(msg!(
+            "warning-publish_stops",
+            flags = consent::flags(failure.problems())
+        )))
+    }
 }
 
 impl Dialogue<PublishRequest> for Publication<'_> {
@@ -252,15 +336,7 @@ impl Dialogue<PublishRequest> for Publication<'_> {
         node: &Node,
         request: &mut PublishRequest,
     ) -> ApiResult<PublishData> {
-        let planned = match self.call(session, node, request).await {
-            Ok(planned) => planned,
-            Err(failure) => {
-                consent::ask(session, &mut self.input, failure)?;
-                request.drafts.clone_from(&self.input.request.drafts);
-                self.call(session, node, request).await?
-            }
-        };
-
+        let planned = self.plan_with_consent(session, node, request).await?;
         consent::ask_latest(session, &mut self.input, &planned.data)?;
         if request.drafts == self.input.request.drafts {
             return Ok(planned);
@@ -307,8 +383,17 @@ impl Dialogue<PublishRequest> for Publication<'_> {
         node: &Node,
         mut request: PublishRequest,
     ) -> ApiResult<PublishData> {
+        let is_dry_run = request.dry_run;
+        if !is_dry_run && !session.needs_confirmation() && !request.drafts.is_empty() {
+            self.warn_first(session, node, &mut request).await?;
+        }
+
         request.wait = replicas_to_await(session, node, self.args.and_then(|args| args.wait));
-        let result = self.call(session, node, &request).await;
+        let result = if is_dry_run {
+            self.rehearse(session, node, request).await
+        } else {
+            self.call(session, node, &request).await
+        };
         if result
             .as_ref()
             .is_err_and(|failure| failure.cause() == Some(&Cause::TooFewHolders))
@@ -320,11 +405,11 @@ impl Dialogue<PublishRequest> for Publication<'_> {
         let response = result.map_err(consent::with_flags)?;
 
         if let Some(args) = self.args {
-            if !request.dry_run {
+            if !is_dry_run {
                 self.input.mark_published(session, node).await;
             }
             self.note = closing_note(args, &response.data, session.screen);
-            if request.dry_run {
+            if is_dry_run {
                 self.note += &self.new_entry_note(session.screen);
             }
         }
@@ -332,7 +417,12 @@ impl Dialogue<PublishRequest> for Publication<'_> {
     }
 
     fn render(&self, data: &PublishData, outcome: &Outcome, screen: &Screen) -> String {
-        outcome.render_publication(data, screen) + &self.note
+        let mut data = data.clone();
+        if self.has_warned {
+            data.contact_details.clear();
+            data.problems.clear();
+        }
+        outcome.render_publication(&data, screen) + &self.note
     }
 }
 

@@ -137,6 +137,12 @@ fn remarks(data: &PublishData, screen: &Screen) -> String {
             ),
         );
     }
+    text + &cautions(data, screen)
+}
+
+/// Renders what an author should check before anything is signed.
+pub(crate) fn cautions(data: &PublishData, screen: &Screen) -> String {
+    let mut text = String::new();
     if let Some(sentence) = plan::contact_details(screen.language, &data.contact_details) {
         text += &hanging(screen, "", 0, &sentence, None);
     }
@@ -231,11 +237,12 @@ fn slug(change: &Change) -> &str {
 }
 
 /// Renders each problem once, with all the files that have it.
-fn problems(problems: &[Problem], screen: &Screen) -> String {
+pub(crate) fn problems(problems: &[Problem], screen: &Screen) -> String {
     let mut groups: Vec<(Problem, Vec<&Problem>)> = Vec::new();
     for problem in problems {
         let common = Problem {
             file: String::new(),
+            kind: None,
             ..problem.clone().with_names("")
         };
         // A line number belongs to one file.

@@ -3,7 +3,7 @@
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_authoring::editing::{Action, Edit, Proposal};
+use kreisnetz_authoring::editing::{Action, Edit, Proposal, Suggestions};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::State;
 
@@ -38,6 +38,7 @@ pub(super) fn close(editor: &Editor<'_>, slug: &str) -> Result<Outcome, Failure>
         base,
         fields: ["state".to_owned()].into(),
         values: [("state".to_owned(), State::Closed.value().to_owned())].into(),
+        suggested: Suggestions::new(),
     })?;
 
     let preview = service.preview(&id)?;

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use kreisnetz_api::i18n::{Message, msg, size};
 use kreisnetz_api::{ReleaseInfo, ReleaseState, terminal};
-use kreisnetz_authoring::editing::Proposal;
+use kreisnetz_authoring::editing::{ALLOW, Proposal};
 use kreisnetz_authoring::form_values::{is_multiline, is_within, next_row, parts, rows};
 use kreisnetz_authoring::share::document::title_of_file;
 use kreisnetz_entries::kind::Kind;
@@ -120,6 +120,8 @@ pub(super) struct Builder<'a> {
     proposal: &'a Proposal,
     /// The releases of the entry that the form is about.
     releases: &'a [ReleaseInfo],
+    /// The inputs that have a mistake.
+    faulty: BTreeSet<&'a str>,
     /// Name of the list whose "add row" button was clicked, or empty if none was.
     extended: &'a str,
     searches: usize,
@@ -134,11 +136,13 @@ impl<'a> Builder<'a> {
         wording: Wording<'a>,
         proposal: &'a Proposal,
         releases: &'a [ReleaseInfo],
+        faulty: BTreeSet<&'a str>,
     ) -> Self {
         Self {
             wording,
             proposal,
             releases,
+            faulty,
             extended: wording.ui.parameter("add").unwrap_or_default(),
             searches: 0,
             controls: Vec::new(),
@@ -611,11 +615,21 @@ impl<'a> Builder<'a> {
         }
     }
 
+    /// Adds the box for a file that is probably private, if `row` has such a file.
+    fn allowance(&mut self, row: &str) {
+        let name = format!("{row}.{ALLOW}");
+        if self.faulty.contains(name.as_str()) || !self.value(&name).is_empty() {
+            let label = self.wording.ui.say(msg!("edit-allow"));
+            self.input(with_class(part(name, label), "wide"), Widget::Flag);
+        }
+    }
+
     fn row(&mut self, control: Control, fields: &[Field], is_required: bool, is_stored: bool) {
         let name = control.name.clone();
 
         self.group(with_class(control, "table item"), |this| {
             this.table_parts(&name, fields, is_required);
+            this.allowance(&name);
             if is_stored {
                 this.button(
                     this.wording.ui.say(msg!("edit-remove")),

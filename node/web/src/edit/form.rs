@@ -3,8 +3,8 @@
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Label, msg};
-use kreisnetz_api::{ProblemLevel, ShowData};
-use kreisnetz_authoring::editing::{Action, Preview, Proposal, field_of};
+use kreisnetz_api::{ProblemKind, ProblemLevel, ShowData};
+use kreisnetz_authoring::editing::{Action, Preview, Proposal, allow_input, field_of};
 use kreisnetz_authoring::form_values::{is_within, rows};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::Reference;
@@ -108,9 +108,17 @@ pub(super) fn mistakes(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> V
         .problems
         .iter()
         .filter(|problem| problem.level == ProblemLevel::Error)
-        .map(|problem| Mistake {
-            key: problem.key.clone().unwrap_or_default(),
-            text: wording::sentence(ui, &problem.message),
+        .map(|problem| {
+            let key = match &problem.kind {
+                Some(ProblemKind::Private { finding }) => {
+                    allow_input(&proposal.values, &finding.path)
+                }
+                _ => problem.key.clone(),
+            };
+            Mistake {
+                key: key.unwrap_or_default(),
+                text: wording::sentence(ui, &problem.message),
+            }
         })
         .collect();
     if let Some((key, failure)) = &preview.failure {
@@ -184,7 +192,11 @@ pub(super) fn page(
         ui,
         form: layout.form,
     };
-    let mut builder = Builder::new(wording, proposal, releases);
+    let faulty = mistakes
+        .iter()
+        .map(|mistake| mistake.key.as_str())
+        .collect();
+    let mut builder = Builder::new(wording, proposal, releases, faulty);
     let mut first = builder.section(&layout.first, true);
     let mut more = builder.section(&layout.more, false);
     let mut hidden = builder.hidden(&fields);

@@ -55,6 +55,8 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
     let fields = layout.names();
     let values = values_to_store(form, &fields, button);
 
+    // A new proposal is not stored yet, and saving reports any other failure.
+    let stored = editor.service.load(id).ok();
     let mut edit = Edit {
         id: id.to_owned(),
         action,
@@ -62,19 +64,27 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
         base: text(form, "_base").to_owned(),
         fields,
         values,
+        suggested: stored
+            .as_ref()
+            .map(|stored| stored.suggested.clone())
+            .unwrap_or_default(),
     };
 
     // The browser's back button can bring up a form as it was before it was first saved.
     let is_saved = text(form, "_saved") == "true";
-    if !is_saved && form.uploads.is_empty() {
-        uploads::keep_stored(editor, &mut edit);
+    if let Some(stored) = &stored
+        && !is_saved
+        && form.uploads.is_empty()
+    {
+        uploads::keep_stored(stored, &mut edit);
     }
+    uploads::revise_suggestions(editor, form, &mut edit);
 
     let mut mistakes = uploads::mistakes(ui, form);
     let is_split = button.verb == "split";
     let is_prefilled = uploads::attach(editor, form, &mut edit, is_split, &mut mistakes);
     let was_closed = if is_saved {
-        editor.service.load(id).is_err()
+        stored.is_none()
     } else {
         // Saving reports any failure, and keeps what was typed.
         editor.service.was_closed(id).unwrap_or(false)
@@ -228,6 +238,7 @@ fn unsaved(editor: &Editor<'_>, edit: Edit, failure: &Failure) -> Result<Outcome
         is_outdated: false,
         slug: None,
         values: edit.values,
+        suggested: edit.suggested,
         base: edit.base,
         files: Vec::new(),
     };

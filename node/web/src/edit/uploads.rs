@@ -2,8 +2,9 @@
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::msg;
-use kreisnetz_authoring::editing::{Action, Edit, Submission, Values};
+use kreisnetz_authoring::editing::{Action, Edit, Proposal, Submission, Values};
 use kreisnetz_authoring::form_values::{is_within, next_row, renumber, rows};
+use kreisnetz_entries::text::clean;
 use kreisnetz_entries::vocabulary::MAIN_ROLES;
 
 use super::editor::Editor;
@@ -70,8 +71,10 @@ pub(super) fn attach(
             let role = guess_role(name, has_main);
             add_file(&mut edit.values, name, role);
             if role == MAIN && is_new_asset(&edit.action) && !edit.values.contains_key("title.de") {
-                let typed = std::mem::replace(&mut edit.values, editor.service.suggest(name));
-                edit.values.extend(typed);
+                let mut suggested = editor.service.suggest(name);
+                suggested.retain(|input, _| !edit.values.contains_key(input));
+                edit.values.extend(suggested.clone());
+                edit.suggested.insert(name.to_owned(), suggested);
                 is_prefilled = true;
             }
         }
@@ -79,11 +82,37 @@ pub(super) fn attach(
     is_prefilled
 }
 
+/// Takes back what was suggested from the files that `form` removes or replaces, except for the values
+/// that the author has changed. It may quote a file that was never meant to be published.
+pub(super) fn revise_suggestions(editor: &Editor<'_>, form: &Submission, edit: &mut Edit) {
+    for (name, mut suggested) in std::mem::take(&mut edit.suggested) {
+        let mut uploads = form.uploads.iter();
+        let is_replaced = uploads.any(|upload| upload.name == name && upload.refusal.is_none());
+        let is_listed = lists(&edit.values, &name);
+        if is_listed && !is_replaced {
+            edit.suggested.insert(name, suggested);
+            continue;
+        }
+
+        suggested.retain(|input, value| {
+            edit.values
+                .get(input)
+                .is_some_and(|posted| clean(posted).trim() == clean(value).trim())
+        });
+        edit.values
+            .retain(|input, _| !suggested.contains_key(input));
+        if is_listed {
+            let mut successors = editor.service.suggest(&name);
+            successors.retain(|input, _| suggested.contains_key(input));
+            edit.values.extend(successors.clone());
+            edit.suggested.insert(name, successors);
+        }
+    }
+    edit.values = renumber(&edit.values);
+}
+
 /// Lists the files that the proposal already has, if some are uploads and its form shows none of those.
-pub(super) fn keep_stored(editor: &Editor<'_>, edit: &mut Edit) {
-    let Ok(stored) = editor.service.load(&edit.id) else {
-        return;
-    };
+pub(super) fn keep_stored(stored: &Proposal, edit: &mut Edit) {
     let uploads: Vec<_> = stored.files.iter().filter(|file| file.is_upload).collect();
     if uploads.is_empty() || uploads.iter().any(|file| lists(&edit.values, &file.path)) {
         return;
@@ -92,6 +121,7 @@ pub(super) fn keep_stored(editor: &Editor<'_>, edit: &mut Edit) {
     edit.values.retain(|name, _| !is_within(name, "files"));
     let rows = stored
         .values
+        .clone()
         .into_iter()
         .filter(|(name, _)| is_within(name, "files"));
     edit.values.extend(rows);
@@ -125,11 +155,13 @@ fn remove_replaced_file(editor: &Editor<'_>, edit: &mut Edit, names: &[&str]) {
 
 fn propose_alone(editor: &Editor<'_>, like: &Edit, name: &str) -> Result<(), Failure> {
     let blank = editor.service.start(&like.action)?;
-    let mut values = editor.service.suggest(name);
+    let suggested = editor.service.suggest(name);
+    let mut values = suggested.clone();
     add_file(&mut values, name, MAIN);
     let edit = Edit {
         id: blank.summary.id,
         values,
+        suggested: [(name.to_owned(), suggested)].into(),
         ..like.clone()
     };
     editor.service.save(&edit).map(drop)

@@ -84,6 +84,7 @@ impl ProposalService for FakeProposals {
             is_outdated: false,
             slug,
             values,
+            suggested: Default::default(),
             base: String::new(),
             files: Vec::new(),
         })

@@ -8,7 +8,7 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 
-use crate::software::assert_says;
+use crate::software::{assert_refused, assert_says};
 use crate::town::{Node, Town};
 
 /// Accepts four suggestions, chooses the first licence, gives no date, and signs.
@@ -191,7 +191,7 @@ fn folder_is_one_entry_that_follows_its_files() {
 }
 
 #[test]
-fn spreadsheet_needs_an_explicit_type() {
+fn spreadsheet_stops_under_any_name_and_type() {
     let town = Town::started(1);
     let node = &town.nodes[0];
     let disguised = write(
@@ -203,11 +203,23 @@ fn spreadsheet_needs_an_explicit_type() {
     write(&town, "mappe/anlagen/preise.csv", "Name;Preis");
     let folder = town.folder().join("mappe").display().to_string();
 
-    for (path, named) in [(disguised, "liste.docx"), (folder, "preise.csv")] {
-        let arguments = ["publish", &path, "--licence", "none", "--yes", "--json"];
-        let error = node.run(&arguments).fails(2, "missing_input");
-        let message = error["error"]["message"].as_str().unwrap();
-        assert!(message.contains(named), "{message}");
+    for (path, named) in [
+        (disguised, "liste.docx"),
+        (folder, "mappe/anlagen/preise.csv"),
+    ] {
+        let arguments = [
+            "publish",
+            &path,
+            "--licence",
+            "none",
+            "--type",
+            "dataset",
+            "--yes",
+        ];
+        assert_refused(
+            &node.run(&arguments),
+            &[&format!("--allow spreadsheet:{named}")],
+        );
     }
 }
 

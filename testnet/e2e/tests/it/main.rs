@@ -65,6 +65,7 @@ mod page_serving;
 mod pictures;
 mod portals;
 mod prerequisites;
+mod private_content;
 mod proposals;
 mod proxy;
 mod public_page;

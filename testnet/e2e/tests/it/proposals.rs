@@ -1,5 +1,7 @@
 //! Staff propose a change in the browser, and an approver or the owner publishes it.
 
+mod private_content;
+
 use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
@@ -795,12 +797,11 @@ fn document_is_shared_reused_and_replaced_in_the_browser() {
 
     let upload = form(r#"{"type":"new","kind":"asset"}"#, "asset")
         .with("_op", "split:files")
-        .with_file("Satzung.md", "Rufbus <!-- intern -->")
+        .with_file("Satzung.md", "Rufbus")
         .with_file("Lastenheft.md", "Biber");
     let preview = publish_form(publisher, 1, "", &upload);
     for text in [
         "Satzung oder Regelung",
-        "In Satzung.md gibt es Kommentare",
         "Suchwörter anzeigen",
         "keine; andere Kreise müssen",
     ] {

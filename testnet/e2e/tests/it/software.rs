@@ -151,7 +151,7 @@ fn preview_names_all_that_differs_from_git() {
     let source = checkout(&town);
     sh(
         &source,
-        "echo '*.py export-ignore' >.gitattributes
+        "echo 'pem.py export-ignore' >.gitattributes
         echo version https://git-lfs.github.com/spec/v1 >film.mp4
         ln -s /etc/passwd aussen
         mkdir -p bare/objects bare/refs; touch bare/HEAD bare/objects/a bare/refs/a bare/config
@@ -172,7 +172,7 @@ fn preview_names_all_that_differs_from_git() {
         &published,
         &[
             "published: film.mp4",
-            "is ignored (export-ignore)",
+            "not published: pem.py",
             "folder: aussen",
             "repository: bare/HEAD",
             "stay out: modul",
@@ -180,7 +180,7 @@ fn preview_names_all_that_differs_from_git() {
     );
     assert_eq!(
         differences(&source, download(&town.nodes[0], REF).path()),
-        "aussen\nbare/HEAD\nmodul\n"
+        "aussen\nbare/HEAD\nmodul\npem.py\n"
     );
 }
 
@@ -275,13 +275,16 @@ fn secrets_need_a_confirmation_of_their_own() {
     assert_says(&refused, &["--allow-secret", ".htaccess"]);
 
     let arguments = ["publish", app.to_str().unwrap(), "--summary", "App"];
-    assert_refused(&node.converse(&arguments, "\n\n\n\nMIT\nn\ny\n"), &secrets);
-    node.converse(&arguments, "\n\n\n\nMIT\ny\ny\n").ok();
+    assert_refused(
+        &node.converse(&arguments, "\n\n\n\nMIT\ny\nn\ny\n"),
+        &secrets,
+    );
+    node.converse(&arguments, "\n\n\n\nMIT\ny\ny\ny\n").ok();
 
     sh(&app, "echo neu >index.php");
     run(node, &app, "publish . --yes").ok();
     sh(&app, "echo A=2 >.env");
-    assert_refused(&run(node, &app, "publish . --yes"), &[".env seems"]);
+    assert_refused(&run(node, &app, "publish . --yes"), &[".env has a name"]);
 }
 
 #[test]
@@ -335,10 +338,14 @@ fn any_file_is_shared() {
             &format!("publish {what} --summary Text --licence none --yes"),
         )
     };
-    assert_refused(&publish("haltestellen.csv"), &["every row", "--type"]);
+    assert_refused(&publish("haltestellen.csv"), &["every row", "--allow"]);
 
     for (slug, name, flags) in [
-        ("haltestellen", "haltestellen.csv", " --type dataset"),
+        (
+            "haltestellen",
+            "haltestellen.csv",
+            " --allow spreadsheet:haltestellen.csv",
+        ),
         ("antrag", "antrag.bpmn", ""),
         ("konzept", "konzept.txt", ""),
         ("cargo", "Cargo.toml", ""),

@@ -1,12 +1,14 @@
-//! The confirmations that `--yes` does not give: for suspected secrets, a repeated version or release,
-//! an incomplete tree, and a lower version as the latest.
+//! The confirmations that `--yes` does not give: for private content, suspected secrets, a repeated
+//! version or release, an incomplete tree, and a lower version as the latest.
+
+use std::collections::BTreeSet;
 
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
-use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{Problem, ProblemKind, ProblemLevel, PublishData, terminal};
+use kreisnetz_api::i18n::{msg, shell_quote};
+use kreisnetz_api::{DraftText, Problem, ProblemKind, ProblemLevel, PublishData};
 
 use super::input::Input;
-use crate::render::problem;
+use crate::render::{preview, problem};
 use crate::session::Session;
 
 /// Asks whether to publish a commit that lacks some content. Adopters could not tell that it does.
@@ -35,43 +37,77 @@ pub(super) fn ask(
     input: &mut Input,
     failure: Failure,
 ) -> Result<(), Failure> {
-    let errors = failure
-        .problems()
-        .iter()
-        .filter(|problem| problem.level == ProblemLevel::Error);
-    let (secrets, others): (Vec<&Problem>, Vec<&Problem>) =
-        errors.partition(|problem| is_secret(problem));
+    let may_be_allowed =
+        |problem: &Problem| is_finding(problem) || is_secret(problem) || is_repeat(problem);
     if !session.is_interactive()
         || failure.code() != ErrorCode::DraftInvalid
-        || others.iter().any(|problem| !is_repeat(problem))
+        || !errors(failure.problems()).all(may_be_allowed)
     {
         return Err(with_flags(failure));
     }
 
-    if !secrets.is_empty() {
-        session.explain(msg!("publish-secrets"));
-        for secret in &secrets {
-            if let Some(ProblemKind::Secret { place, .. }) = &secret.kind {
-                session.show(&format!("  {}\n", terminal::line(place)));
-            }
+    // Secrets have a question of their own, so that allowing a comment never lets a key through.
+    for (is_asked, heading, question) in [
+        (
+            is_finding as fn(&Problem) -> bool,
+            msg!("publish-findings"),
+            msg!("publish-findings-go-on"),
+        ),
+        (
+            is_secret,
+            msg!("publish-secrets"),
+            msg!("publish-secrets-go-on"),
+        ),
+    ] {
+        let asked = errors(failure.problems()).filter(|problem| is_asked(problem));
+        let asked: Vec<Problem> = asked.cloned().collect();
+        if !asked.is_empty() {
+            session.explain(heading);
+            session.confirm_statement(&preview::problems(&asked, session.screen), question)?;
         }
-        session.confirm(msg!("publish-secrets-go-on"))?;
     }
-    for repeat in &others {
+    for repeat in errors(failure.problems()).filter(|problem| is_repeat(problem)) {
         let statement = format!("{}\n", session.say(&repeat.message));
         session.confirm_statement(&statement, msg!("publish-repeat-go-on"))?;
     }
 
-    for draft in &mut input.request.drafts {
-        let own = secrets.iter().filter(|secret| secret.file == draft.path);
-        let paths = own.filter_map(|secret| match &secret.kind {
-            Some(ProblemKind::Secret { path, .. }) => Some(path.clone()),
-            _ => None,
-        });
-        draft.allow_secrets.extend(paths);
-        draft.allow_repeat |= others.iter().any(|repeat| repeat.file == draft.path);
-    }
+    allow(&mut input.request.drafts, failure.problems());
     Ok(())
+}
+
+/// Records in each of `drafts` that its errors among `problems` are allowed.
+pub(super) fn allow(drafts: &mut [DraftText], problems: &[Problem]) {
+    for problem in errors(problems) {
+        for draft in drafts.iter_mut().filter(|draft| draft.path == problem.file) {
+            match &problem.kind {
+                Some(ProblemKind::Private { finding }) => {
+                    draft.allow.insert(finding.clone());
+                }
+                Some(ProblemKind::Secret { path, .. }) => {
+                    draft.allow_secrets.insert(path.clone());
+                }
+                Some(ProblemKind::Repeat) => draft.allow_repeat = true,
+                _ => {}
+            }
+        }
+    }
+}
+
+/// Whether `--allow` is all that the publication lacks.
+pub(super) fn has_only_findings(failure: &Failure) -> bool {
+    failure.code() == ErrorCode::DraftInvalid && errors(failure.problems()).all(is_finding)
+}
+
+/// Returns the options that allow the findings among `problems`, ready for a shell.
+pub(super) fn flags(problems: &[Problem]) -> String {
+    let flags = errors(problems).filter_map(|problem| match &problem.kind {
+        Some(ProblemKind::Private { finding }) => {
+            Some(format!("--allow {}", shell_quote(&finding.to_string())))
+        }
+        _ => None,
+    });
+    let distinct: BTreeSet<String> = flags.collect();
+    distinct.into_iter().collect::<Vec<_>>().join(" ")
 }
 
 /// Asks whether each release that `planned` sets aside should be the latest, and records that in `input`.
@@ -98,21 +134,36 @@ pub(super) fn ask_latest(
     Ok(())
 }
 
-/// Names the flag that gives the missing consent.
+/// Names the flags that give the missing consent.
 pub(super) fn with_flags(failure: Failure) -> Failure {
-    let has = |is_wanted: fn(&Problem) -> bool| {
-        failure
-            .problems()
-            .iter()
-            .any(|problem| is_wanted(problem) && problem.level == ProblemLevel::Error)
-    };
-    if has(is_secret) {
-        failure.hint(msg!("hint-draft_invalid-secrets"))
-    } else if has(is_repeat) {
-        failure.hint(msg!("hint-draft_invalid-repeat"))
-    } else {
-        failure
+    let has = |is_wanted: fn(&Problem) -> bool| errors(failure.problems()).any(is_wanted);
+    let mut hints = Vec::new();
+    if has(is_finding) {
+        hints.push(msg!(
+            "hint-draft_invalid-findings",
+            flags = flags(failure.problems())
+        ));
     }
+    if has(is_secret) {
+        hints.push(msg!("hint-draft_invalid-secrets"));
+    }
+    if has(is_repeat) {
+        hints.push(msg!("hint-draft_invalid-repeat"));
+    }
+    if hints.is_empty() {
+        return failure;
+    }
+    failure.with_hints(hints)
+}
+
+fn errors(problems: &[Problem]) -> impl Iterator<Item = &Problem> {
+    problems
+        .iter()
+        .filter(|problem| problem.level == ProblemLevel::Error)
+}
+
+fn is_finding(problem: &Problem) -> bool {
+    matches!(problem.kind, Some(ProblemKind::Private { .. }))
 }
 
 fn is_secret(problem: &Problem) -> bool {

@@ -171,6 +171,7 @@ impl Input {
         self.add_share(share, description)?;
         let drafts = &mut self.request.drafts;
         let replaced = drafts.swap_remove(index);
+        drafts[index].allow = replaced.allow;
         drafts[index].allow_secrets = replaced.allow_secrets;
         drafts[index].allow_repeat = replaced.allow_repeat;
         Ok(())

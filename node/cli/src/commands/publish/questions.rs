@@ -124,9 +124,6 @@ pub(super) async fn describe(
     answers: &Answers,
 ) -> Result<Description, Failure> {
     let mut interview = Interview::new(share, answers)?;
-    if interview.given_type.is_none() {
-        confirm_spreadsheets(session, share)?;
-    }
     if session.is_interactive() {
         session.explain(msg!("document-new", name = terminal::line(share.name())));
     }
@@ -171,19 +168,6 @@ pub(super) async fn correct(
     interview.fields.clone_from(&before.fields);
     interview.ask_again(session)?;
     interview.finish()
-}
-
-/// Asks before a spreadsheet is shared. A script consents by naming the type.
-fn confirm_spreadsheets(session: &mut Session<'_>, share: &Share) -> Result<(), Failure> {
-    let Some(names) = share.spreadsheets() else {
-        return Ok(());
-    };
-    if !session.is_interactive() {
-        return Err(failure!("error-missing_input-spreadsheet", %names)
-            .hint(msg!("hint-missing_input-spreadsheet")));
-    }
-    session.explain(msg!("publish-spreadsheet", names = terminal::line(&names)));
-    session.confirm(msg!("publish-spreadsheet-go-on"))
 }
 
 /// Collects the fields for one file or folder.

@@ -143,16 +143,25 @@ fn warning_names_its_file_once() {
 fn preview_names_what_a_file_hides() {
     let town = Town::started(1);
     let node = &town.nodes[0];
-    for (name, warning) in [
-        ("tracked-deletion.docx", "tracked changes"),
-        ("hidden-sheet.xlsx", "hidden sheets"),
-        ("hidden-column.xlsx", "hidden rows or columns"),
-        ("filled-form.pdf", "filled-in form fields"),
-        ("black-box.pdf", "becomes searchable"),
-        ("password.pdf", "nobody can open"),
+    for (name, kinds, warning) in [
+        ("tracked-deletion.docx", "changes", "tracked changes"),
+        ("hidden-sheet.xlsx", "hidden spreadsheet", "hidden sheets"),
+        (
+            "hidden-column.xlsx",
+            "spreadsheet",
+            "hidden rows or columns",
+        ),
+        ("filled-form.pdf", "", "filled-in form fields"),
+        ("black-box.pdf", "", "becomes searchable"),
+        ("password.pdf", "", "nobody can open"),
     ] {
+        let flags: Vec<String> = kinds
+            .split_whitespace()
+            .map(|kind| format!("--allow={kind}:{name}"))
+            .collect();
+        let flags: Vec<&str> = flags.iter().map(String::as_str).collect();
         assert_says(
-            &publish(node, &case(name), &["--type", "template"]),
+            &publish(node, &case(name), &flags),
             &[warning, "covered with a black rectangle"],
         );
     }
@@ -186,7 +195,11 @@ fn large_drawing_costs_neither_words_nor_warnings() {
     let town = Town::spawned(1);
     let node = &town.nodes[0];
     assert_says(
-        &publish(node, &case("large-drawing.pdf"), &[]),
+        &publish(
+            node,
+            &case("large-drawing.pdf"),
+            &["--allow", "comments:large-drawing.pdf"],
+        ),
         &["comments in"],
     );
     assert_eq!(words(node, "large-drawing"), "Radverkehrskonzept");

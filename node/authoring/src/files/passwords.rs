@@ -1,0 +1,315 @@
+//! Finds passwords in settings and in addresses.
+//!
+//! Most assignments in a program are examples, tests, variables or translations of the word. So the
+//! path of a file decides how much a value must look like a password.
+
+use std::cell::LazyCell;
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
+
+use regex::bytes::Regex;
+
+/// Extensions of the files that hold nothing but settings.
+const SETTINGS: &[&str] = &[
+    "cfg",
+    "cnf",
+    "conf",
+    "config",
+    "env",
+    "ini",
+    "json",
+    "properties",
+    "tfvars",
+    "toml",
+    "xml",
+    "yaml",
+    "yml",
+];
+/// Extensions of the scripts in which a value needs no quotes.
+const SCRIPTS: &[&str] = &["bat", "cmd", "sh"];
+const CODE: &[&str] = &[
+    "cjs", "cs", "go", "groovy", "inc", "java", "js", "kt", "mjs", "php", "pl", "ps1", "py", "r",
+    "rb", "rs", "ts", "vb", "vbs",
+];
+/// Words in the name of a source file that holds settings.
+const SETTINGS_WORDS: &[&str] = &[
+    "conf",
+    "config",
+    "configuration",
+    "database",
+    "db",
+    "einstellungen",
+    "konfiguration",
+    "localsettings",
+    "settings",
+];
+/// Words in the path of a file that no installation reads its password from.
+const HARMLESS_WORDS: &[&str] = &[
+    "beispiel",
+    "ci",
+    "circleci",
+    "cypress",
+    "demo",
+    "devcontainer",
+    "doc",
+    "e2e",
+    "example",
+    "fixture",
+    "github",
+    "i18n",
+    "l10n",
+    "lang",
+    "language",
+    "locale",
+    "lock",
+    "message",
+    "mock",
+    "sample",
+    "spec",
+    "template",
+    "test",
+    "testdata",
+    "testing",
+    "translation",
+    "travis",
+];
+/// What manuals write in place of a password.
+const PLACEHOLDERS: &[&str] = &[
+    "%s", "pass", "passwd", "password", "passwort", "kennwort", "pw", "pwd", "secret", "token",
+];
+/// Values that switch something, name a type, or are a default that everybody knows.
+const COMMON_VALUES: &[&str] = &[
+    "admin", "false", "guest", "mysql", "none", "null", "optional", "postgres", "required", "root",
+    "string", "test", "true", "user",
+];
+/// Parts of a value that asks to be replaced.
+const REQUESTS: &[&str] = &["change", "example", "replace", "todo", "xxx", "your"];
+const PASSWORD_CHARS_MIN: usize = 4;
+
+/// A key that ends in a word for "password", and its value.
+static ASSIGNMENT: LazyLock<Regex> = LazyLock::new(|| {
+    let pattern = r#"(?ix-u)
+        (?: password | passwort | passwd | kennwort | pwd | (?: \b | _ | db ) pass )
+        (?: ["'\]]* [\ \t]* (?: => | := | = | : ) [\ \t]*   # key = value
+          | ["'] [\ \t]+ value=                             # <add key="…" value="…">
+          | (?<define> ["'] [\ \t]* , [\ \t]* )             # define('…', '…')
+          | >                                               # <key>value</key>
+        )
+        (?: " (?<double> [^"\s]{0,128} ) "
+          | ' (?<single> [^'\s]{0,128} ) '
+          | (?<bare> [^\s;"'<]{1,128} ) [\ \t]* (?: [\r\n;"\#] | </ | $ )
+        )"#;
+    Regex::new(pattern).expect("the pattern is valid")
+});
+
+/// `name:password@host` in an address.
+static LOGIN: LazyLock<Regex> = LazyLock::new(|| {
+    let pattern = r#"(?x-u) ://
+        ( [[:graph:]&&[^@/"'`<>{}()\[\]\\,:]]{0,128} ) :
+        ( [[:graph:]&&[^@/"'`<>{}()\[\]\\,]]{1,128} ) @
+        ( [\w.-]* )"#;
+    Regex::new(pattern).expect("the pattern is valid")
+});
+static USER: LazyLock<Regex> = LazyLock::new(|| {
+    let pattern = r#"(?i-u)user(?:name)?["']?[ \t]*[=:][ \t]*["']?([\w-]+)"#;
+    Regex::new(pattern).expect("the pattern is valid")
+});
+
+/// How little it takes for a file to count as a secret.
+#[derive(Clone, Copy, Eq, PartialEq)]
+pub(super) enum Strictness {
+    /// The file may come from a running installation, where a weak password is a real one.
+    Full,
+    /// The file is in git, which usually has defaults for development, such as the user's name as the password.
+    Committed,
+}
+
+struct Assignment {
+    offset: usize,
+    /// In lower case.
+    value: String,
+    is_quoted: bool,
+}
+
+impl Assignment {
+    fn has_digit(&self) -> bool {
+        self.value.contains(|c: char| c.is_ascii_digit())
+    }
+
+    /// Whether the value is neither a variable, a path, a call nor a placeholder.
+    fn is_literal(&self) -> bool {
+        let value = self.value.trim_end_matches(',');
+        value.len() >= PASSWORD_CHARS_MIN
+            && !value.starts_with(['%', '{', '<', '[', '(', '/', '.', '@', '=', '\\', '^', '~'])
+            && !["${", "{{", "#{"].iter().any(|start| value.contains(start))
+            && (self.is_quoted || !value.ends_with(')'))
+            && !is_placeholder(value)
+            && !COMMON_VALUES.contains(&value)
+    }
+}
+
+fn assignments(bytes: &[u8]) -> impl Iterator<Item = Assignment> {
+    let all = ASSIGNMENT.captures_iter(bytes).filter_map(|found| {
+        let offset = found.get(0)?.start();
+        // Other calls and lists name a field there, as in `only('password', 'email')`.
+        let before = &bytes[offset.saturating_sub(64)..offset];
+        let line = before.rsplit(|byte| *byte == b'\n').next()?;
+        if found.name("define").is_some() && memchr::memmem::find(line, b"define").is_none() {
+            return None;
+        }
+        let quoted = found.name("double").or(found.name("single"));
+        let value = quoted.or(found.name("bare"))?.as_bytes();
+        Some(Assignment {
+            offset,
+            value: lowercase(value),
+            is_quoted: quoted.is_some(),
+        })
+    });
+    all.filter(Assignment::is_literal)
+}
+
+/// Returns the offset of the first password that the file `path` sets for an installation.
+pub(super) fn in_settings(path: &str, bytes: &[u8], strictness: Strictness) -> Option<usize> {
+    let path = path.to_lowercase();
+    if is_harmless(&path) {
+        return None;
+    }
+
+    // A copy such as `db.ini.bak` has the extension in its middle.
+    let name = path.rsplit('/').next().unwrap_or(&path);
+    let has_extension = |list: &[&str]| name.split('.').skip(1).any(|part| list.contains(&part));
+    let counts: fn(&Assignment) -> bool = if has_extension(CODE) {
+        if words(name).any(|word| SETTINGS_WORDS.contains(&word)) {
+            |found| found.is_quoted
+        } else {
+            |found| found.is_quoted && found.has_digit()
+        }
+    } else if has_extension(SETTINGS) {
+        |_| true
+    } else if has_extension(SCRIPTS) || name.starts_with('.') || !name.contains('.') {
+        Assignment::has_digit
+    } else {
+        return None;
+    };
+
+    let users: LazyCell<BTreeSet<String>, _> = LazyCell::new(|| {
+        USER.captures_iter(bytes)
+            .map(|found| lowercase(&found[1]))
+            .collect()
+    });
+    let is_default =
+        |found: &Assignment| strictness == Strictness::Committed && users.contains(&found.value);
+    let password = assignments(bytes).find(|found| counts(found) && !is_default(found))?;
+    Some(password.offset)
+}
+
+/// Returns the offset of the first address with a password in the file `path`.
+pub(super) fn in_address(path: &str, bytes: &[u8], strictness: Strictness) -> Option<usize> {
+    LOGIN.captures_iter(bytes).find_map(|found| {
+        let (_, parts) = found.extract();
+        let [name, password, host] = parts.map(lowercase);
+        // These domains are reserved for examples (RFC 2606).
+        let is_example =
+            host.split('.').any(|label| label == "example") && is_harmless(&path.to_lowercase());
+        let is_default = strictness == Strictness::Committed && (name == password || is_example);
+        if is_placeholder(&password) || is_default {
+            return None;
+        }
+        Some(found.get(0)?.start())
+    })
+}
+
+/// Whether a `path` in lower case is that of an example, a test or a translation.
+fn is_harmless(path: &str) -> bool {
+    let is_listed = |word: &str| HARMLESS_WORDS.contains(&word.strip_suffix('s').unwrap_or(word));
+    words(path).any(is_listed) || path.ends_with(".dist")
+}
+
+fn lowercase(bytes: &[u8]) -> String {
+    String::from_utf8_lossy(bytes).to_lowercase()
+}
+
+/// Whether any file seems to set a password. Examples match too, so this justifies only a remark.
+pub(super) fn is_mentioned(bytes: &[u8]) -> bool {
+    assignments(bytes).any(|found| found.has_digit())
+}
+
+fn words(path: &str) -> impl Iterator<Item = &str> {
+    path.split(|c: char| !c.is_alphanumeric())
+}
+
+/// Whether a `password` in lower case only stands for one.
+fn is_placeholder(password: &str) -> bool {
+    let word = ["your", "my", "mein", "dein", "ihr", "db"]
+        .iter()
+        .find_map(|owner| password.strip_prefix(owner))
+        .unwrap_or(password);
+    let names_itself = ["passw", "kennwort", "secret"]
+        .iter()
+        .any(|word| password.contains(word));
+    // A random password can contain any word, but has a digit.
+    let is_request = names_itself || REQUESTS.iter().any(|word| password.contains(word));
+    password.starts_with(['$', '*'])
+        || (is_request && !password.contains(|c: char| c.is_ascii_digit()))
+        || password.chars().all(|c| "x.".contains(c))
+        || PLACEHOLDERS.contains(&word.trim_start_matches(['_', '-']))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn finds_passwords_in_settings() {
+        for (path, text) in [
+            ("app.ini", "db_password=Sommer2026!"),
+            ("app.ini.bak", "password\t= Password1"),
+            ("compose.yml", "  POSTGRES_PASSWORD: deichgraf # lokal\n"),
+            ("config.php", "$config['password'] = 'geheim';"),
+            ("wp-config.php", "define('DB_PASSWORD', 'x9y8');"),
+            ("lib/connect.php", "$db_pass = \"Moor2026\";"),
+            ("settings.py", "'PASSWORD': 'Heidekraut',"),
+            ("appsettings.json", "\"Db\": \"Server=db;Password=abc123\""),
+            ("Web.config", "<add key=\"SmtpPassword\" value=\"Elbe77\"/>"),
+            ("db.xml", "<password>Elbe77</password>"),
+            ("sicherung.sh", "export PGPASSWORD=Elbe77\n"),
+        ] {
+            assert!(
+                in_settings(path, text.as_bytes(), Strictness::Full).is_some(),
+                "{path}"
+            );
+        }
+    }
+
+    #[test]
+    fn passes_variables_placeholders_and_translations() {
+        for (path, text) in [
+            ("app.ini", "password=\nuser=deich"),
+            ("app.yml", "password: ${DB_1}"),
+            ("app.yml", "password: changeme"),
+            ("app.yml", "password: /run/secrets/db1"),
+            ("app.yml", "reset_password: false"),
+            ("config.php", "$request->only('password', 'email');"),
+            ("settings.py", "PASSWORD = read_secret1\n"),
+            ("package.json", "\"@inquirer/password\": \"^4.0.4\""),
+            ("locales/nl.json", "\"password\": \"Wachtwoord\""),
+            ("de.json", "\"password\": \"Ihr Kennwort\""),
+        ] {
+            assert_eq!(
+                in_settings(path, text.as_bytes(), Strictness::Full),
+                None,
+                "{text}"
+            );
+        }
+    }
+
+    #[test]
+    fn password_in_an_example_is_only_mentioned() {
+        let text = b"Kennwort: Start123\n";
+        for path in ["README.md", "tests/app.ini", "config.example.yml"] {
+            assert_eq!(in_settings(path, text, Strictness::Full), None, "{path}");
+        }
+        assert!(is_mentioned(text));
+        assert!(!is_mentioned(b"Das Kennwort hat 12 Zeichen"));
+    }
+}
