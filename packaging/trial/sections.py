@@ -95,7 +95,7 @@ def alone(text):
     print(f"  {time.monotonic() - start:.1f} s from apt to the exported site")
     expect("Uelzen", f"{CURL} --fail http://127.0.0.1:8480/", seconds=0)
     assert json.loads(sh("kreisnetz search Ehrenamt --json"))["data"]["items"]
-    with nginx("location /some/path/ { alias /srv/work/website/; }") as address:
+    with nginx(f"location /some/path/ {{ alias {SITE}/; }}") as address:
         front = f"{address}/some/path/"
         page = sh(f"{CURL} --fail {front}")
         assert "Uelzen" in page

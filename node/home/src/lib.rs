@@ -30,6 +30,7 @@ mod read;
 pub mod reader;
 mod scratch;
 mod signer;
+pub mod site_records;
 pub mod store;
 pub mod threads;
 pub mod timing;
@@ -242,11 +243,6 @@ impl Home {
     /// Path of the file with the addresses from invitations, one on each line.
     pub fn invitation_addresses(&self) -> PathBuf {
         self.root.join(INVITATION_ADDRESSES_FILE)
-    }
-
-    /// The list of the entries in the last exported site.
-    pub fn site_record(&self) -> PathBuf {
-        self.root.join("site.txt")
     }
 
     /// Whether this home is read-only and cannot publish.

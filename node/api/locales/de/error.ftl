@@ -237,6 +237,7 @@ error-not_found-proposal = Diesen Vorschlag gibt es nicht mehr. Er wurde veröff
 error-not_found-ref = Einen Eintrag { $ref } gibt es nicht
 error-not_found-restore_first = Hier liegt kein Katalog vor, wohl aber eine Sicherung
 error-not_found-route = Die Steuerschnittstelle kennt { $route } nicht
+error-not_found-site_record = ein Export nach { $folder } ist nicht verzeichnet
 error-not_found-task = Die Aufgabe „{ $task }“ gibt es nicht; alle zeigt: { $kreisnetz } liste aufgaben --all
     .form = Die Aufgabe „{ $task }“ gibt es nicht.
 error-not_found-task_words = Zu „{ $words }“ passt keine Aufgabe

@@ -37,7 +37,7 @@ help-check-provider_behind = Der Herausgeber hat einen neueren Katalog signiert,
 help-check-recalled = { help-slug-recalled }
 help-check-settings_changed = Der Knoten liest seine Einstellungen nur beim Start; eine Änderung erfordert daher einen Neustart. Führen Sie vorher `{ $kreisnetz } config check` aus, denn mit ungültigen Einstellungen startet der Knoten nicht.
 help-check-silent = Der Knoten signiert seinen Katalog jede Woche als Lebenszeichen. Das gelingt nicht, solange er ausgeschaltet ist oder niemanden erreicht.
-help-check-site_outdated = Eine exportierte Website ändert sich nicht von selbst. Exportieren Sie sie erneut, und achten Sie darauf, dass beim Hochladen auch Dateien gelöscht werden, wie mit `rsync --delete`. Haben Sie die Website abgeschaltet, löschen Sie site.txt im Datenordner.
+help-check-site_outdated = Eine exportierte Website ändert sich nicht von selbst. Exportieren Sie sie erneut, und achten Sie darauf, dass beim Hochladen auch Dateien gelöscht werden, wie mit `rsync --delete`. Haben Sie die Website abgeschaltet, beendet `export site ORDNER --forget` die Warnung.
 help-check-slots_full = Der Knoten hat 504 Plätze für Mitglieder. Mitglieder ohne Platz wechseln sich ab und erhalten Neuigkeiten und Rückrufe unter Umständen Minuten später. Die Warnung endet eine Stunde nach der letzten Abweisung.
 help-check-stopped = Der Knoten läuft nicht. Sie können in den gespeicherten Katalogen suchen; Daten werden erst nach dem Start wieder ausgetauscht. Wenn Sie künftig ohne Server arbeiten, löschen Sie im Datenordner die Datei run/service.
 help-check-store_full = Ein Knoten fasst 120.000 Einträge oder 256 MiB. Darüber hinaus nimmt er keine neuen Herausgeber auf und keinen Katalog, der auf einmal um mehr als 64 KiB wächst. Rückrufe und Bürgschaften kommen weiterhin an.
@@ -729,7 +729,9 @@ help-subcommand-export-site =
     kreisnetz export site ORDNER: schreibt die öffentliche Seite als Dateien
 
     Jeder Webserver kann den Ordner ausliefern. Er enthält die signierten Kataloge und
-    ersetzt einen früheren Export.
+    ersetzt einen früheren Export. „status“ warnt, wenn ein neuer Export nötig ist.
+
+      --forget             nichts exportieren und diese Website nicht mehr prüfen
 help-subcommand-inbox-clear =
     kreisnetz inbox clear: markiert alle Nachrichten als gelesen
 

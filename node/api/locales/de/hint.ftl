@@ -245,6 +245,7 @@ hint-not_found-own_catalog =
     mit einem leeren Katalog beginnen: --offline
 hint-not_found-pattern = { $kreisnetz } recover --dry-run listet die Einträge auf
 hint-not_found-restore_first = zuerst die Sicherung einspielen: { $kreisnetz } backup restore --replace { QUOTE($backup) }
+hint-not_found-site_record = die Ordner veralteter Websites nennt: { $kreisnetz } status
 hint-not_found-sync = Stand der Daten auf diesem Rechner: { $as_of }; aktualisieren mit: { $kreisnetz } abgleichen
 hint-not_found-task_words = versuchen Sie ein anderes Stichwort, oder wählen Sie „Sonstiges“
 hint-not_found-topic = kreisnetz hilfe

@@ -237,6 +237,7 @@ error-not_found-proposal = This proposal no longer exists. It has been published
 error-not_found-ref = there is no entry { $ref }
 error-not_found-restore_first = there is no catalog here to recover, but there is a backup
 error-not_found-route = the control API has no { $route }
+error-not_found-site_record = no export to { $folder } is on record
 error-not_found-task = there is no task "{ $task }"; { $kreisnetz } list tasks --all shows them
     .form = There is no task "{ $task }".
 error-not_found-task_words = no task fits "{ $words }"

@@ -37,7 +37,7 @@ help-check-provider_behind = The publisher has signed a newer catalog, but no no
 help-check-recalled = { help-slug-recalled }
 help-check-settings_changed = The node reads its settings only when it starts, so a change needs a restart. Run `{ $kreisnetz } config check` first, because the node does not start with invalid settings.
 help-check-silent = The node signs its catalog every week as a sign of life. It cannot while it is switched off or reaches nobody.
-help-check-site_outdated = An exported site does not change by itself. Export it again, and make sure that the upload also deletes files, as `rsync --delete` does. If you have taken the site down, delete site.txt in the data folder.
+help-check-site_outdated = An exported site does not change by itself. Export it again, and make sure that the upload also deletes files, as `rsync --delete` does. If you have taken the site down, run `export site FOLDER --forget`.
 help-check-slots_full = The node has 504 slots for members. Members without a slot take turns, so news and recalls may reach them minutes late. The warning ends an hour after the last member was turned away.
 help-check-stopped = No node runs on this home. Searching and showing work from its own disk; nothing comes in or goes out until it runs again. To work without a server from now on, delete the file run/service in the data folder.
 help-check-store_full = A node holds 120,000 entries or 256 MiB. Beyond that it takes no new publishers, and no catalog that grows by more than 64 KiB at once. Recalls and vouches still arrive.
@@ -713,7 +713,9 @@ help-subcommand-export-site =
     kreisnetz export site FOLDER: write the public page as plain files
 
     Any web server can serve the folder. It includes the signed catalogs, and
-    replaces an earlier export.
+    replaces an earlier export. "status" warns when a site must be exported again.
+
+      --forget             export nothing, and stop checking the site in FOLDER
 help-subcommand-inbox-clear =
     kreisnetz inbox clear: mark all messages as read
 

@@ -245,6 +245,7 @@ hint-not_found-own_catalog =
     start with an empty catalog: --offline
 hint-not_found-pattern = { $kreisnetz } recover --dry-run lists the entries
 hint-not_found-restore_first = restore it first: { $kreisnetz } backup restore --replace { QUOTE($backup) }
+hint-not_found-site_record = the folders of outdated sites are named by: { $kreisnetz } status
 hint-not_found-sync = this machine has data as of { $as_of }; to refresh it: { $kreisnetz } sync
 hint-not_found-task_words = try another keyword, or choose "Other"
 hint-not_found-topic = kreisnetz help

@@ -22,6 +22,8 @@ enum ExportAction {
     Site {
         #[arg(value_name = "FOLDER")]
         folder: PathBuf,
+        #[arg(long)]
+        forget: bool,
     },
     Bundle {
         #[arg(long, value_name = "COUNTY", value_delimiter = ',')]
@@ -33,7 +35,11 @@ enum ExportAction {
 
 pub(super) async fn run(session: &mut Session<'_>, args: ExportArgs) -> Result<u8, Failure> {
     match args.action {
-        ExportAction::Site { folder } => site::run(session, folder).await,
+        ExportAction::Site {
+            folder,
+            forget: true,
+        } => site::forget(session, &folder),
+        ExportAction::Site { folder, .. } => site::run(session, folder).await,
         ExportAction::Bundle { publisher, file } => {
             let request = ExportRequest {
                 publisher,

@@ -166,7 +166,7 @@ impl PublicView {
         Ok(publishers)
     }
 
-    /// Returns the text of [`Home::site_record`](kreisnetz_home::Home::site_record) for a site that
+    /// Returns the entries of the [record](kreisnetz_home::site_records) for a site that
     /// is exported from this view.
     pub fn site_record(&self) -> Result<String, Failure> {
         self.view.site_record()

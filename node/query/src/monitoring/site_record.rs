@@ -2,21 +2,38 @@
 //!
 //! The record has one line for each entry: its publisher, its slug, and a digest of its active recalls, if any.
 
+use std::collections::BTreeSet;
 use std::io::{BufRead, BufReader, ErrorKind};
+use std::path::Path;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::{Value, msg};
+use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::EntryKey;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_home::{Home, io_failure, open_file};
-use kreisnetz_identity::Digest;
+use kreisnetz_home::{Home, io_failure, open_file, site_records};
+use kreisnetz_identity::{Digest, PublisherId, Timestamp};
 use kreisnetz_replica::derived::erasure::is_erased;
+use kreisnetz_store::StoreReader;
 
 use crate::QueryView;
 
 /// Maximum number of entries that the check names.
 const NAMES_MAX: usize = 5;
+/// How long a site may still show an entry that was withdrawn without an erasure. A nightly export
+/// removes it sooner, so that nobody is warned of a routine.
+const WITHDRAWAL_GRACE_SECONDS: u64 = 2 * 24 * 60 * 60;
+/// As many heads as the store keeps of another publisher.
+const HEADS_MAX: usize = 64;
+
+/// What the exported sites must no longer hold.
+#[derive(Default)]
+struct Outdated {
+    /// Their folders, as far as the records name them.
+    folders: Vec<String>,
+    names: BTreeSet<String>,
+}
 
 impl QueryView {
     pub(crate) fn site_record(&self) -> Result<String, Failure> {
@@ -33,48 +50,72 @@ impl QueryView {
         Ok(record)
     }
 
-    /// Warns if the last exported site holds an entry that has since been erased, blocked or recalled.
+    /// Warns if an exported site holds an entry that has since been withdrawn, blocked or recalled.
     pub(crate) fn check_site(&self, checks: &mut Checks, home: &Home) {
-        let message = match self.outdated_in_site(home) {
-            Ok(names) if names.is_empty() => return,
-            Ok(names) => msg!("check-site_outdated", names = Value::list(names)),
+        let mut outdated = Outdated::default();
+        let read = site_records::list(home).and_then(|paths| {
+            paths
+                .iter()
+                .try_for_each(|path| self.outdated_in_site(path, &mut outdated))
+        });
+
+        let mut names: Vec<String> = outdated.names.into_iter().collect();
+        if names.len() > NAMES_MAX {
+            names.truncate(NAMES_MAX);
+            names.push("…".to_owned());
+        }
+        let message = match read {
+            Ok(()) if names.is_empty() => return,
+            Ok(()) => msg!("check-site_outdated", names = Value::list(names)),
             Err(failure) => msg!("check-site_outdated", names = failure.message()),
         };
-        let hint = msg!("check-site_outdated-hint");
+        let hint = match outdated.folders.first() {
+            Some(folder) => msg!(
+                "check-site_outdated-hint",
+                folders = Value::list(&outdated.folders),
+                folder
+            ),
+            None => msg!("check-site_outdated-unnamed-hint"),
+        };
         checks.report(CheckId::SiteOutdated, message, hint);
     }
 
-    fn outdated_in_site(&self, home: &Home) -> Result<Vec<String>, Failure> {
-        let path = home.site_record();
-        let record = match open_file(&path) {
-            Err(error) if error.kind() == ErrorKind::NotFound => return Ok(Vec::new()),
-            opened => opened.map_err(|error| io_failure(&path, &error))?,
+    /// Adds to `outdated` what the record at `path` shows.
+    fn outdated_in_site(&self, path: &Path, outdated: &mut Outdated) -> Result<(), Failure> {
+        let record = match open_file(path) {
+            Err(error) if error.kind() == ErrorKind::NotFound => return Ok(()),
+            opened => opened.map_err(|error| io_failure(path, &error))?,
         };
 
-        let mut names = Vec::new();
+        let mut folder = None;
         for line in BufReader::new(record).lines() {
-            let line = line.map_err(|error| io_failure(&path, &error))?;
+            let line = line.map_err(|error| io_failure(path, &error))?;
             let Some((entry_key, recalls)) = parse(&line) else {
+                folder = folder.or_else(|| site_records::folder_in(&line));
                 continue;
             };
-            let name = self.name(&entry_key.asset()).to_string();
-            if names.contains(&name) || !self.is_outdated_in_site(&entry_key, recalls)? {
-                continue;
+            if self.is_outdated_in_site(&entry_key, recalls)? {
+                outdated.folders.extend(folder.take());
+                outdated
+                    .names
+                    .insert(self.name(&entry_key.asset()).to_string());
+                if outdated.names.len() > NAMES_MAX {
+                    break;
+                }
             }
-            if names.len() == NAMES_MAX {
-                names.push("…".to_owned());
-                break;
-            }
-            names.push(name);
         }
-        Ok(names)
+        Ok(())
     }
 
-    /// Whether `entry_key` was erased, unlisted, blocked or recalled after a site recorded it with `recalls`.
+    /// Whether `entry_key` was withdrawn, unlisted, blocked or recalled after a site recorded it with `recalls`.
     fn is_outdated_in_site(&self, entry_key: &EntryKey, recalls: &str) -> Result<bool, Failure> {
-        let is_gone = match entry_key.slug.release_id() {
-            Some(_) => self.stored_entry(entry_key)?.live().is_none(),
-            None => is_erased(&self.db, entry_key)?,
+        let EntryKey { publisher, slug } = entry_key;
+        let is_gone = match self.db.leaf(publisher, slug).map_err(read_failure)? {
+            _ if is_erased(&self.db, entry_key)? => true,
+            Some(leaf) if leaf.entry().is_some() => false,
+            Some(leaf) => withdrawn_at(&self.db, publisher, &leaf)?
+                .is_none_or(|time| self.now.since(time) >= WITHDRAWAL_GRACE_SECONDS),
+            None => true,
         };
         let active = self.active_recalls(entry_key);
         let has_new_recalls = !active.is_empty() && active != recalls;
@@ -92,6 +133,22 @@ impl QueryView {
         }
         Digest::of(format!("{active:?}").as_bytes()).to_string()
     }
+}
+
+/// Returns when the first of the stored heads that have `tombstone` was signed.
+fn withdrawn_at(
+    db: &StoreReader,
+    publisher: &PublisherId,
+    tombstone: &Leaf,
+) -> Result<Option<Timestamp>, Failure> {
+    let Some(identity) = db.identity(publisher).map_err(read_failure)? else {
+        return Ok(None);
+    };
+    let heads = db
+        .verified_history(&identity, HEADS_MAX)
+        .map_err(read_failure)?;
+    let since = heads.iter().take_while(|head| head.seq >= tombstone.rev());
+    Ok(since.map(|head| head.issued).min())
 }
 
 fn parse(line: &str) -> Option<(EntryKey, &str)> {

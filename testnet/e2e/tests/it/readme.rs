@@ -14,15 +14,16 @@ use crate::town::{Node, Town, wait_for};
 
 /// Commands that are not the program's. `.ci/run` runs the first three, and the package's trial the
 /// others.
-const FOREIGN: [&str; 5] = [
+const FOREIGN: [&str; 6] = [
     "cargo testnet demo",
     "cargo testnet down",
     "cargo test --workspace",
     "sudo apt install ",
+    "sudo install -d ",
     "sudo systemctl start ",
 ];
 /// The file and folder names in the samples. They become paths in the test's folder.
-const PATHS: [&str; 2] = ["konzept.pdf", "website"];
+const PATHS: [&str; 2] = ["konzept.pdf", "/var/www/kreisnetz-site"];
 /// Accepts every suggestion about a document, leaves its licence and its date open, and signs.
 const ACCEPT: &str = "\n\n\n\n4\n\nyes\n";
 /// Accepts every suggestion about a git checkout, chooses a licence, and signs.
@@ -200,7 +201,12 @@ impl Stage {
     fn expand(&self, word: &str, is_path: bool) -> String {
         match word {
             "INVITATION" | "EINLADUNG" => self.invitation.clone(),
-            _ if is_path => self.town.folder().join(word).display().to_string(),
+            _ if is_path => self
+                .town
+                .folder()
+                .join(word.trim_start_matches('/'))
+                .display()
+                .to_string(),
             _ => word.to_owned(),
         }
     }
@@ -212,7 +218,7 @@ fn check(readme: &str, language: &str) {
         stage.run(&sample);
     }
 
-    let shared = "website/entries/coesfeld/konzept/files/konzept.pdf";
+    let shared = "var/www/kreisnetz-site/entries/coesfeld/konzept/files/konzept.pdf";
     assert!(stage.town.folder().join(shared).is_file());
     assert!(
         stage

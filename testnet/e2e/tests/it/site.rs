@@ -142,20 +142,19 @@ fn export_removes_what_is_gone_and_status_asks_for_it() {
     let mentions =
         |files: &BTreeMap<_, String>, text| files.values().any(|content| content.contains(text));
     assert!(mentions(&export(node, &site), "Frau Muster"));
-    let is_outdated = || node.failing_checks().contains(&"site_outdated".to_owned());
-    assert!(!is_outdated());
+    assert!(!is_outdated(node));
 
     node.withdraw("bus", "personal-data");
-    assert!(is_outdated());
+    assert!(is_outdated(node));
     let files = export(node, &site);
-    assert!(!mentions(&files, "Frau Muster") && !is_outdated());
+    assert!(!mentions(&files, "Frau Muster") && !is_outdated(node));
     assert!(!site.join("entries/uelzen/bus").exists() && !mentions(&files, "uelzen/bus/"));
     assert!(files.contains_key(Path::new("entries/uelzen/kuubu/files.zip")));
 
     node.line("recall kuubu --all --reason Lücke --yes").ok();
-    assert!(is_outdated());
+    assert!(is_outdated(node));
     let files = export(node, &site);
-    assert!(mentions(&files, "Lücke") && !is_outdated());
+    assert!(mentions(&files, "Lücke") && !is_outdated(node));
     assert!(!files.contains_key(Path::new("entries/uelzen/kuubu/files.zip")));
     assert_eq!(files[Path::new("entries/foreign.html")], "foreign");
 }
@@ -478,4 +477,52 @@ fn feed_links_to_the_public_address() {
     let feed = &files[Path::new("entries.atom")];
     let link = r#"href="https://kreis.example/katalog/entries/uelzen/bus""#;
     assert!(feed.contains(link), "{feed}");
+}
+
+fn is_outdated(node: &Node) -> bool {
+    node.failing_checks().contains(&"site_outdated".to_owned())
+}
+
+#[test]
+fn each_exported_folder_is_checked_until_it_is_forgotten() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    let [site, trial] = ["www", "probe"].map(|name| town.folder().join(name));
+    node.publish_service("bus", "Rufbus");
+    export(node, &site);
+
+    node.withdraw("bus", "personal-data");
+    export(node, &trial);
+    assert!(is_outdated(node));
+    let status = node.line("status").stdout;
+    assert!(
+        status.contains("/www") && !status.contains("/probe"),
+        "{status}"
+    );
+
+    fs::remove_dir_all(&site).unwrap();
+    assert!(is_outdated(node), "a copy may have been uploaded");
+    let forget = format!("export site {}/ --forget", site.display());
+    node.line(&forget).ok();
+    assert!(!is_outdated(node));
+    assert_ne!(node.line(&forget).code, 0);
+}
+
+#[test]
+fn plain_withdrawal_outdates_a_site_after_two_days() {
+    let mut town = Town::founded(1);
+    let site = town.folder().join("www");
+    town.nodes[0].publish_service("bus", "Rufbus");
+    export(&town.nodes[0], &site);
+
+    town.advance_days(5);
+    town.nodes[0].withdraw("bus", "mistake");
+    town.advance_days(1);
+    town.nodes[0].publish_service("taxi", "Sammeltaxi");
+    assert!(!is_outdated(&town.nodes[0]));
+
+    town.advance_days(1);
+    assert!(is_outdated(&town.nodes[0]));
+    export(&town.nodes[0], &site);
+    assert!(!is_outdated(&town.nodes[0]));
 }

@@ -245,6 +245,7 @@ fn site_of_each_release_is_read_and_replaced() {
         });
         node.run(&["export", "site", &site]).ok();
         assert!(!page.exists());
+        assert!(!node.failing_checks().contains(&"site_outdated".to_owned()));
     }
 }
 

@@ -14,7 +14,7 @@ use kreisnetz_api::{AnswerSource, ApiResponse, SITE_OMITTED, SITE_RECORD, SiteDa
 use kreisnetz_blobs::create_beneath;
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_home::blocking::spawn_blocking;
-use kreisnetz_home::{Home, LockFile, PLAIN_MODE, io_failure, open_file, replace};
+use kreisnetz_home::{Home, LockFile, PLAIN_MODE, io_failure, open_file, site_records};
 use kreisnetz_replica::bundle::chunks::into_failure;
 use kreisnetz_web::site::is_site_file;
 
@@ -43,9 +43,11 @@ pub(super) async fn run(session: &mut Session<'_>, folder: PathBuf) -> Result<u8
     let archive = node.site(&request).await?;
 
     let owner = home.clone();
-    let writing = move || owner.as_user(&folder, || write(archive, &folder));
+    let target = folder.clone();
+    let replaces_export = home.as_user(&folder, || folder.join(LIST).exists());
+    let writing = move || owner.as_user(&target, || write(archive, &target));
     let (data, record) = spawn_blocking(writing).await.map_err(Failure::internal)??;
-    replace(&home.site_record(), PLAIN_MODE, &record)?;
+    site_records::save(&home, &resolved(&home, &folder), &record, replaces_export)?;
     node.stop()?;
 
     let mut response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
@@ -54,6 +56,46 @@ pub(super) async fn run(session: &mut Session<'_>, folder: PathBuf) -> Result<u8
     }
     session.print(&response, render)?;
     Ok(0)
+}
+
+/// Ends the warnings about the site in `folder`, and leaves its files as they are.
+pub(super) fn forget(session: &mut Session<'_>, folder: &Path) -> Result<u8, Failure> {
+    session.global.reject_dry_run("export site")?;
+    let home = Home::new(session.home());
+    let site = resolved(&home, folder);
+    if !site_records::forget(&home, &site)? {
+        return Err(
+            failure!("error-not_found-site_record", folder = site.display())
+                .hint(msg!("hint-not_found-site_record")),
+        );
+    }
+
+    let data = SiteData {
+        folder: folder.display().to_string(),
+        ..SiteData::default()
+    };
+    let response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
+    session.print(&response, |response, screen| {
+        marked_line(
+            screen,
+            Mark::Success,
+            msg!("site-forgotten", folder = response.data.folder),
+        )
+    })?;
+    Ok(0)
+}
+
+/// Returns the one name under which `folder` is recorded, also if it has been deleted since.
+fn resolved(home: &Home, folder: &Path) -> PathBuf {
+    let absolute = std::path::absolute(folder).unwrap_or_else(|_| folder.to_owned());
+    let real = home.as_user(folder, || {
+        absolute.ancestors().find_map(|existing| {
+            let mut real = existing.canonicalize().ok()?;
+            real.extend(absolute.strip_prefix(existing).ok()?);
+            Some(real)
+        })
+    });
+    real.unwrap_or(absolute)
 }
 
 /// Replaces the earlier export in `folder`, once the new one is complete. Also returns its record.
