@@ -93,6 +93,8 @@ web-download-title-space = Für die Dateien zu { $value } fehlt Speicherplatz
 web-download-title-unreachable = Die Dateien zu { $value } sind nicht erreichbar
 
 
+web-error-erase = Bei anderen Kreisen können noch Kopien liegen. Enthält der Eintrag personenbezogene Daten oder muss er aus rechtlichen Gründen entfernt werden, ziehen Sie ihn mit diesem Grund erneut zurück.
+web-error-erase-link = Eintrag löschen lassen
 web-error-meant = Vielleicht suchen Sie
 web-error-text-address = Die Adresse enthält eine unbekannte Angabe. Bitte suchen Sie noch einmal.
 web-error-text-blocked = Über die Suche finden Sie möglicherweise einen Ersatz.

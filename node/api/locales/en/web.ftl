@@ -93,6 +93,8 @@ web-download-title-space = There is not enough space for the files of { $value }
 web-download-title-unreachable = The files of { $value } are out of reach
 
 
+web-error-erase = Other counties may still have copies. If the entry holds personal data or must go for legal reasons, withdraw it again with that reason.
+web-error-erase-link = Have the entry erased
 web-error-meant = You may be looking for
 web-error-text-address = The address contains an unknown value. Please search again.
 web-error-text-blocked = The search may find a replacement.

@@ -20,6 +20,8 @@ pub enum Cause {
     UnknownPublisher,
     /// The block applies to the entry that was asked for, which did exist.
     BlockedEntry,
+    /// One of our own entries is withdrawn, and other nodes may keep its text until it is erased.
+    NotErased { slug: String },
     /// A search has too many words or filters.
     QueryTooLong,
     /// An operation on one of this machine's files failed, and the message names its path.

@@ -178,16 +178,10 @@ impl Snapshot {
     ) -> Result<LiveEntry<'a>, Failure> {
         let key = &resolved.key;
         let name = self.name(key);
-        // A recall says more than the reason of a withdrawal.
-        if matches!(state, EntryState::Withdrawn { .. })
-            && let Some(text) = self.recall_reason(key)?
-        {
-            return Err(failure!("error-withdrawn-recall", ref = name, text));
-        }
-
         Err(match state {
             EntryState::Live(live) => return Ok(*live),
-            EntryState::Withdrawn { reason } | EntryState::Erased { reason } => {
+            EntryState::Withdrawn { reason } => self.withdrawal_failure(key, &reason)?,
+            EntryState::Erased { reason } => {
                 failure!("error-withdrawn-reason", ref = name, %reason)
             }
             EntryState::Unblocked => failure!("error-withdrawn-unblocked", ref = name),
@@ -196,6 +190,20 @@ impl Snapshot {
             EntryState::Missing => self.missing_failure(resolved),
             EntryState::Damaged => failure!("error-store_damaged-ref", ref = name),
         })
+    }
+
+    fn withdrawal_failure(&self, key: &EntryKey, reason: &str) -> Result<Failure, Failure> {
+        let name = self.name(key);
+        // A recall says more than the reason of a withdrawal.
+        let failure = match self.recall_reason(key)? {
+            Some(text) => failure!("error-withdrawn-recall", ref = name, text),
+            None => failure!("error-withdrawn-reason", ref = name, %reason),
+        };
+        if key.publisher != self.own_id() || key.slug.release_id().is_some() {
+            return Ok(failure);
+        }
+        let slug = key.slug.to_string();
+        Ok(failure.with_cause(Cause::NotErased { slug }))
     }
 
     /// Returns the reason for the newest open recall of an entry.

@@ -17,6 +17,8 @@ struct Page<'a> {
     /// Initial value of the search field.
     words: &'a str,
     suggestions: Vec<Link>,
+    /// The address of the form that erases a withdrawn entry of ours.
+    erase: Option<String>,
 }
 
 /// The kinds of error page.
@@ -60,12 +62,20 @@ pub(crate) fn page(ui: &Ui<'_>, failure: &Failure) -> Result<Response, Failure> 
         .iter()
         .filter_map(|reference| ui.entry_link(reference));
 
+    let erase = match failure.cause() {
+        Some(Cause::NotErased { slug }) if ui.can_edit() => {
+            Some(ui.to(&format!("/edit/entries/{slug}/withdraw")))
+        }
+        _ => None,
+    };
+
     Response::html(&Page {
         ui,
         title: ui.say(case.title()),
         text,
         words: ui.parameter("q").unwrap_or(&words),
         suggestions: suggestions.collect(),
+        erase,
     })
 }
 

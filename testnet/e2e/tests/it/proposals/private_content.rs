@@ -113,3 +113,26 @@ fn upload_of_the_same_name_replaces_the_suggestions() {
     );
     assert!(page.contains("Ämterliste"), "{page}");
 }
+
+#[test]
+fn page_of_a_withdrawn_entry_leads_to_its_erasure() {
+    const FORM: &str = "/edit/entries/bus/withdraw";
+    let town = office();
+    let node = &town.nodes[0];
+    let page = || {
+        let (status, page) = send(via(node, "page.sock"), "/entries/uelzen/bus", BROWSER, None);
+        assert_eq!(status, 410, "{page}");
+        page
+    };
+    node.publish_service("bus", "Rufbus");
+    node.withdraw("bus", "mistake");
+    assert!(page().contains(FORM));
+
+    assert!(expect(node, APPROVER, FORM, None, 200).contains("personal-data"));
+    let erasure = Form::default()
+        .with("_action", r#"{"type":"withdraw","slug":"bus"}"#)
+        .with("_kind", "service")
+        .with("reason", "personal-data");
+    publish_form(node, 1, "", &erasure);
+    assert!(!page().contains(FORM));
+}
