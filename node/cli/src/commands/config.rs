@@ -90,7 +90,10 @@ fn run(session: &mut Session<'_>, args: ConfigArgs) -> Result<u8, Failure> {
         }
         Some(ConfigAction::Set { key, value, system }) => set(session, &key, &value, system)?,
         Some(ConfigAction::Unset { key, system }) => unset(session, &key, system)?,
-        Some(ConfigAction::Check { file: None }) => check(session, loaded)?,
+        Some(ConfigAction::Check { file: None }) => {
+            loaded.require_no_password()?;
+            check(session, loaded)?;
+        }
         Some(ConfigAction::Check { file: Some(file) }) => {
             let tried = home.as_user(&file, || loaded.with_file(&file))?;
             check(session, &tried)?;
@@ -101,7 +104,6 @@ fn run(session: &mut Session<'_>, args: ConfigArgs) -> Result<u8, Failure> {
 
 fn check(session: &mut Session<'_>, loaded: &LoadedConfig) -> Result<(), Failure> {
     check_settings(loaded)?;
-    loaded.require_no_password()?;
     note_unpublishable(session, loaded);
     note_missing_backup_folder(session, loaded);
     let text = session.say(msg!("config-ok"));

@@ -56,7 +56,9 @@ impl LoadedConfig {
             .retain(|problem| problem.key.as_deref() == Some(name));
         let changed = finish(layers, self.sources.clone())?;
         changed.require_valid()?;
-        changed.require_no_password()?;
+        if key.has_password(&key.parse(text)) {
+            changed.require_no_password()?;
+        }
         self.save(&after, system, dry_run)
     }
 

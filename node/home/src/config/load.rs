@@ -195,7 +195,13 @@ impl LoadedConfig {
             problems: Vec::new(),
         };
         layers.read(path, ConfigLayer::System)?;
-        finish(layers, self.sources.clone())
+        let mut tried = finish(layers, self.sources.clone())?;
+        if let Some(problem) = tried.exposed_password()
+            && Path::new(&problem.file) == path
+        {
+            tried.ignored.push(problem);
+        }
+        Ok(tried)
     }
 
     /// Returns the system-wide settings that the home's file overrides with a different value.

@@ -190,7 +190,7 @@ fn status_names_a_hidden_setting_until_it_is_unset() {
 fn password_in_the_proxy_address_is_refused_and_never_shown() {
     const URL: &str = "http://netz:Erfunden7@127.0.0.1:9";
     let mut town = Town::founded(1);
-    let backup = town.folder().join("backup.tar").display().to_string();
+    let backups = tempfile::tempdir().unwrap();
     let node = &mut town.nodes[0];
     let run = |node: &Node, line: &str| {
         let output = node.line(line);
@@ -218,8 +218,28 @@ fn password_in_the_proxy_address_is_refused_and_never_shown() {
     for line in ["config show", "config show --json", "config get proxy.url"] {
         assert_says(&run(node, line).ok(), &["netz:***@127.0.0.1:9"]);
     }
-    run(node, &format!("backup create {backup}")).ok();
+    run(node, &format!("backup create {}", backups.path().display())).ok();
+    let backup = fs::read_dir(backups.path())
+        .unwrap()
+        .next()
+        .unwrap()
+        .unwrap()
+        .path();
     let saved = String::from_utf8_lossy(&fs::read(&backup).unwrap()).into_owned();
     assert!(saved.contains("http://127.0.0.1:9") && !saved.contains("Erfunden7"));
+
+    // Other settings can still be changed and checked.
+    run(node, "config set log.level debug").ok();
+    let other = node.home.join("other.toml");
+    for (text, is_valid) in [
+        ("log.level = 'info'".to_owned(), true),
+        (format!("proxy.url = '{URL}'"), false),
+    ] {
+        fs::write(&other, text).unwrap();
+        assert_eq!(
+            run(node, &format!("config check {}", other.display())).code == 0,
+            is_valid
+        );
+    }
     run(node, "config set proxy.url none").ok();
 }
