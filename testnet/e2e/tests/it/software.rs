@@ -436,7 +436,12 @@ fn random_trees_come_back_unchanged() {
         }
 
         let line = "publish . --title Baum --type software --summary Deichschau --licence MIT --yes";
-        run(&town.nodes[0], source.path(), line).ok();
+        let mut publish = command(&town.nodes[0], source.path(), line);
+        // The names are those of leftovers on purpose.
+        for (path, kind) in tree.keys().flat_map(|path| [(path, "dotfile"), (path, "spreadsheet")]) {
+            publish.arg(format!("--allow={kind}:{path}"));
+        }
+        CommandOutput::from(publish.output().unwrap()).ok();
         prop_assert_eq!(read_tree(download(&town.nodes[0], "uelzen/baum").path()), tree);
         // Otherwise the next tree would need a version.
         town.nodes[0].withdraw("baum", "mistake");
