@@ -16,11 +16,11 @@ const ERASE: &str = "withdraw plan@2 --reason personal-data";
 pub(super) fn publish(node: &Node, slug: &str, version: u8, attachments: &[(&str, &str)]) {
     let folder = tempfile::tempdir().unwrap();
     fs::write(folder.path().join("text.txt"), format!("{slug} {version}")).unwrap();
-    let mut files = r#"{ path = "text.txt", role = "document" }"#.to_owned();
+    let mut files = r#"{ path = "text.txt", role = "main" }"#.to_owned();
     for (name, text) in attachments {
         let (role, bytes) = match *name {
             "logo.png" => ("logo", [LOGO, text.as_bytes()].concat()),
-            _ => ("attachment", text.as_bytes().to_vec()),
+            _ => ("documentation", text.as_bytes().to_vec()),
         };
         fs::write(folder.path().join(name), bytes).unwrap();
         files += &format!(r#", {{ path = "{name}", role = "{role}" }}"#);
