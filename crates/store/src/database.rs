@@ -95,10 +95,13 @@ pub(crate) fn open_backend(backend: impl StorageBackend) -> Result<Database, Ope
     Ok(builder().create_with_backend(backend)?)
 }
 
-/// Opens a database read-only, without an integrity check or repair.
+/// Opens a database read-only, without an integrity check or repair. The check would read the whole file,
+/// and let one damaged entry hide all others.
 pub(crate) fn open_read_only(path: &Path) -> Result<ReadOnlyDatabase, OpenError> {
     require_file(path)?;
-    Ok(builder().open_read_only(path)?)
+    Ok(builder()
+        .set_check_integrity_on_open(false)
+        .open_read_only(path)?)
 }
 
 /// Begins a write transaction with a durable two-phase commit.

@@ -253,3 +253,20 @@ fn committed_catalogs_survive_a_killed_process() {
         "repaired by the writer"
     );
 }
+
+#[test]
+fn damaged_entry_does_not_keep_a_reader_from_the_others() {
+    let home = Home::new();
+    let mut store = home.create();
+    let entries = vec![put("kuubu", "Zebrastreifen"), put("lotse", "1")];
+    uelzen().publish(&mut store, entries).unwrap();
+    drop(store);
+
+    let mut bytes = std::fs::read(home.store()).unwrap();
+    let place = bytes.windows(5).position(|part| part == b"Zebra").unwrap();
+    bytes[place] ^= 1;
+    std::fs::write(home.store(), bytes).unwrap();
+
+    let reader = StoreReader::open_read_only(&home.store()).unwrap();
+    assert_eq!(reader.leaves(&uelzen().id()).unwrap().len(), 2);
+}
