@@ -1163,7 +1163,7 @@ async fn updating_a_usage_record_preserves_other_fields() {
 }
 
 #[tokio::test]
-async fn reused_entry_is_retained_until_explicit_update() {
+async fn adoption_means_its_revision_until_an_update_but_keeps_no_text() {
     let [uelzen, luechow] = with_bus().await;
     let adopted = |node: &TestNode| {
         let snapshot = node.authoring.sources.snapshot();
@@ -1187,8 +1187,8 @@ async fn reused_entry_is_retained_until_explicit_update() {
     uelzen.authoring.publish(uelzen.request()).await.unwrap();
     uelzen.replicate_to(&luechow).await;
     assert!(
-        luechow.store_view.db.entry(&digest).unwrap().is_some(),
-        "the adopted version stays pinned after an upstream change"
+        luechow.store_view.db.entry(&digest).unwrap().is_none(),
+        "an entry without files is not pinned"
     );
     adopt(&luechow, "uelzen/buergerbus", |request| {
         request.note = Some("Wir warten ab.".into())
@@ -1196,20 +1196,14 @@ async fn reused_entry_is_retained_until_explicit_update() {
     .await
     .unwrap();
     assert_eq!(adopted(&luechow), digest);
-    // The adopted version survives a restart, even if the node was killed after signing the
-    // adoption but before pinning that version.
     let luechow = open(luechow.stop().await);
-    assert!(luechow.store_view.db.entry(&digest).unwrap().is_some());
+    assert_eq!(adopted(&luechow), digest);
     adopt(&luechow, "uelzen/buergerbus", |request| {
         request.update = true
     })
     .await
     .unwrap();
     assert_ne!(adopted(&luechow), digest);
-    assert!(
-        luechow.store_view.db.entry(&digest).unwrap().is_none(),
-        "the unreferenced old version is dropped"
-    );
 }
 
 /// Publishes `text` as the only file of a guide without a version number.

@@ -214,7 +214,9 @@ impl World {
                 && !adoption.names_product()
                 && let Some(live) = snapshot.stored_entry(&adoption.target).unwrap().live()
             {
-                local.adopt(&adoption.target, &live.to_local());
+                let mut adopted = live.to_local();
+                adopted.facts = Some(live.entry.facts());
+                local.adopt(&adoption.target, &adopted);
                 local.save(&self.home()).unwrap();
             }
         }

@@ -638,6 +638,8 @@ withdraw-ask-copies =
     { $copies }
     Ebenfalls löschen? [j/n]
 withdraw-ask-pictures = Logo und Bildschirmfotos von { $slug } können dieselben Daten zeigen. Ebenfalls entfernen? [j/n]
+withdraw-copy-entry = Der Eintrag „{ $slug }“
+withdraw-copy-release = { $release } von „{ $slug }“
 withdraw-go-on = Ein Vermerk mit Grund bleibt für alle sichtbar; Kopien bei anderen bleiben bestehen. Signieren? [j/n]
 withdraw-rest = Die Daten können weiterhin öffentlich sein. So löschen Sie den Rest: { $command }
 withdrawal-blocked = gesperrt

@@ -26,14 +26,14 @@ warning-copy_final = Diese Übernahme lässt sich nicht rückgängig machen; ein
 warning-discontinued = Der Herausgeber hat { $where } eingestellt
 warning-entry_broken = { $ref } verletzt eine Regel für Einträge dieser Art, { $field }: { $why }
 warning-erasure_copy =
-    { $where } ist öffentlich und enthält { $count ->
+    { $name } ist öffentlich und enthält { $count ->
         [one] dieselbe Datei
        *[other] { $count } derselben Dateien
     }: { $files }
 warning-erasure_limits = Was Sie zurückziehen, zeigen die anderen Kreise nicht mehr an, sobald sie davon erfahren; binnen eines Tages löschen sie es. Ist der Rechner eines Kreises ausgeschaltet oder nicht verbunden, geschieht das entsprechend später. Wer die Dateien nachnutzt, wird gebeten, sie zu löschen. Nicht erreicht werden Sicherungen, Exporte und Ordner, in die jemand Dateien gespeichert hat. Der Name in der Internetadresse des Eintrags und die Versionsnummer bleiben öffentlich.
 warning-erasure_pictures = Logo und Bildschirmfotos von { $where } bleiben öffentlich, auch wenn sie aus diesen Dateien stammen
 warning-erasure_spares = Von { $where } bleibt öffentlich: { $releases }
-warning-erasure_withdrawn_copy = { $where } enthielt dieselben Dateien und ist nur zurückgezogen; andere Kreise müssen sie nicht löschen
+warning-erasure_withdrawn_copy = { $name } enthielt dieselben Dateien und ist nur zurückgezogen; andere Kreise müssen sie nicht löschen
 warning-erasure_words = Titel und Beschreibungen des Eintrags ({ $where }) bleiben öffentlich und können Text aus den Dateien enthalten. Lassen Sie in diesem Fall den ganzen Eintrag löschen
 warning-false_checksum = Die Dateiliste nennt eine falsche Prüfsumme; die Dateien werden nicht herausgegeben
 warning-field_hidden = { $where }: diese Angabe ist ungültig und wird nicht angezeigt

@@ -614,6 +614,8 @@ withdraw-ask-copies =
     { $copies }
     Erase these too? [y/n]
 withdraw-ask-pictures = The logo and the screenshots of { $slug } may show the same data. Remove them too? [y/n]
+withdraw-copy-entry = the entry { $slug }
+withdraw-copy-release = { $release } of { $slug }
 withdraw-go-on = The withdrawal will be public, and others keep their copies. Sign it? [y/n]
 withdraw-rest = The data may still be public. To erase the rest: { $command }
 withdrawal-blocked = blocked

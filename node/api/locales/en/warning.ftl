@@ -26,14 +26,14 @@ warning-copy_final = this copy cannot be undone; you can withdraw single entries
 warning-discontinued = its publisher has discontinued { $where }
 warning-entry_broken = { $ref } breaks a rule of its kind, { $field }: { $why }
 warning-erasure_copy =
-    { $where } is public and has { $count ->
+    { $name } is public and has { $count ->
         [one] the same file
        *[other] { $count } of the same files
     }: { $files }
 warning-erasure_limits = no node that learns of the withdrawal shows what you have withdrawn, and every running node deletes it within a day. A node that is switched off or has no connection keeps it until it learns of the withdrawal. Adopters are asked to delete the files that they adopted. This does not reach backups, exports, or folders that people saved files to. The slug and the version number stay public.
 warning-erasure_pictures = the logo and the screenshots of { $where } stay public, even if they came with these files
 warning-erasure_spares = these releases of { $where } stay public: { $releases }
-warning-erasure_withdrawn_copy = { $where } had the same files. It is withdrawn, but other counties need not delete it
+warning-erasure_withdrawn_copy = { $name } had the same files. It is withdrawn, but other counties need not delete it
 warning-erasure_words = the title, summary and description of { $where } stay public, and may quote these files. If they do, erase the whole entry
 warning-false_checksum = the list of files has an incorrect checksum; the files are refused
 warning-field_hidden = { $where }: this field is invalid and is not shown

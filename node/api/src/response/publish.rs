@@ -66,8 +66,9 @@ pub struct Leftovers {
 /// A release or an entry that has files of an erased one.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct LeftoverCopy {
-    /// Its name for `withdraw`: `slug` or `slug@version`.
-    pub name: String,
+    pub slug: String,
+    /// `null` if the whole entry is meant.
+    pub release: Option<crate::ReleaseLabel>,
     /// The paths that those files have there. Empty for a release that is withdrawn already.
     pub files: Vec<String>,
 }
@@ -77,15 +78,20 @@ impl LeftoverCopy {
     const FILES_NAMED: usize = 5;
 
     pub fn message(&self) -> Message {
+        let slug = &self.slug;
+        let name = match &self.release {
+            Some(release) => msg!("withdraw-copy-release", release = release.name(), slug),
+            None => msg!("withdraw-copy-entry", slug),
+        };
         if self.files.is_empty() {
-            return msg!("warning-erasure_withdrawn_copy", where = self.name);
+            return msg!("warning-erasure_withdrawn_copy", name);
         }
         let named = self.files.iter().take(Self::FILES_NAMED);
         let mut files: Vec<_> = named.map(|path| terminal::line(path)).collect();
         if self.files.len() > Self::FILES_NAMED {
             files.push("…".to_owned());
         }
-        msg!("warning-erasure_copy", where = self.name, count = self.files.len(), files = files.join(", "))
+        msg!("warning-erasure_copy", name, count = self.files.len(), files = files.join(", "))
     }
 }
 

@@ -18,6 +18,8 @@ use crate::plan::ChangeSet;
 /// A release or an entry that an erasure does not name, although it has some of the erased files.
 pub(super) struct Holder {
     pub(super) leaf: Leaf,
+    /// Its name for `withdraw`.
+    name: String,
     description: LeftoverCopy,
 }
 
@@ -155,10 +157,11 @@ fn describe(
     {
         let files: BTreeSet<_> = found.into_iter().flat_map(|(_, files)| files).collect();
         let description = LeftoverCopy {
-            name: asset.to_string(),
+            slug: asset.to_string(),
+            release: None,
             files: files.into_iter().collect(),
         };
-        return Ok(vec![Holder { leaf, description }]);
+        return Ok(vec![Holder { leaf, name: asset.to_string(), description }]);
     }
 
     let release_of = |leaf: &Leaf| {
@@ -168,29 +171,29 @@ fn describe(
     found.sort_by_key(|(leaf, _)| release_of(leaf).map(Release::order));
     // An erasure refuses a version that a withdrawn release may have had too.
     let needs_id = sources.last_withdrawn(asset)?.is_some();
-    let label = listed.labeller();
     let holders = found.into_iter().map(|(leaf, files)| {
-        let name = match (release_of(&leaf), leaf.slug().release_id()) {
-            (Some(release), _) if !needs_id => format!("{asset}@{}", label(release).pin()),
-            (_, Some(id)) => format!("{asset}@{id}"),
-            (_, None) => asset.to_string(),
+        let id = leaf.slug().release_id();
+        let release = listed.labels(&id.into_iter().collect()).pop();
+        let name = match (&release, id) {
+            (_, Some(id)) if needs_id => format!("{asset}@{id}"),
+            (Some(release), _) => format!("{asset}@{}", release.pin()),
+            (None, _) => asset.to_string(),
         };
-        let description = LeftoverCopy { name, files };
-        Holder { leaf, description }
+        let description = LeftoverCopy { slug: asset.to_string(), release, files };
+        Holder { leaf, name, description }
     });
     Ok(holders.collect())
 }
 
 /// Warns of the `copies` and `pictures` that stay, and records those about which the author has yet to decide.
 pub(super) fn report(
-    copies: Vec<Holder>,
+    mut copies: Vec<Holder>,
     pictures: Vec<String>,
     are_copies_decided: bool,
     reason: &str,
     set: &mut ChangeSet,
 ) {
-    let mut copies: Vec<_> = copies.into_iter().map(|copy| copy.description).collect();
-    let messages = copies.iter().map(LeftoverCopy::message).chain(
+    let messages = copies.iter().map(|copy| copy.description.message()).chain(
         pictures
             .iter()
             .map(|slug| msg!("warning-erasure_pictures", where = slug)),
@@ -209,7 +212,7 @@ pub(super) fn report(
     words.extend(["--reason", reason]);
     set.leftovers = Some(Leftovers {
         command: SuggestedCommand::new(words),
-        copies,
+        copies: copies.into_iter().map(|copy| copy.description).collect(),
         pictures,
     });
 }

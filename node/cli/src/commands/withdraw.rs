@@ -4,6 +4,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Leftovers, WithdrawRequest, choice};
 use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
+use kreisnetz_wording::text::capitalize;
 
 use crate::connect::Node;
 use crate::page_url;
@@ -96,7 +97,7 @@ async fn ask_about_leftovers(
     if let Some(Leftovers { copies, .. }) = &leftovers
         && !copies.is_empty()
     {
-        let lines = copies.iter().map(|copy| session.say(copy.message()));
+        let lines = copies.iter().map(|copy| capitalize(&session.say(copy.message())));
         let copies = lines.collect::<Vec<_>>().join("\n");
         request.copies = Some(session.ask(None, msg!("withdraw-ask-copies", copies))?);
         leftovers = preview(request).await?;

@@ -169,6 +169,16 @@ pub(crate) fn approve_guide(node: &Node) {
     expect(node, APPROVER, PROPOSAL, Some(&approval), 303);
 }
 
+/// Publishes a guide with the form. Its title and its file have the `text`.
+pub(crate) fn publish_in_form(node: &Node, text: &str) {
+    let guide = Form::guide_titled(&format!("Termine für die Ämter, Stellen und Büros im Kreishaus bei {text}"));
+    let guide = guide.with_file("termine.txt", text);
+    expect(node, EDITOR, &format!("{PROPOSAL}/form"), Some(&guide), 303);
+    let preview = expect(node, APPROVER, PROPOSAL, None, 200);
+    let approval = Form::decision("approve", digest(&preview));
+    expect(node, APPROVER, PROPOSAL, Some(&approval), 303);
+}
+
 /// Erases the release `id` of `slug` with the form, which has the `answers`. Fails with the page of the form
 /// if that asks for more.
 pub(crate) fn erase_in_form(
@@ -186,14 +196,12 @@ pub(crate) fn erase_in_form(
     for (name, value) in answers {
         form = form.with(name, value);
     }
-    let headers = format!("{BROWSER}{APPROVER}");
-    let path = format!("{PROPOSAL}/form");
-    let (status, page) = send(via(node, "login.sock"), &path, &headers, Some(&form));
-    if status != 303 {
-        return Err(page);
-    }
+    expect(node, APPROVER, &format!("{PROPOSAL}/form"), Some(&form), 303);
 
     let preview = expect(node, APPROVER, PROPOSAL, None, 200);
+    if !preview.contains("name=\"digest\"") {
+        return Err(preview);
+    }
     let approval = Form::decision("approve", digest(&preview));
     expect(node, APPROVER, PROPOSAL, Some(&approval), 303);
     Ok(())

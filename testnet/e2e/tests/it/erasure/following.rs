@@ -83,7 +83,7 @@ fn terminal_asks_about_the_copies_without_a_default() {
         assert_eq!(listed(node).len(), 4);
 
         let asked = node.converse(&words, &format!("{answer}\ny\n")).ok();
-        assert_says(&asked, &["plan@3", "krankmeldung.txt"]);
+        assert_says(&asked, &["Version 3 of plan", "krankmeldung.txt"]);
         assert_eq!(listed(node), left);
     }
 }
@@ -127,7 +127,7 @@ fn release_that_was_withdrawn_first_is_followed_too() {
 
     let erased = run_line(node, &format!("withdraw {name} --reason legal"));
     assert_eq!(erased.code, 3, "{erased:?}");
-    assert_says(&erased, &["withdraw plan@3 --reason legal"]);
+    assert_says(&erased, &["version 3 of plan", "withdraw plan@"]);
 }
 
 #[test]

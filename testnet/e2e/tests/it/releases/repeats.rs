@@ -62,7 +62,7 @@ fn recall_of_a_version_covers_all_its_files() {
     share_copy(node, "Linux", "").ok();
 
     let recalled = recall(node, "1.0").ok();
-    assert_says(&recalled, &["no. 1", "no. 2", "same files", "kopie"]);
+    assert_says(&recalled, &["no. 1", "no. 2", "the same file", "kopie"]);
     run_line(node, "download uelzen/leitfaden --json").fails(5, "recalled");
 }
 
@@ -119,10 +119,10 @@ fn erasure_names_what_stays_public() {
     let preview = run_line(node, line).ok();
     assert_says(
         &preview,
-        &["stay public: version 1.0", "same files", "kopie"],
+        &["stay public: version 1.0", "the same file", "kopie"],
     );
     let preview = run_line(node, "withdraw leitfaden --reason legal --dry-run").ok();
-    assert_says(&preview, &["same files", "kopie"]);
+    assert_says(&preview, &["the same file", "kopie"]);
 }
 
 #[test]
@@ -142,7 +142,7 @@ fn recalled_files_do_not_return_as_an_attachment() {
 
     node.publish_draft("bus", &["--yes", "--allow-repeat"]).ok();
     let preview = run_line(node, "withdraw leitfaden --reason legal --dry-run").ok();
-    assert_says(&preview, &["same files", "bus"]);
+    assert_says(&preview, &["the same file", "bus"]);
 }
 
 #[test]
