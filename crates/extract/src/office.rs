@@ -160,8 +160,15 @@ fn descendants<'a, 'i>(
         .filter(move |node| node.tag_name().name() == name)
 }
 
-fn has_letters(node: Node<'_, '_>) -> bool {
-    node.descendants()
-        .filter_map(|node| node.text())
-        .any(|text| text.contains(char::is_alphabetic))
+/// Whether `node` has a letter, or more digits than the number of a page.
+fn has_words(node: Node<'_, '_>) -> bool {
+    let texts = node
+        .descendants()
+        .filter(Node::is_text)
+        .filter_map(|node| node.text());
+    texts
+        .flat_map(str::chars)
+        .filter(|c| c.is_alphanumeric())
+        .enumerate()
+        .any(|(index, c)| c.is_alphabetic() || index >= 3)
 }

@@ -454,3 +454,44 @@ fn running_text_and_addresses_are_no_titles() {
         None
     );
 }
+
+#[test]
+fn cleared_field_stays_in_an_earlier_revision() {
+    let field = |value: &str| {
+        let value = lopdf::Object::string_literal(value);
+        vec![dictionary! { "Subtype" => "Widget", "V" => value }.into()]
+    };
+    let has_revisions = |before: &str, after: &str| {
+        let original = pdf_bytes(&[b"BT ET"], |_| dictionary! {});
+        let mut bytes = original;
+        for value in [before, after] {
+            let mut update = lopdf::IncrementalDocument::load_from(&bytes[..]).unwrap();
+            let id = update.get_prev_documents().page_iter().next().unwrap();
+            let mut page = update
+                .get_prev_documents()
+                .get_dictionary(id)
+                .unwrap()
+                .clone();
+            page.set("Annots", lopdf::Object::Array(field(value)));
+            update.new_document.set_object(id, page);
+            bytes = Vec::new();
+            update.save_to(&mut bytes).unwrap();
+        }
+        Format::Pdf
+            .parse(&bytes)
+            .hidden
+            .contains(&Hidden::Revisions)
+    };
+    assert!(has_revisions("Erika", ""));
+    assert!(!has_revisions("", "Erika"));
+}
+
+#[test]
+fn hidden_numbers_and_pictures_count_unless_they_number_a_page() {
+    let run = |text: &str| format!("<p><r><rPr><vanish/></rPr><t>{text}</t></r></p>");
+    let picture = "<pic><nvPicPr><cNvPr hidden='1'/></nvPicPr></pic>".to_owned();
+    for (body, expected) in [(run("0171 000"), true), (picture, true), (run("12"), false)] {
+        let reading = office(&[("word/document.xml", &format!("<body>{body}</body>"))]);
+        assert_eq!(reading.hidden.contains(&Hidden::Text), expected, "{body}");
+    }
+}

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use roxmltree::Node;
 
-use super::{Package, Styles, attribute, child, descendants, has_letters};
+use super::{Package, Styles, attribute, child, descendants, has_words};
 use crate::{Hidden, Obstacle, Text};
 
 pub(super) const MANIFEST: &str = "META-INF/manifest.xml";
@@ -19,7 +19,13 @@ pub(super) fn parse(package: &Package<'_>) -> Result<Text, Obstacle> {
     }
 
     let mut reader = Reader::default();
-    package.each("styles.", |root| reader.add_styles(root))?;
+    package.each("styles.", |root| {
+        reader.add_styles(root);
+        // Headers and footers are stored with the styles.
+        if descendants(root, "annotation").any(has_words) {
+            reader.text.reading.hidden.insert(Hidden::Comments);
+        }
+    })?;
     package.each("content.", |root| {
         reader.add_styles(root);
         if let Some(body) = child(root, &["body"]) {
@@ -77,7 +83,7 @@ impl Reader {
                 reading
                     .hidden_sheets
                     .extend(attribute(node, "name").map(str::to_owned));
-            } else if matches!(what, Hidden::Slides | Hidden::Cells) || has_letters(node) {
+            } else if matches!(what, Hidden::Slides | Hidden::Cells) || has_words(node) {
                 reading.hidden.insert(what);
             }
             return;

@@ -5,7 +5,7 @@ use std::mem::{replace, take};
 
 use roxmltree::Node;
 
-use super::{Package, Styles, attribute, child, descendants, has_letters};
+use super::{Package, Styles, attribute, child, descendants, has_words};
 use crate::{Hidden, Obstacle, Text};
 
 /// The outline level of text that is no heading, counted from 1 (section 17.3.1.20).
@@ -81,7 +81,7 @@ pub(super) fn parse(package: &Package<'_>) -> Result<Text, Obstacle> {
     }
     package.each("ppt/notesSlides/", |root| {
         if descendants(root, "sp")
-            .any(|shape| placeholder(shape) == Some("body") && has_letters(shape))
+            .any(|shape| placeholder(shape) == Some("body") && has_words(shape))
         {
             hidden.insert(Hidden::Notes);
         }
@@ -143,7 +143,7 @@ impl Reader {
 
     fn walk(&mut self, node: Node<'_, '_>) {
         if let Some(what) = self.hidden(node) {
-            if what != Hidden::Text || has_letters(node) {
+            if what != Hidden::Text || has_words(node) || node.tag_name().name() == "pic" {
                 self.text.reading.hidden.insert(what);
             }
             return;
@@ -216,7 +216,7 @@ impl Reader {
             }
             "p" if self.styles.hides(value(node, &["pPr", "pStyle"])) => Some(Hidden::Text),
             "sld" if attribute(node, "show").is_some_and(is_off) => Some(Hidden::Slides),
-            "sp" | "grpSp" | "graphicFrame" | "drawing" => {
+            "sp" | "pic" | "grpSp" | "graphicFrame" | "drawing" => {
                 let first = node.first_element_child()?;
                 let properties = child(first, &["cNvPr"]).or_else(|| child(first, &["docPr"]))?;
                 (!is_off(attribute(properties, "hidden")?)).then_some(Hidden::Text)

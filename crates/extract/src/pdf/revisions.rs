@@ -38,10 +38,19 @@ pub(super) fn has_replaced_pages(bytes: &[u8], current: Document) -> bool {
     })
 }
 
-/// Returns the digests of the instructions of all pages, and of the pictures and forms that they use.
+/// Returns the digests of the instructions of all pages, of the pictures and forms that they use, and of
+/// the texts of their comments and fields.
 fn drawn(document: &Document) -> BTreeSet<[u8; 32]> {
     let mut pending = Vec::new();
+    let mut digests = BTreeSet::new();
     for page in document.page_iter() {
+        for annotation in document.get_page_annotations(page).unwrap_or_default() {
+            let texts = [&b"Contents"[..], b"V"]
+                .into_iter()
+                .filter_map(|key| annotation.get_deref(key, document).ok()?.as_str().ok());
+            let texts = texts.filter(|text| text.iter().any(u8::is_ascii_alphanumeric));
+            digests.extend(texts.map(|text| *blake3::hash(text).as_bytes()));
+        }
         pending.extend(document.get_page_contents(page));
         let (own, inherited) = document.get_page_resources(page).unwrap_or_default();
         let inherited = inherited
@@ -53,7 +62,6 @@ fn drawn(document: &Document) -> BTreeSet<[u8; 32]> {
     }
 
     let mut seen = BTreeSet::new();
-    let mut digests = BTreeSet::new();
     while let Some(id) = pending.pop() {
         if seen.insert(id)
             && let Ok(stream) = document.get_object(id).and_then(Object::as_stream)

@@ -113,6 +113,7 @@ problem-file_unchecked = Die Dateieigenschaften von { $path } ließen sich nicht
 problem-file_unreadable = { $path } ist nicht lesbar: { $detail }
 problem-file_windows = Den Namen { $path } lässt Windows nicht zu; bitte benennen Sie die Datei ohne ? " < > | und ohne Punkt oder Leerzeichen am Ende
 problem-files_allowed = enthalten möglicherweise Zugangsdaten und werden mit Ihrer Zustimmung öffentlich: { $names }
+problem-files_archive = { $names }: Der Inhalt eines Archivs wird nicht auf Kennwörter oder vertrauliche Dateien geprüft. Veröffentlichen Sie möglichst die einzelnen Dateien
 problem-files_attributes = werden wie eingecheckt veröffentlicht, ohne die in .gitattributes verlangte Umwandlung: { $names }
 problem-files_contacts = Diese Dateien enthalten Kontaktdaten, die mit ihnen öffentlich werden; bitte prüfen Sie, ob persönliche darunter sind: { $names }
 problem-files_database = Eine Datenbank oder ihre Sicherung würde mit allen Datensätzen öffentlich: { $names }

@@ -108,6 +108,7 @@ problem-file_unchecked = the properties of { $path } could not be read; check wh
 problem-file_unreadable = { $path } cannot be read: { $detail }
 problem-file_windows = Windows refuses the name { $path }; please rename it without ? " < > | and without a final dot or space
 problem-files_allowed = these look like secrets, and become public as you have allowed: { $names }
+problem-files_archive = { $names }: the content of an archive is not checked for passwords or private files. If you can, publish the folder instead
 problem-files_attributes = published as they are committed, without the conversion that .gitattributes asks for: { $names }
 problem-files_contacts = these contain contact details that become public with the file; check that they are not a person's: { $names }
 problem-files_database = a database or a dump would become public with all its records: { $names }

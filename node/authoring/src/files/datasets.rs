@@ -7,6 +7,7 @@ use regex::bytes::Regex;
 
 use super::SCANNED_BYTES;
 use super::names::{SPREADSHEETS, has_extension};
+use super::secrets::narrow;
 
 /// The starts of SQLite's log and journal, and of the dumps of PostgreSQL, Redis and SQL Server.
 const SIGNATURES: [&[u8]; 6] = [
@@ -19,8 +20,9 @@ const SIGNATURES: [&[u8]; 6] = [
 ];
 /// How the names of databases and packed dumps end, if their content has no signature that we know.
 const ENDINGS: &[&str] = &[
-    ".accdb", ".bson", ".dmp", ".fdb", ".ibd", ".ldif", ".mdb", ".mdf", ".mv.db", ".myd",
-    ".sql.bz2", ".sql.gz", ".sql.xz", ".sql.zip", ".sql.zst", ".sqlite", ".sqlite3",
+    ".accdb", ".bson", ".dbf", ".dmp", ".dump.gz", ".fdb", ".ibd", ".ldif", ".mdb", ".mdf",
+    ".mv.db", ".myd", ".sql.bz2", ".sql.gz", ".sql.xz", ".sql.zip", ".sql.zst", ".sqlite",
+    ".sqlite3",
 ];
 /// Extensions of the UML models of Enterprise Architect, which stores its diagrams as a database.
 const MODELS: &[&str] = &["eap", "eapx", "qea"];
@@ -35,7 +37,7 @@ static DUMP_HEADER: LazyLock<Regex> = LazyLock::new(|| {
     Regex::new(pattern).expect("the pattern is valid")
 });
 static ROWS: LazyLock<Regex> = LazyLock::new(|| {
-    let pattern = r"(?im-u)^(?:(?:INSERT|REPLACE)(?: IGNORE)? INTO|COPY) +(?<table>\S+)";
+    let pattern = r"(?im-u)^(?:(?:INSERT|REPLACE)(?: IGNORE)?(?: INTO)?|COPY) +(?<table>[^\s(]+)[^;]*?\b(?:VALUES|FROM stdin)";
     Regex::new(pattern).expect("the pattern is valid")
 });
 
@@ -66,6 +68,12 @@ fn sets_up(path: &str) -> bool {
 
 /// A schema is no dump, and neither are the rows that a migration or an installer inserts.
 fn is_sql_dump(name: &str, start: &[u8]) -> bool {
+    let is_cut_off = start.len() as u64 == SCANNED_BYTES;
+    let start = narrow(start);
+    let start = start
+        .strip_prefix("\u{feff}".as_bytes())
+        .or(start.strip_prefix(b"\xff\xfe"))
+        .unwrap_or(&start);
     let has_header = DUMP_HEADER.is_match(&start[..start.len().min(HEADER_BYTES)]);
     let is_named =
         has_extension(name, &["sql", "dump"]) && DUMP_NAMES.iter().any(|part| name.contains(part));
@@ -82,7 +90,7 @@ fn is_sql_dump(name: &str, start: &[u8]) -> bool {
     // The dump of a schema lists the migrations that it includes.
     let mut tables = ROWS.captures_iter(start);
     let has_rows = tables.any(|row| memchr::memmem::find(&row["table"], b"migrations").is_none());
-    has_rows || start.len() as u64 == SCANNED_BYTES
+    has_rows || is_cut_off
 }
 
 #[cfg(test)]
@@ -101,6 +109,17 @@ mod tests {
                 "a.txt",
                 "--\n-- PostgreSQL database dump\nCOPY a (b) FROM stdin;".to_owned(),
                 true,
+            ),
+            ("b.sql", format!("\u{feff}-- MySQL dump\n{row}"), true),
+            (
+                "dump.sql",
+                "INSERT [dbo].[A] ([B]) VALUES (1)".to_owned(),
+                true,
+            ),
+            (
+                "export.sql",
+                "INSERT INTO a SELECT * FROM b;".to_owned(),
+                false,
             ),
             ("Sicherung.sql", row.to_owned(), true),
             ("Schema/a.sql", format!("-- MySQL dump\n{row}"), false),

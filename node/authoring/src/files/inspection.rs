@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use file_format::FileFormat;
+use file_format::{FileFormat, Kind};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{DraftText, Finding, FindingKind, Problem, ProblemKind, ProblemLevel};
@@ -160,7 +160,17 @@ impl<'a, 's> Inspection<'a, 's> {
         // Somebody who has committed a table, or written an entry for it, has chosen to share it.
         let is_chosen = self.input.commit.is_some() || !self.input.is_generated;
         let remark = if datasets::is_database(name, candidate.format, candidate.start) {
-            Remark::FilesDatabase
+            // Tests of a login usually come with a directory of invented people.
+ let is_fixture = self.input.commit.is_some() && name.ends_with(".ldif") && passwords::is_test(name);
+            if is_fixture {
+                Remark::FilesTables
+            } else {
+                Remark::FilesDatabase
+            }
+        } else if !candidate.is_in_tree
+            && matches!(candidate.format.kind(), Kind::Archive | Kind::Compressed)
+        {
+            Remark::FilesArchive
         } else if !datasets::is_spreadsheet(name, candidate.format) {
             return None;
         } else if is_chosen {

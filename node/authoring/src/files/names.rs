@@ -3,9 +3,18 @@
 pub(crate) const SPREADSHEETS: &[&str] = &[
     "csv", "tsv", "xlsx", "xlsm", "xlsb", "xltx", "xls", "ods", "fods",
 ];
-/// Words in the name of a file about a licence that was bought, or about a list of them.
-const NOT_LICENCE_TEXT: &[&str] = &[
-    "csv", "dat", "json", "key", "keys", "lic", "ods", "xlsx", "xml",
+const LICENCE_WORDS: &[&str] = &[
+    "copying",
+    "licence",
+    "license",
+    "licenses",
+    "lizenz",
+    "unlicense",
+];
+/// What else the name of a licence text can have: the licence, a language or a format.
+const LICENCE_QUALIFIERS: &[&str] = &[
+    "", "agpl", "apache", "bsd", "by", "cc", "clause", "de", "en", "eupl", "gpl", "html", "later",
+    "lesser", "lgpl", "md", "mit", "mpl", "only", "or", "party", "rst", "sa", "third", "txt", "v",
 ];
 
 /// Whether `path` is a licence file at the top, or in the folder that the REUSE standard has for them.
@@ -19,21 +28,16 @@ pub(crate) fn is_licence(path: &str) -> bool {
     }
 }
 
-/// Like [`is_licence`], for a decision that publishes the file. `lizenzschluessel.txt` is no licence.
+/// Like [`is_licence`], for a decision that publishes the file. `lizenz-vertrag.txt` is no licence.
 pub(super) fn is_licence_text(path: &str) -> bool {
     let name = path.to_lowercase();
-    let words: Vec<&str> = name.split(|c: char| !c.is_alphabetic()).collect();
-    let has = |list: &[&str]| words.iter().any(|word| list.contains(word));
+    // REUSE allows nothing but licence texts in its folder.
+    if path.starts_with("LICENSES/") {
+        return has_extension(&name, &["md", "txt"]);
+    }
+    let mut words = name.split(|c: char| !c.is_alphabetic());
     is_licence(path)
-        && has(&[
-            "copying",
-            "licence",
-            "license",
-            "licenses",
-            "lizenz",
-            "unlicense",
-        ])
-        && !has(NOT_LICENCE_TEXT)
+        && words.all(|word| LICENCE_WORDS.contains(&word) || LICENCE_QUALIFIERS.contains(&word))
 }
 
 pub(crate) fn is_publiccode(name: &str) -> bool {

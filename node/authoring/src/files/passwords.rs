@@ -34,8 +34,6 @@ const CODE: &[&str] = &[
 /// Words in the name of a source file that holds settings.
 const SETTINGS_WORDS: &[&str] = &[
     "conf",
-    "config",
-    "configuration",
     "database",
     "db",
     "einstellungen",
@@ -62,7 +60,7 @@ const HARMLESS_WORDS: &[&str] = &[
     "language",
     "locale",
     "lock",
-    "message",
+    "messages",
     "mock",
     "sample",
     "spec",
@@ -84,16 +82,22 @@ const COMMON_VALUES: &[&str] = &[
 ];
 /// Parts of a value that asks to be replaced.
 const REQUESTS: &[&str] = &["change", "example", "replace", "todo", "xxx", "your"];
+/// Words that turn a key into the name of a button or a route, as in `resetPassword`.
+const ACTIONS: &[&str] = &["change", "forgot", "generate", "hide", "reset", "show"];
 const PASSWORD_CHARS_MIN: usize = 4;
 
 /// A key that ends in a word for "password", and its value.
 static ASSIGNMENT: LazyLock<Regex> = LazyLock::new(|| {
     let pattern = r#"(?ix-u)
-        (?: password | passwort | passwd | kennwort | pwd | (?: \b | _ | db ) pass )
+        (?: password | passwort | passwd | kennwort | pwd | client_?secret
+          | (?: \b | _ | db | ldap | mail | smtp | bind ) (?: pass | pw )
+        )
+        (?: [_.-]? (?: prod | production | live ) )?
         (?: ["'\]]* [\ \t]* (?: => | := | = | : ) [\ \t]*   # key = value
           | ["'] [\ \t]+ value=                             # <add key="…" value="…">
           | (?<define> ["'] [\ \t]* , [\ \t]* )             # define('…', '…')
-          | >                                               # <key>value</key>
+          | ["']? >                                         # <key>value</key>, <a name="key">value</a>
+          | ["'] [^<>]* > \s* <value>                       # <a name="key"><value>…</value>
         )
         (?: " (?<double> [^"\s]{0,128} ) "
           | ' (?<single> [^'\s]{0,128} ) '
@@ -140,12 +144,23 @@ impl Assignment {
     fn is_literal(&self) -> bool {
         let value = self.value.trim_end_matches(',');
         value.len() >= PASSWORD_CHARS_MIN
-            && !value.starts_with(['%', '{', '<', '[', '(', '/', '.', '@', '=', '\\', '^', '~'])
+            && !value.starts_with(['%', '{', '<', '[', '(', '/', '.', '=', '\\', '^', '~'])
+            && (!value.starts_with('@') || (self.is_quoted && self.has_digit()))
+            && !is_rule_or_version(value)
             && !["${", "{{", "#{"].iter().any(|start| value.contains(start))
             && (self.is_quoted || !value.ends_with(')'))
             && !is_placeholder(value)
             && !COMMON_VALUES.contains(&value)
     }
+}
+
+/// Whether `value` says how a password is validated, or is the version of a package.
+fn is_rule_or_version(value: &str) -> bool {
+    let is_number = |part: &str| part.parse::<u32>().is_ok();
+    value
+        .split('|')
+        .any(|rule| ["required", "nullable", "sometimes", "confirmed"].contains(&rule))
+        || (value.split('.').count() == 3 && value.split('.').all(is_number))
 }
 
 fn assignments(bytes: &[u8]) -> impl Iterator<Item = Assignment> {
@@ -155,6 +170,11 @@ fn assignments(bytes: &[u8]) -> impl Iterator<Item = Assignment> {
         let before = &bytes[offset.saturating_sub(64)..offset];
         let line = before.rsplit(|byte| *byte == b'\n').next()?;
         if found.name("define").is_some() && memchr::memmem::find(line, b"define").is_none() {
+            return None;
+        }
+        let key_start = lowercase(line);
+        let key_start = key_start.trim_end_matches(['_', '-']);
+        if ACTIONS.iter().any(|action| key_start.ends_with(action)) {
             return None;
         }
         let quoted = found.name("double").or(found.name("single"));
@@ -179,7 +199,7 @@ pub(super) fn in_settings(path: &str, bytes: &[u8], strictness: Strictness) -> O
     let name = path.rsplit('/').next().unwrap_or(&path);
     let has_extension = |list: &[&str]| name.split('.').skip(1).any(|part| list.contains(&part));
     let counts: fn(&Assignment) -> bool = if has_extension(CODE) {
-        if words(name).any(|word| SETTINGS_WORDS.contains(&word)) {
+        if words(name).any(|word| SETTINGS_WORDS.contains(&word) || word.contains("config")) {
             |found| found.is_quoted
         } else {
             |found| found.is_quoted && found.has_digit()
@@ -208,9 +228,9 @@ pub(super) fn in_address(path: &str, bytes: &[u8], strictness: Strictness) -> Op
     LOGIN.captures_iter(bytes).find_map(|found| {
         let (_, parts) = found.extract();
         let [name, password, host] = parts.map(lowercase);
-        // These domains are reserved for examples (RFC 2606).
-        let is_example =
-            host.split('.').any(|label| label == "example") && is_harmless(&path.to_lowercase());
+        // These domains are reserved for examples and tests (RFC 2606).
+        let is_example = (host == "localhost" || host.split('.').any(|label| label == "example"))
+            && is_harmless(&path.to_lowercase());
         let is_default = strictness == Strictness::Committed && (name == password || is_example);
         if is_placeholder(&password) || is_default {
             return None;
@@ -221,8 +241,20 @@ pub(super) fn in_address(path: &str, bytes: &[u8], strictness: Strictness) -> Op
 
 /// Whether a `path` in lower case is that of an example, a test or a translation.
 fn is_harmless(path: &str) -> bool {
-    let is_listed = |word: &str| HARMLESS_WORDS.contains(&word.strip_suffix('s').unwrap_or(word));
+    let is_listed = |word: &str| {
+        [word, word.trim_end_matches('s')]
+            .iter()
+            .any(|form| HARMLESS_WORDS.contains(form))
+    };
     words(path).any(is_listed) || path.ends_with(".dist")
+}
+
+/// Whether `path` lies in a folder of tests.
+pub(super) fn is_test(path: &str) -> bool {
+    let mut folders = path.split('/').rev().skip(1);
+    folders.any(|folder| {
+        ["fixtures", "test", "testdata", "tests"].contains(&folder.to_lowercase().as_str())
+    })
 }
 
 fn lowercase(bytes: &[u8]) -> String {
@@ -271,6 +303,19 @@ mod tests {
             ("settings.py", "'PASSWORD': 'Heidekraut',"),
             ("appsettings.json", "\"Db\": \"Server=db;Password=abc123\""),
             ("Web.config", "<add key=\"SmtpPassword\" value=\"Elbe77\"/>"),
+            (
+                "a.cfg.xml",
+                "<property name=\"db.password\">Elbe77</property>",
+            ),
+            (
+                "a.config",
+                "<setting name=\"Password\" as=\"String\">\n<value>Elbe77</value>",
+            ),
+            ("appsettings.json", "{\"smtpPass\": \"@Elbe77\"}"),
+            ("appsettings.json", "{\"ClientSecret\": \"Elbe77\"}"),
+            ("db.ini", "db_pw = Elbe77"),
+            ("message-broker.properties", "password_prod=Elbe77"),
+            ("dbconfig.php", "$password = 'Heide!Kraut';"),
             ("db.xml", "<password>Elbe77</password>"),
             ("sicherung.sh", "export PGPASSWORD=Elbe77\n"),
         ] {
@@ -292,6 +337,10 @@ mod tests {
             ("config.php", "$request->only('password', 'email');"),
             ("settings.py", "PASSWORD = read_secret1\n"),
             ("package.json", "\"@inquirer/password\": \"^4.0.4\""),
+            ("package.json", "\"no-password\": \"1.7.1\""),
+            ("Login.php", "['password' => 'required|min:8']"),
+            ("routes.yaml", "reset_password: app_reset"),
+            ("messages.properties", "password=Wachtwoord"),
             ("locales/nl.json", "\"password\": \"Wachtwoord\""),
             ("de.json", "\"password\": \"Ihr Kennwort\""),
         ] {

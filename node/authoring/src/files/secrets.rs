@@ -114,7 +114,7 @@ pub(super) fn first(
 }
 
 /// Removes the zero bytes from UTF-16, which then reads as ASCII.
-fn narrow(bytes: &[u8]) -> Cow<'_, [u8]> {
+pub(super) fn narrow(bytes: &[u8]) -> Cow<'_, [u8]> {
     // A byte order mark takes two bytes.
     match bytes.get(2..6) {
         Some([0, 1..=255, 0, 1..=255] | [1..=255, 0, 1..=255, 0]) => {

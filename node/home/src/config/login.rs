@@ -47,7 +47,17 @@ pub fn change_urls(settings: &str, change: fn(&str) -> String) -> String {
                 let pieces: Vec<String> = line.split(quote).map(change).collect();
                 pieces.join(&quote.to_string())
             }
-            _ => line.to_owned(),
+            _ => {
+                let words = line.split_inclusive(char::is_whitespace);
+                let change = |word: &str| {
+                    if word.contains("://") {
+                        change(word)
+                    } else {
+                        word.to_owned()
+                    }
+                };
+                words.map(change).collect()
+            }
         }
     });
     lines.collect()
@@ -56,6 +66,12 @@ pub fn change_urls(settings: &str, change: fn(&str) -> String) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn masks_a_password_in_any_comment() {
+        let masked = change_urls("# alt: http://netz:geheim@proxy\n", mask_password);
+        assert_eq!(masked, "# alt: http://netz:***@proxy\n");
+    }
 
     #[test]
     fn masks_passwords_also_in_malformed_addresses() {

@@ -245,9 +245,9 @@ fn checkout_leaves_out_what_the_commit_marks_export_ignore() {
     .unwrap();
     sh(
         &source,
-        r"mkdir intern; echo 0171 >intern/dienst.csv; echo K-1 >license.key; echo rem >start.bat
+        r"mkdir intern; echo 0171 >intern/dienst.csv; echo K-1 >license.key; echo Erika >lizenz-vertrag.txt; echo rem >start.bat
         echo '![Logo](logo.png)' >>README.md; printf '## 2.0\n\nSchneller.\n' >CHANGELOG.md
-        printf '%s export-ignore\n' intern/ '*.env' LICENSE '*.key' '[RC]*.md' '*.png' LIESMICH.md >.gitattributes
+        printf '%s export-ignore\n' intern/ '*.env' LICENSE '*.key' 'lizenz-*' '[RC]*.md' '*.png' LIESMICH.md >.gitattributes
         echo '*.bat eol=crlf' >>.gitattributes
         git add -A; git commit -qm mehr; git tag v2.0
         git rm -q .gitattributes",
@@ -257,14 +257,14 @@ fn checkout_leaves_out_what_the_commit_marks_export_ignore() {
     assert_says(
         &published,
         &[
-            "intern/, license.key",
+            "intern/, license.key, lizenz-vertrag.txt",
             "its licence: LICENSE",
             "start.bat (eol=crlf)",
         ],
     );
     assert_eq!(
         differences(&source, download(node, REF).path()),
-        "CHANGELOG.md\nLIESMICH.md\nREADME.md\nintern/dienst.csv\nlicense.key\nlogo.png\ntemplate.env\ntests/broken.png\n"
+        "CHANGELOG.md\nLIESMICH.md\nREADME.md\nintern/dienst.csv\nlicense.key\nlizenz-vertrag.txt\nlogo.png\ntemplate.env\ntests/broken.png\n"
     );
     let entry = node.text_of("deichwart");
     assert!(
