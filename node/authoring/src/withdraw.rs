@@ -94,6 +94,10 @@ pub(crate) fn plan(
         };
         let mut adjusted = adjust_asset(sources, &entry, ids, erases, &mut set)?;
         if stripped.contains(asset) {
+            // Only then do other nodes delete their copies at once.
+            if ids.is_empty() && !sources.release_leaves(asset)?.iter().any(Leaf::is_erased) {
+                return Err(failure!("error-usage-pictures"));
+            }
             adjusted = adjusted.without_pictures().map_err(Failure::internal)?;
         } else if entry.pictures().is_some() {
             pictures.push(asset.to_string());

@@ -258,7 +258,10 @@ impl Assets {
 impl Offer for Assets {
     /// Other files are not offered, because that would reveal which ones the staff have downloaded.
     fn includes(&self, asset: &AssetFiles, is_own: bool) -> bool {
-        (is_own || self.offers_files && asset.is_free) && self.is_stored(&asset.id())
+        let id = asset.id();
+        let is_offered =
+            self.offers_files && asset.is_free && !self.unoffered.borrow().contains(&id);
+        (is_own || is_offered) && self.is_stored(&id)
     }
 }
 

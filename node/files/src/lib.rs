@@ -72,6 +72,8 @@ pub struct Assets {
     pub picture_error: tokio::sync::watch::Sender<Option<String>>,
     /// Whether this node keeps all freely licensed files, to offer them in public.
     pub offers_files: bool,
+    /// The file sets that are not offered, because the node cannot fetch them all in advance.
+    unoffered: tokio::sync::watch::Sender<BTreeSet<Digest>>,
     /// Whether this node is willing to be a keeper.
     pub keeps_copies: bool,
     /// Start time of the node.
@@ -107,6 +109,7 @@ impl Assets {
             manifests: Arc::default(),
             picture_error: tokio::sync::watch::Sender::default(),
             offers_files: false,
+            unoffered: tokio::sync::watch::Sender::default(),
             keeps_copies: false,
             started: Instant::now(),
         }

@@ -236,6 +236,9 @@ impl Assets {
         // Read the records before the catalogs, so that no record is newer than they are.
         let kept = self.store.kept();
         self.refresh_cache(known);
+        if self.offers_files {
+            self.update_unoffered(known);
+        }
         let facts = self.facts(known, &kept)?;
 
         for (id, kept) in &kept {
@@ -575,18 +578,13 @@ impl Assets {
         self.store_view.snapshot().is_removed_everywhere(set)
     }
 
-    /// Whether `set` is no release, and its asset has both erased a release and given up its pictures.
-    /// Pictures have no leaf of their own that could say that they are erased.
+    /// Whether `set`, which is no longer listed, had pictures that an erasure has removed.
     fn went_with_erasure(&self, set: &FileSet) -> bool {
+        let snapshot = self.store_view.snapshot();
+        let release = set.slug.of_release(ReleaseId::of(&set.manifest));
         // Other users of the store report read errors.
-        let db = &self.store_view.db;
-        let releases = db.release_leaves(&set.key()).unwrap_or_default();
-        let own_slug = set.slug.of_release(ReleaseId::of(&set.manifest));
-        let asset =
-            || load_revision(db, &db.leaf(&set.publisher, &set.slug).ok()??.entry()?.0).ok()?;
-        releases.iter().any(|leaf| leaf.is_erased())
-            && releases.iter().all(|leaf| *leaf.slug() != own_slug)
-            && asset().is_some_and(|asset| asset.pictures().is_none())
+        matches!(snapshot.db.leaf(&set.publisher, &release), Ok(None))
+            && snapshot.has_erased_pictures(&set.key()).unwrap_or(false)
     }
 
     /// Whether the signed catalog still has the set's entry, even if it is blocked.
@@ -652,6 +650,25 @@ impl Assets {
                 .iter()
                 .all(|file| self.store.holds(id, &file.into()))
         })
+    }
+
+    /// Notes the files that may not all fit. Which of those are stored would show what the staff have
+    /// downloaded, so this goes by the catalogs alone.
+    fn update_unoffered(&self, known: &AssetCache) {
+        let own = self.store_view.snapshot().own_id();
+        let others = known.iter().filter(|(id, _)| **id != own);
+        let by_publisher = others.map(|(_, (_, assets))| {
+            let current = assets
+                .iter()
+                .filter(|(asset, demand)| *demand == Demand::Current && asset.is_free);
+            current
+                .map(|(asset, _)| (asset.id(), &asset.summary))
+                .collect()
+        });
+        // Other users of the store report a disk that cannot be measured.
+        if let Ok(sets) = self.store.unfitting(by_publisher) {
+            self.unoffered.send_replace(sets);
+        }
     }
 
     /// Updates `known` with the assets of the publishers whose catalog has changed.

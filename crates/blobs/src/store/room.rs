@@ -8,7 +8,7 @@
 //! it. A displaced copy therefore cannot displace it in turn.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 
 use kreisnetz_identity::{Digest, PublisherId};
@@ -103,6 +103,29 @@ impl BlobStore {
     /// Returns how many bytes of one publisher's files this node keeps.
     pub fn quota(&self) -> Result<u64, WriteError> {
         Ok(self.room(&copies(&lock(&self.kept)))? / QUOTAS_PER_ROOM)
+    }
+
+    /// Returns those of the sets, which are grouped by publisher, that cannot all be kept: each that exceeds
+    /// the quota, and all of a publisher whose other sets exceed it, or the room that is left.
+    pub fn unfitting<'a>(
+        &self,
+        by_publisher: impl Iterator<Item = Vec<(Digest, &'a ManifestSummary)>>,
+    ) -> Result<BTreeSet<Digest>, WriteError> {
+        let mut room = self.room(&copies(&lock(&self.kept)))?;
+        let quota = room / QUOTAS_PER_ROOM;
+        let claim = |summary: &ManifestSummary| claimed_bytes(summary.bytes, summary.files);
+
+        let mut unfitting = BTreeSet::new();
+        for mut sets in by_publisher {
+            let claims = sets.iter().map(|(_, summary)| claim(summary));
+            let total: u64 = claims.filter(|bytes| *bytes <= quota).sum();
+            if total <= quota.min(room) {
+                room -= total;
+                sets.retain(|(_, summary)| claim(summary) > quota);
+            }
+            unfitting.extend(sets.into_iter().map(|(id, _)| id));
+        }
+        Ok(unfitting)
     }
 
     /// Checks that a copy may be kept, and that its `missing` bytes may be fetched. Evicts nothing,

@@ -88,7 +88,7 @@ edit-hint-summary = Ein Satz mit höchstens 150 Zeichen. Er erscheint in der Suc
 edit-hint-tasks = Wählen Sie aus der Liste oder geben Sie ein Stichwort ein.
 edit-hint-update = Eine Warnung vor der früheren Version bleibt bestehen, bis die IT sie als erledigt vermerkt.
 edit-hint-withdraw-pictures = Sie gehören zum Eintrag und können dieselben Daten zeigen.
-edit-hint-withdraw-reason = Nur bei personenbezogenen Daten oder rechtlichen Gründen löschen alle Kreise ihre Kopien sofort. Sie können das auch nachträglich auf der Seite des Eintrags veranlassen.
+edit-hint-withdraw-reason = Nur bei personenbezogenen Daten oder rechtlichen Gründen löschen alle Kreise ihre Kopien binnen eines Tages. Sie können das auch nachträglich auf der Seite des Eintrags veranlassen.
 edit-hint-withdraw-versions = Ohne Auswahl wird der ganze Eintrag zurückgezogen.
 
 edit-hits = Bitte wählen Sie einen Treffer:

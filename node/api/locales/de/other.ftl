@@ -634,9 +634,7 @@ view-until = bis { $value }
 view-upkeep = Wartung
 view-used-by = Genutzt von
 view-uses = Nutzt
-withdraw-ask-copies =
-    { $copies }
-    Ebenfalls löschen? [j/n]
+withdraw-ask-copies = Ebenfalls löschen? [j/n]
 withdraw-ask-pictures = Logo und Bildschirmfotos von { $slug } können dieselben Daten zeigen. Ebenfalls entfernen? [j/n]
 withdraw-copy-entry = Der Eintrag „{ $slug }“
 withdraw-copy-release = { $release } von „{ $slug }“

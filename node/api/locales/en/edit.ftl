@@ -88,7 +88,7 @@ edit-hint-summary = One sentence of up to 150 characters. It appears in search r
 edit-hint-tasks = Choose from the list, or type a keyword.
 edit-hint-update = A warning about the earlier version stays until your IT marks it as resolved.
 edit-hint-withdraw-pictures = They belong to the entry, and may show the same data.
-edit-hint-withdraw-reason = Only for personal data or legal reasons do all counties delete their copies at once. You can also request that later, on the entry's page.
+edit-hint-withdraw-reason = Only for personal data or legal reasons do all counties delete their copies within a day. You can also request that later, on the entry's page.
 edit-hint-withdraw-versions = If you choose none, the whole entry is withdrawn.
 
 edit-hits = Please choose a hit:

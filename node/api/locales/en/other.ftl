@@ -610,9 +610,7 @@ view-until = until { $value }
 view-upkeep = Upkeep
 view-used-by = Used by
 view-uses = Uses
-withdraw-ask-copies =
-    { $copies }
-    Erase these too? [y/n]
+withdraw-ask-copies = Erase these too? [y/n]
 withdraw-ask-pictures = The logo and the screenshots of { $slug } may show the same data. Remove them too? [y/n]
 withdraw-copy-entry = the entry { $slug }
 withdraw-copy-release = { $release } of { $slug }

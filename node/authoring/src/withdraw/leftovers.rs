@@ -7,6 +7,7 @@ use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{LeftoverCopy, Leftovers, Warning};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::Slug;
+use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_entries::release::{Release, ReleaseId};
 use kreisnetz_entries::vocabulary::AssetType;
@@ -26,11 +27,10 @@ pub(super) struct Holder {
 /// The files among which the data of an erasure must be.
 #[derive(Default)]
 struct Suspects {
-    /// The SHA-256 of each file, with the slug of its entry.
-    own: BTreeSet<(Slug, [u8; 32])>,
-    /// The files that count in any other entry. Unrelated programs share licence texts and libraries, so
-    /// theirs do not.
-    anywhere: BTreeSet<[u8; 32]>,
+    /// The SHA-256 of each file, with the slugs of its entries.
+    files: BTreeMap<[u8; 32], BTreeSet<Slug>>,
+    /// The entries that are known to be no software.
+    documents: BTreeSet<Slug>,
     releases: BTreeSet<ReleaseId>,
 }
 
@@ -40,20 +40,15 @@ impl Suspects {
         let mut suspects = Self::default();
         let assets: BTreeSet<_> = erased.keys().map(Slug::asset).collect();
         for asset in assets {
-            let entry = sources.signed(&asset)?;
-            let asset_type = entry.as_ref().and_then(|entry| entry.asset()?.asset_type());
-            // The type of a withdrawn asset is no longer known.
-            let is_shareable = entry.is_none() || asset_type == Some(AssetType::Software);
-
-            // The place of a withdrawn release in the order is not known either, so it comes first.
-            let listed = sources.releases(&asset)?.all;
-            let listed = listed.iter().map(|release| asset.of_release(release.id()));
-            let withdrawn = erased.range(asset.releases());
-            let withdrawn = withdrawn.filter(|(_, leaf)| leaf.entry().is_none());
-            let in_order = withdrawn.map(|(slug, _)| slug.clone()).chain(listed);
+            if sources
+                .signed(&asset)?
+                .is_some_and(|entry| !is_software(&entry))
+            {
+                suspects.documents.insert(asset.clone());
+            }
 
             let mut harmless = BTreeSet::new();
-            for slug in in_order.chain([asset.clone()]) {
+            for slug in in_order(sources, &asset, erased)? {
                 let files = files_of(sources, &slug)?;
                 let digests = files.iter().map(|file| *file.sha256());
                 if !erased.contains_key(&slug) {
@@ -62,36 +57,81 @@ impl Suspects {
                 }
                 suspects.releases.extend(slug.release_id());
                 for digest in digests.filter(|digest| !harmless.contains(digest)) {
-                    suspects.own.insert((asset.clone(), digest));
-                    if !is_shareable {
-                        suspects.anywhere.insert(digest);
-                    }
+                    suspects
+                        .files
+                        .entry(digest)
+                        .or_default()
+                        .insert(asset.clone());
                 }
             }
         }
         Ok(suspects)
     }
 
-    /// Returns the paths of the suspected files that `leaf` has, or `None` if it is not concerned.
+    /// Returns the paths of the suspected files that `leaf` offers, or `None` if it never had any.
     fn found_in(&self, sources: &PlanSources, leaf: &Leaf) -> Result<Option<Vec<String>>, Failure> {
         let slug = leaf.slug();
         let is_same_release = slug
             .release_id()
             .is_some_and(|id| self.releases.contains(&id));
-        if leaf.entry().is_none() && !is_same_release {
-            return Ok(None);
+        let mut files = files_of(sources, slug)?;
+        files.retain(|file| is_same_release || self.files.contains_key(file.sha256()));
+
+        // Unrelated programs share licence texts and libraries.
+        let asset = slug.asset();
+        if !is_same_release
+            && !files.is_empty()
+            && sources
+                .signed(&asset)?
+                .is_some_and(|entry| is_software(&entry))
+        {
+            files.retain(|file| {
+                let origins = &self.files[file.sha256()];
+                origins.contains(&asset) || !origins.is_disjoint(&self.documents)
+            });
         }
 
-        let asset = slug.asset();
-        let mut files = files_of(sources, slug)?;
-        files.retain(|file| {
-            is_same_release
-                || self.anywhere.contains(file.sha256())
-                || self.own.contains(&(asset.clone(), *file.sha256()))
-        });
-        let paths: Vec<_> = files.iter().map(|file| file.path().to_string()).collect();
-        Ok((is_same_release || !paths.is_empty()).then_some(paths))
+        if files.is_empty() && !is_same_release {
+            return Ok(None);
+        }
+        if leaf.entry().is_none() {
+            files.clear();
+        }
+        Ok(Some(
+            files.iter().map(|file| file.path().to_string()).collect(),
+        ))
     }
+}
+
+fn is_software(entry: &Entry) -> bool {
+    entry.asset().and_then(|asset| asset.asset_type()) == Some(AssetType::Software)
+}
+
+/// Returns the listed and the `erased` releases of `asset` in the order of publication, and then the asset.
+///
+/// A withdrawn release no longer has its number, so it gets the earliest place that it can have had: the first
+/// gap in the numbers, or that of a release which was signed after its withdrawal.
+fn in_order(
+    sources: &PlanSources,
+    asset: &Slug,
+    erased: &BTreeMap<Slug, Leaf>,
+) -> Result<Vec<Slug>, Failure> {
+    let leaves = erased.range(asset.releases()).map(|(_, leaf)| leaf);
+    let mut withdrawn: Vec<_> = leaves.filter(|leaf| leaf.entry().is_none()).collect();
+
+    let mut slugs = Vec::new();
+    for (release, number) in sources.releases(asset)?.all.iter().zip(1..) {
+        let slug = asset.of_release(release.id());
+        let signed_in = sources.leaf(&slug)?.map_or(0, |leaf| leaf.rev());
+        let earlier = withdrawn.extract_if(.., |leaf| {
+            release.number != number || leaf.rev() <= signed_in
+        });
+        slugs.extend(earlier.map(|leaf| leaf.slug().clone()));
+        slugs.push(slug);
+    }
+    slugs.extend(withdrawn.iter().map(|leaf| leaf.slug().clone()));
+    slugs.push(asset.clone());
+    Ok(slugs)
 }
 
 /// Returns the files of a release, or the attachments and pictures of an entry. Empty files hold no data.
@@ -110,7 +150,7 @@ pub(super) fn copies(
     erased: &BTreeMap<Slug, Leaf>,
 ) -> Result<Vec<Holder>, Failure> {
     let suspects = Suspects::of(sources, erased)?;
-    if suspects.own.is_empty() && suspects.releases.is_empty() {
+    if suspects.files.is_empty() && suspects.releases.is_empty() {
         return Ok(Vec::new());
     }
     let named: BTreeSet<_> = erased.keys().map(Slug::asset).collect();
@@ -161,7 +201,11 @@ fn describe(
             release: None,
             files: files.into_iter().collect(),
         };
-        return Ok(vec![Holder { leaf, name: asset.to_string(), description }]);
+        return Ok(vec![Holder {
+            leaf,
+            name: asset.to_string(),
+            description,
+        }]);
     }
 
     let release_of = |leaf: &Leaf| {
@@ -179,8 +223,16 @@ fn describe(
             (Some(release), _) => format!("{asset}@{}", release.pin()),
             (None, _) => asset.to_string(),
         };
-        let description = LeftoverCopy { slug: asset.to_string(), release, files };
-        Holder { leaf, name, description }
+        let description = LeftoverCopy {
+            slug: asset.to_string(),
+            release,
+            files,
+        };
+        Holder {
+            leaf,
+            name,
+            description,
+        }
     });
     Ok(holders.collect())
 }

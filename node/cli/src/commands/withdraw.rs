@@ -4,7 +4,6 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Leftovers, WithdrawRequest, choice};
 use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
-use kreisnetz_wording::text::capitalize;
 
 use crate::connect::Node;
 use crate::page_url;
@@ -97,9 +96,12 @@ async fn ask_about_leftovers(
     if let Some(Leftovers { copies, .. }) = &leftovers
         && !copies.is_empty()
     {
-        let lines = copies.iter().map(|copy| capitalize(&session.say(copy.message())));
-        let copies = lines.collect::<Vec<_>>().join("\n");
-        request.copies = Some(session.ask(None, msg!("withdraw-ask-copies", copies))?);
+        for copy in copies {
+            let line = marked_line(session.screen, Mark::Warning, copy.message());
+            // The question fails too if the terminal is gone.
+            let _ = write!(session.output.stderr, "{line}");
+        }
+        request.copies = Some(session.ask(None, msg!("withdraw-ask-copies"))?);
         leftovers = preview(request).await?;
     }
     for slug in leftovers.into_iter().flat_map(|left| left.pictures) {

@@ -1,6 +1,7 @@
 //! Records which entries an exported site holds, and finds those that must no longer be there.
 //!
-//! The record has one line for each entry: its publisher, its slug, and a digest of its active recalls, if any.
+//! The record has one line for each entry: its publisher, its slug, a digest of its active recalls, if any,
+//! and whether it has pictures.
 
 use std::collections::BTreeSet;
 use std::io::{BufRead, BufReader, ErrorKind};
@@ -11,14 +12,17 @@ use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::EntryKey;
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::{Home, io_failure, open_file, site_records};
 use kreisnetz_identity::{Digest, PublisherId, Timestamp};
 use kreisnetz_replica::derived::erasure::is_erased;
+use kreisnetz_replica::load_revision;
 use kreisnetz_store::StoreReader;
 
 use crate::QueryView;
 
+const WITH_PICTURES: &str = " pictures";
 /// Maximum number of entries that the check names.
 const NAMES_MAX: usize = 5;
 /// How long a site may still show an entry that was withdrawn without an erasure. A nightly export
@@ -43,11 +47,25 @@ impl QueryView {
                 let entry_key = EntryKey::new(*id, leaf.slug().clone());
                 if leaf.entry().is_some() && !self.membership.blocks(&entry_key) {
                     let recalls = self.active_recalls(&entry_key);
-                    record += &format!("{id} {} {recalls}\n", leaf.slug());
+                    record += &format!("{id} {} {recalls}", leaf.slug());
+                    if self.has_pictures(&leaf)? {
+                        record += WITH_PICTURES;
+                    }
+                    record.push('\n');
                 }
             }
         }
         Ok(record)
+    }
+
+    fn has_pictures(&self, leaf: &Leaf) -> Result<bool, Failure> {
+        match leaf.entry() {
+            Some((digest, _)) if leaf.kind() == Kind::Asset.name() => {
+                let entry = load_revision(&self.db, &digest).map_err(read_failure)?;
+                Ok(entry.is_some_and(|entry| entry.pictures().is_some()))
+            }
+            _ => Ok(false),
+        }
     }
 
     /// Warns if an exported site holds an entry that has since been withdrawn, blocked or recalled.
@@ -94,7 +112,9 @@ impl QueryView {
                 folder = folder.or_else(|| site_records::folder_in(&line));
                 continue;
             };
-            if self.is_outdated_in_site(&entry_key, recalls)? {
+            if self.is_outdated_in_site(&entry_key, recalls)?
+                || (line.ends_with(WITH_PICTURES) && self.has_erased_pictures(&entry_key)?)
+            {
                 outdated.folders.extend(folder.take());
                 outdated
                     .names

@@ -16,7 +16,7 @@ use kreisnetz_identity::{Digest, PublisherId};
 
 use super::{Scope, Snapshot};
 use crate::derived::update::readable_entry;
-use crate::derived::{ListedRelease, LocalRelease};
+use crate::derived::{ListedRelease, LocalRelease, in_use};
 use crate::load_revision;
 
 /// The releases among which one is named or looked for.
@@ -248,6 +248,16 @@ impl Snapshot {
         })
     }
 
+    /// Whether any pictures that `asset` once had count as erased. They have no leaf that could say so, so
+    /// this holds if the asset has an erased release and no pictures.
+    pub fn has_erased_pictures(&self, asset: &EntryKey) -> Result<bool, Failure> {
+        let releases = self.db.release_leaves(asset).map_err(read_failure)?;
+        Ok(releases.iter().any(|leaf| leaf.is_erased())
+            && self
+                .revision_or_current(asset, None)?
+                .is_some_and(|entry| entry.pictures().is_none()))
+    }
+
     /// Returns the signed entry that names the files of `local`: its release, or the entry with its
     /// attachments. A restored home lacks that revision, and gets the current one if it has the same files.
     pub fn signed_files(
@@ -293,11 +303,14 @@ impl Snapshot {
         Ok(readable_entry(known, key, &self.db)?.map(|(_, entry)| entry))
     }
 
-    /// Returns the other publishers whose files were saved here, under their current identities.
+    /// Returns the other publishers whose files were saved here, or whose entries we use, under their
+    /// current identities.
     pub fn providers(&self) -> BTreeSet<PublisherId> {
         let recorded = self.derived.local_releases.iter();
         recorded
-            .filter(|(_, held)| held.is_saved())
+            .filter(|(entry_key, held)| {
+                held.is_saved() || in_use(&self.derived, self.own_id(), entry_key).is_some()
+            })
             .map(|(entry_key, _)| self.derived.current_key(entry_key).publisher)
             .filter(|publisher| *publisher != self.own_id())
             .collect()

@@ -384,6 +384,9 @@ fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
 
 /// Names an asset's licence and version, also if they are missing or have not changed.
 fn release_facts(ui: &Ui<'_>, change: &EntryChange) -> Vec<Detail> {
+    if change.planned.kind == Kind::Release {
+        return vec![version_fact(ui, change.planned.version.clone())];
+    }
     if !plan::is_own_asset(&change.planned) {
         return Vec::new();
     }

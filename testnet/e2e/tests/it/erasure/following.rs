@@ -7,7 +7,7 @@ use crate::charter::run_line;
 use crate::pictures::LOGO;
 use crate::proposals::{enable_editors_and_approvers, erase_in_form};
 use crate::software::{assert_says, run};
-use crate::town::{Node, Town, wait_for};
+use crate::town::{CommandOutput, Node, Town, wait_for};
 
 const NOTE: (&str, &str) = ("krankmeldung.txt", "Quirlbeck ist krank");
 const ERASE: &str = "withdraw plan@2 --reason personal-data";
@@ -83,7 +83,7 @@ fn terminal_asks_about_the_copies_without_a_default() {
         assert_eq!(listed(node).len(), 4);
 
         let asked = node.converse(&words, &format!("{answer}\ny\n")).ok();
-        assert_says(&asked, &["Version 3 of plan", "krankmeldung.txt"]);
+        assert_says(&asked, &["version 3 of plan", "krankmeldung.txt"]);
         assert_eq!(listed(node), left);
     }
 }
@@ -127,7 +127,27 @@ fn release_that_was_withdrawn_first_is_followed_too() {
 
     let erased = run_line(node, &format!("withdraw {name} --reason legal"));
     assert_eq!(erased.code, 3, "{erased:?}");
-    assert_says(&erased, &["version 3 of plan", "withdraw plan@"]);
+    let copies = |output: &CommandOutput| output.stderr.matches(" of plan is public").count();
+    assert_says(&erased, &["version 3 of plan is public", "withdraw plan@"]);
+    assert_eq!(copies(&erased), 1, "{erased:?}");
+}
+
+#[test]
+fn plain_withdrawals_hide_no_copy() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    publish_four_versions(node);
+    publish(node, "akte", 1, &[("kopie.txt", NOTE.1)]);
+    node.withdraw("akte", "mistake");
+    let erased = run_line(node, "withdraw akte --reason legal");
+    assert_says(&erased, &["withdraw plan@2 plan@3 --reason legal"]);
+
+    let shown = node.data("show uelzen/plan@2");
+    let name = format!("plan@{}", shown["pinned"].as_str().unwrap());
+    node.withdraw("plan@3", "mistake");
+    let erased = run_line(node, &format!("withdraw {name} --reason legal"));
+    assert_eq!(erased.code, 3, "{erased:?}");
+    assert_says(&erased, &["had the same files"]);
 }
 
 #[test]
@@ -165,7 +185,9 @@ fn pictures_are_removed_on_request_and_leave_the_disk() {
     let rest = "withdraw --pictures plan --reason personal-data";
     assert_says(&erased, &[rest]);
 
+    crate::site::export(node, &town.folder().join("www"));
     run_line(node, rest).ok();
+    assert!(node.failing_checks().contains(&"site_outdated".to_owned()));
     assert_eq!(listed(node), ["1"]);
     wait_for("the erasure", || find_on_disk(node, logo.1).is_empty());
     assert_ne!(run_line(node, "undo").code, 0);

@@ -86,17 +86,22 @@ fn adopted_copy_of_a_withdrawn_asset_still_verifies() {
     assert_eq!(copy["origin"], "adopted_copy", "{copy}");
 }
 
-/// Publishes [`WORD`] in every kind of entry, text and file. Returns the slugs.
-fn publish_in_every_way(maker: &Node) -> Vec<String> {
+/// Publishes [`WORD`] in every kind of entry, text and file. Returns the command that erases it.
+fn publish_in_every_way(maker: &Node) -> String {
     maker.publish_service("rufbus", &format!("Rufbus {WORD}"));
     maker.publish_mirror("spiegel", &format!("Spiegel {WORD}"));
     let file = format!("{WORD}.txt");
     super::following::publish(maker, "plan", 1, &[(&file, WORD), ("logo.png", WORD)]);
     share(maker, WORD, "--version 1").ok();
-    run_line(maker, &format!("recall leitfaden@1 --reason {WORD}")).ok();
+    let recalled = crate::charter::data(maker, &format!("recall leitfaden@1 --reason {WORD}"));
+    let recall = recalled["changes"][0]["ref"].as_str().unwrap();
     share(maker, "Amt", "--version 2 --replace leitfaden").ok();
     crate::proposals::publish_in_form(maker, WORD);
-    run_line(maker, &format!("adopt luechow-dannenberg/bad --stage operation --note {WORD}")).ok();
+    run_line(
+        maker,
+        &format!("adopt luechow-dannenberg/bad --stage operation --note {WORD}"),
+    )
+    .ok();
 
     let folder = tempfile::tempdir().unwrap();
     let texts = [
@@ -127,12 +132,8 @@ fn publish_in_every_way(maker: &Node) -> Vec<String> {
         run(maker, folder.path(), &format!("publish {input} --yes")).ok();
     }
 
-    let found = maker.data("search --all --publisher uelzen --limit 50");
-    let items = found["items"].as_array().unwrap().iter();
-    let content = items.filter(|item| item["kind"] != "county");
-    content
-        .map(|item| item["ref"].as_str().unwrap().to_owned())
-        .collect()
+    let slugs = "rufbus spiegel plan leitfaden termine-* karte dienste frage bericht nachnutzung-*";
+    format!("withdraw {slugs} {recall} --reason personal-data")
 }
 
 #[test]
@@ -147,8 +148,7 @@ fn erased_word_is_in_no_file_a_day_later() {
     }
     town.nodes[1].publish_service("bad", "Bad");
     settle(&town);
-    let references = publish_in_every_way(&town.nodes[0]);
-    assert_eq!(references.len(), 10, "{references:?}");
+    let erasure = publish_in_every_way(&town.nodes[0]);
     settle(&town);
 
     let reader = town.visitor("laptop");
@@ -169,7 +169,6 @@ fn erased_word_is_in_no_file_a_day_later() {
         assert!(export(node).values().any(|page| page.contains(WORD)));
     }
 
-    let erasure = format!("withdraw {} --reason personal-data", references.join(" "));
     run_line(&town.nodes[0], &erasure).ok();
     settle(&town);
     reader.line("sync").ok();
