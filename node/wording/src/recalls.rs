@@ -127,7 +127,7 @@ fn open_warning(
     let (named, others): (Vec<_>, Vec<_>) = unresolved.releases.iter().partition(|release| {
         item.event
             .recall()
-            .is_none_or(|recall| names(recall, release))
+            .is_none_or(|recall| recall.names(release))
     });
     if !named.is_empty() {
         let versions = Value::list(named.into_iter().map(ReleaseLabel::name));
@@ -152,23 +152,21 @@ fn browser_downloads(language: Language, item: &InboxItem) -> impl Iterator<Item
     })
 }
 
-/// Whether the reason of `recall` was written about `release`. It also covers releases that are unknown
-/// or no longer listed, but those may have quite another fault.
-fn names(recall: &RecallInfo, release: &ReleaseLabel) -> bool {
-    let mut named = recall.releases.iter();
-    recall.releases.is_empty() || named.any(|named| named.release_id == release.release_id)
-}
-
 /// Returns how to end the open warning of `item`, if it has one.
 pub fn steps(item: &InboxItem) -> Option<Message> {
     let unresolved = item.unresolved.as_ref()?;
     // After a block or a lapse, nothing from that publisher is known to be a fix.
     let has_fix = unresolved.offered.is_some()
         && !matches!(item.what(), InboxKind::Blocked | InboxKind::Unavailable);
+    // Without a version, the command would also end the entry's other warnings.
+    let affected = match &unresolved.releases[..] {
+        [only] if only.release_id.is_some() => format!("{}@{}", &*item.reference, only.pin()),
+        _ => item.reference.to_string(),
+    };
     Some(if has_fix {
-        msg!("recall-steps", ref = item.reference)
+        msg!("recall-steps", ref = item.reference, affected)
     } else {
-        msg!("recall-steps-no-fix", ref = item.reference)
+        msg!("recall-steps-no-fix", affected)
     })
 }
 
@@ -183,7 +181,7 @@ pub fn in_row(language: Language, item: &InboxItem) -> Option<(String, String)> 
     if !unresolved
         .releases
         .iter()
-        .all(|release| names(recall, release))
+        .all(|release| recall.names(release))
     {
         return None;
     }
@@ -268,7 +266,7 @@ pub fn message(language: Language, item: &InboxItem) -> Option<String> {
 
 /// Names the services and variants through which a recall concerns us.
 fn dependents(language: Language, item: &InboxItem) -> Option<String> {
-    if item.dependents.is_empty() {
+    if item.dependents.is_empty() || item.what() == InboxKind::AllClear {
         return None;
     }
     let named = item.dependents.iter().take(NAMED_MAX);

@@ -65,6 +65,8 @@ pub(crate) struct Comparison {
     pub(crate) is_truncated: bool,
     /// Number of catalogs in which the last list was behind us.
     pub(crate) ahead: usize,
+    /// The members among the publishers of those catalogs.
+    pub(crate) lacking: Vec<PublisherId>,
     /// The peer's version of our own catalog.
     pub(crate) own_rank: Option<Rank>,
 }

@@ -1,6 +1,7 @@
 //! Receives a peer's frontier: either the full list, or only the buckets that differ from ours.
 
 use kreisnetz_catalog::{Fingerprint, FrontierItem};
+use kreisnetz_identity::PublisherId;
 
 use crate::frontier::bucket_of;
 use crate::limits::PUBLISHERS_MAX;
@@ -77,17 +78,19 @@ impl List {
         index.ok().map(|index| &self.items[index])
     }
 
-    /// Counts the publishers for which the peer has an older head than `ours`, or none.
-    pub(crate) fn count_older(&self, ours: &Frontier) -> usize {
-        let is_older = |ours: &&FrontierItem| {
-            self.counterpart(ours)
+    /// Returns the publishers for which the peer has an older head than `ours`, or none.
+    pub(crate) fn older(&self, ours: &Frontier) -> Vec<PublisherId> {
+        let if_older = |ours: &FrontierItem| {
+            let theirs = self.counterpart(ours);
+            theirs
                 .is_none_or(|theirs| theirs.rank < ours.rank)
+                .then_some(ours.publisher)
         };
         match self.buckets {
-            None => ours.items().filter(is_older).count(),
+            None => ours.items().filter_map(if_older).collect(),
             Some(buckets) => {
                 let requested = buckets.iter().flat_map(|bucket| ours.bucket_items(bucket));
-                requested.filter(is_older).count()
+                requested.filter_map(if_older).collect()
             }
         }
     }

@@ -163,20 +163,24 @@ impl History {
     }
 
     /// Returns the release that a new one has to beat in order to become the latest. While all are set
-    /// aside, that is the highest final version, or else any alpha would take the offer.
-    pub fn benchmark(&self) -> Option<&Release> {
+    /// aside, that is the highest final version, or else the highest of all. Otherwise any alpha would take the offer.
+    pub fn benchmark<'a>(&'a self) -> Option<&'a Release> {
         if let Some(latest) = self.latest() {
             return Some(latest);
         }
         let is_final = |release: &&Release| !release.version.as_deref().is_some_and(is_pre_release);
-        let finals = self.releases().iter().filter(is_final);
-        finals.reduce(|highest, next| {
+        let highest = |highest: &'a Release, next: &'a Release| {
             if next.precedes(highest) {
                 highest
             } else {
                 next
             }
-        })
+        };
+        let all = self.releases().iter();
+        all.clone()
+            .filter(is_final)
+            .reduce(highest)
+            .or_else(|| all.reduce(highest))
     }
 }
 

@@ -469,7 +469,7 @@ help-command-withdraw =
     Mit einem Eintrag entfallen seine Versionen, außer beim Grund „ersetzt“.
 
       --reason GRUND       Irrtum, ersetzt, rechtlich oder Personenbezug
-      --pictures NAME      nur Logo und Bildschirmfotos dieser Lösung löschen
+      --pictures NAME      auch die Bilder aus einer gelöschten Version löschen
       --all                alles außer Profil, Knoten, Bürgschaften und Rückrufen
       --source QUELLE      alle aus dieser Quelle gespiegelten Einträge
 
@@ -619,7 +619,7 @@ help-slug-outcome_unknown = Der Auftrag wurde an den Knoten gesendet, aber die A
 help-slug-partial = Ein Teil des Auftrags ließ sich nicht ausführen. Erledigtes bleibt erhalten und wird nicht wiederholt.
 help-slug-permission_denied = Der Zugriff richtet sich nach den Dateirechten des Sockets, der Schlüsseldatei oder des Ordners. Schlüsseldateien, die andere lesen können, werden abgelehnt.
 help-slug-quota = Eine Grenze für Speicherplatz ist erreicht. Die Meldung nennt sie.
-help-slug-recalled = Ein Rückruf warnt vor einem Fehler. Die Dateien gibt es dann nur noch mit --despite-recall. Ist die Version bei Ihnen gespeichert oder im Einsatz, bleibt eine Warnung, bis Sie sie beenden: berichtigte Version herunterladen, einspielen und `{ $kreisnetz } erledigen EINTRAG --gone` aufrufen. Eine Löschung, eine Sperre oder das Ausscheiden des Herausgebers löst dieselbe Warnung aus.
+help-slug-recalled = Ein Rückruf warnt vor einem Fehler. Die Dateien gibt es dann nur noch mit --despite-recall. Ist die Version bei Ihnen gespeichert oder im Einsatz, bleibt eine Warnung, bis Sie sie beenden: berichtigte Version herunterladen, einspielen und `{ $kreisnetz } erledigen EINTRAG --gone` aufrufen. Eine Löschung, eine Sperre oder das Ausscheiden des Herausgebers löst dieselbe Warnung aus. Wurde eine Version nur im Browser heruntergeladen, erhalten Sie bei Löschung und Ausscheiden lediglich eine Nachricht.
 help-slug-seq_exhausted = Der neueste Stand dieses Kreises trägt die höchstmögliche Nummer. Im normalen Betrieb wird sie nie erreicht: Jemand anderes besitzt den Signierschlüssel. `{ $kreisnetz } recover` widerruft diesen Schlüssel.
 help-slug-signature_invalid = Die Daten sind nicht mit dem angegebenen Schlüssel signiert. Sie wurden nicht gespeichert.
 help-slug-signatures_missing = Eine neue Fassung der Satzung benötigt die Unterschriften von mehr als der Hälfte der Treuhänder. Die vorhandenen bleiben gültig; geben Sie die Datei an die übrigen Treuhänder weiter.

@@ -33,10 +33,10 @@ recall-steps =
     1. Angebotene Version abrufen: { $kreisnetz } herunterladen { QUOTE($ref) }
        Nennt der Herausgeber eine andere als Abhilfe, ergänzen Sie @VERSION.
     2. Diese einspielen und die betroffene Version entfernen.
-    3. Warnung beenden: { $kreisnetz } erledigen { QUOTE($ref) } --gone
+    3. Warnung beenden: { $kreisnetz } erledigen { QUOTE($affected) } --gone
     Soll die betroffene Version im Einsatz bleiben, geben Sie stattdessen --keep an.
 recall-steps-no-fix =
-    Sobald die betroffene Version entfernt ist: { $kreisnetz } erledigen { QUOTE($ref) } --gone
+    Sobald die betroffene Version entfernt ist: { $kreisnetz } erledigen { QUOTE($affected) } --gone
     Soll sie im Einsatz bleiben, geben Sie stattdessen --keep an.
 recall-text = RÜCKRUF: { $name } hat { $entry } ({ $versions }) am { $day } zurückgerufen. { $reason }
 recall-unknown-version = eine nicht näher bekannte Version

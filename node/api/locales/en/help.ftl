@@ -453,7 +453,7 @@ help-command-withdraw =
     warned. An entry takes its releases along, unless the reason is replaced.
 
       --reason CODE        mistake, replaced, legal or personal-data
-      --pictures SLUG      erase only the logo and screenshots of this asset
+      --pictures SLUG      also erase the pictures that came with a release
       --all                everything but your profile, node, vouches and recalls
       --source NAME        all entries mirrored from this source
 
@@ -603,7 +603,7 @@ help-slug-outcome_unknown = The request was sent to the node, but no response ar
 help-slug-partial = A part of the work could not be done. What was done is kept and is not repeated.
 help-slug-permission_denied = Access follows the file mode of the socket, key file or folder. A key file that others can read is refused.
 help-slug-quota = A limit for storage is reached. The message names which.
-help-slug-recalled = A recall warns of a defect. Nobody gets the recalled files without --despite-recall. If you have saved or use the version, a warning stays until you end it: download a corrected version, install it, and run `{ $kreisnetz } resolve REF --gone`. An erasure, a block or the end of the publisher's membership raises the same warning.
+help-slug-recalled = A recall warns of a defect. Nobody gets the recalled files without --despite-recall. If you have saved or use the version, a warning stays until you end it: download a corrected version, install it, and run `{ $kreisnetz } resolve REF --gone`. An erasure, a block or the end of the publisher's membership raises the same warning. For a version that was only downloaded in the browser, an erasure and the end of a membership are just messages.
 help-slug-seq_exhausted = The newest head of this county has the highest possible number. Normal use never gets there: somebody else has the signing key. `{ $kreisnetz } recover` revokes that key.
 help-slug-signature_invalid = The bytes were not signed by the key they claim. They were not stored.
 help-slug-signatures_missing = A new version of the charter needs the signatures of more than half of the trustees. The signatures that it has stay valid; pass the file on to the other trustees.

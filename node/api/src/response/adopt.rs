@@ -62,7 +62,7 @@ impl AdoptData {
     /// Copies the file list and the download statistics from `fetched`, unless that is only our copy
     /// of files that are no longer on offer.
     pub fn merge_fetch(&mut self, fetched: FetchData) {
-        self.out_of_touch = fetched.out_of_touch;
+        self.out_of_touch |= fetched.out_of_touch;
         if fetched.origin != crate::FileOrigin::Entry {
             return;
         }

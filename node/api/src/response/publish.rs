@@ -91,7 +91,12 @@ impl LeftoverCopy {
         if self.files.len() > Self::FILES_NAMED {
             files.push("…".to_owned());
         }
-        msg!("warning-erasure_copy", name, count = self.files.len(), files = files.join(", "))
+        msg!(
+            "warning-erasure_copy",
+            name,
+            count = self.files.len(),
+            files = files.join(", ")
+        )
     }
 }
 

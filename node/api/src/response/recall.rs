@@ -125,6 +125,15 @@ impl ReleaseInfo {
     }
 }
 
+impl RecallInfo {
+    /// Whether the reason was written about `release`. A recall also covers releases that are unknown or no
+    /// longer listed, but those may have quite another fault.
+    pub fn names(&self, release: &ReleaseLabel) -> bool {
+        let mut named = self.releases.iter();
+        self.releases.is_empty() || named.any(|named| named.release_id == release.release_id)
+    }
+}
+
 /// A release whose version and whose time of publication disagree on whether it precedes a fix.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct DoubtfulRelease {

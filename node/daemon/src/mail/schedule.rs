@@ -240,7 +240,11 @@ fn is_among(ids: &[CheckId], check: &Check) -> bool {
 
 /// Whether an inbox item is mailed immediately.
 const fn is_urgent(item: &InboxItem) -> bool {
+    // Anybody can cause a message about a download in the browser, and immediate mails are limited.
+    let is_unlisted =
+        matches!(item.what(), InboxKind::Unlisted) && item.browser_downloads.is_empty();
     item.unresolved.is_some()
+        || is_unlisted
         || matches!(
             item.what(),
             InboxKind::Recall
@@ -249,7 +253,6 @@ const fn is_urgent(item: &InboxItem) -> bool {
                 | InboxKind::Blocked
                 | InboxKind::Charter
                 | InboxKind::PublisherReturned
-                | InboxKind::Unlisted
         )
 }
 
@@ -267,7 +270,12 @@ fn ids<'a>(items: impl Iterator<Item = &'a InboxItem>) -> BTreeSet<String> {
 
 /// Names what an item reports. A warning is news even if its message was mailed before.
 fn event(item: &InboxItem) -> String {
+    let is_cleared = item
+        .event
+        .recall()
+        .is_some_and(|recall| recall.all_clear.is_some());
     match item.unresolved {
+        Some(_) if is_cleared => format!("{} cleared", item.id),
         Some(_) => format!("{} unresolved", item.id),
         None => item.id.clone(),
     }

@@ -115,7 +115,7 @@ impl Node {
     }
 
     /// Whether the last contact to any member is longer ago than [`CONTACT_AGE_MAX`], or not known.
-    async fn is_out_of_touch(&self) -> Result<bool, Failure> {
+    pub(super) async fn is_out_of_touch(&self) -> Result<bool, Failure> {
         if !self.assets.connected_members().await.is_empty() {
             return Ok(false);
         }

@@ -79,10 +79,16 @@ impl Handler for AcknowledgeRequest {
 impl Handler for AdoptRequest {
     async fn handle(self, node: &Node) -> ApiResult<AdoptData> {
         node.home.require_publisher()?;
-        let response = node.authoring.adopt(self).await?;
+        let dry_run = self.dry_run;
+        let mut response = node.authoring.adopt(self).await?;
         // Nobody recalls an outside product.
         let expects_recalls =
             response.data.product.is_none() && response.data.stage != Stage::Ended;
+        if expects_recalls && !dry_run && node.is_out_of_touch().await? {
+            response.data.out_of_touch = true;
+            let message = msg!("warning-no_contact", where = response.data.reference);
+            response = response.warn(message);
+        }
         if expects_recalls && node.lacks_mail() {
             return Ok(response.warn(msg!("warning-no_mail")));
         }

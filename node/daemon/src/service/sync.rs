@@ -101,6 +101,8 @@ struct Tally {
     failed: usize,
     /// The catalogs that peers offer and that this node still has to fetch.
     missing: BTreeSet<PublisherId>,
+    /// The catalogs that no peer has even in our version. None of them could tell us of a recall.
+    lacking: BTreeSet<PublisherId>,
 }
 
 impl Tally {
@@ -119,6 +121,10 @@ impl Tally {
             }
             tally.missing.extend(offered);
         }
+        let lacking = offers
+            .iter()
+            .map(|offer| offer.lacking.iter().copied().collect::<BTreeSet<_>>());
+        tally.lacking = lacking.reduce(|all, next| &all & &next).unwrap_or_default();
         tally
     }
 
@@ -257,6 +263,7 @@ impl Node {
         let network = self.net.status().await.map_err(stopping)?;
         let mut missing = tally.missing;
         missing.extend(network.behind.keys());
+        missing.extend(&tally.lacking & &self.store_view.snapshot().providers());
         response
             .data
             .set_missing(&missing.iter().map(ToString::to_string).collect());

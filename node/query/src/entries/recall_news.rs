@@ -19,8 +19,8 @@ pub struct RecallNews {
     pub recall: RecallInfo,
 }
 
-/// Returns the newest recalls of the entries that `request` finds, up to its limit. Without a filter, that
-/// includes withdrawn entries.
+/// Returns the newest recalls of the entries that `request` finds, up to its limit. That includes all withdrawn
+/// entries, because no filter can tell any more whether it had found them.
 pub(crate) fn newest(
     view: &QueryView,
     request: &SearchRequest,
@@ -38,7 +38,7 @@ pub(crate) fn newest(
     if !recalls.is_empty()
         && let Some(found) = crate::search::filtered_keys(view, request)?
     {
-        recalls.retain(|(key, _)| found.contains(*key));
+        recalls.retain(|(key, _)| found.contains(*key) || view.derived.model.row(key).is_none());
     }
     recalls.sort_by_key(|(_, recall)| Reverse(recall.modified));
 

@@ -3,7 +3,7 @@
 //! Every adopter gets every recall, because the record of what it runs may be out of date.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::ToSpan;
 use kreisnetz_api::failure::Failure;
@@ -205,9 +205,15 @@ impl QueryView {
                 continue;
             };
             // Only its publisher knows which release a service runs, or a variant contains.
-            for base in derived.bases_for_users(row) {
-                let messages = self.user_messages(&base, &[None], about.as_ref(), lang)?;
-                items.extend(self.name_dependent(messages, row, lang)?);
+            let mut pending = derived.bases_for_users(row);
+            let mut seen = BTreeSet::from([entry_key.clone()]);
+            while let Some(base) = pending.pop() {
+                if seen.insert(base.clone()) {
+                    let messages = self.user_messages(&base, &[None], about.as_ref(), lang)?;
+                    items.extend(self.name_dependent(messages, row, lang)?);
+                    let further = derived.model.row(&base).into_iter();
+                    pending.extend(further.flat_map(|base| derived.bases_for_users(base)));
+                }
             }
         }
         Ok(merged(items))

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use kreisnetz_api::health::{CheckId, Checks, Component, no_peers_remedy};
 use kreisnetz_api::i18n::{Language, Message, Value, ago, instant, msg};
-use kreisnetz_api::{InboxItem, KeysStatus, ReleaseLabel, UnreachablePeer, moment_of};
+use kreisnetz_api::{InboxItem, KeysStatus, RecallInfo, ReleaseLabel, UnreachablePeer, moment_of};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_home::clock::ClockComparison;
@@ -419,7 +419,12 @@ impl QueryView {
 fn describe_warning(item: &InboxItem) -> Message {
     let releases = item.unresolved.iter().flat_map(|open| &open.releases);
     let versions = Value::list(releases.map(ReleaseLabel::name));
-    match item.event.recall() {
+    // A recall also covers releases that are no longer listed, but its reason was not written about them.
+    let is_named = |recall: &&RecallInfo| {
+        let mut releases = item.unresolved.iter().flat_map(|open| &open.releases);
+        recall.all_clear.is_none() && releases.all(|release| recall.names(release))
+    };
+    match item.event.recall().filter(is_named) {
         Some(recall) => {
             msg!("check-recalled-reason", ref = item.reference, versions, reason = recall.reason)
         }

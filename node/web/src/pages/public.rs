@@ -216,12 +216,7 @@ pub(crate) fn feed(
         ..search
     };
     let hits = ui.source.search(&request)?.data.items;
-    // The default kinds would count as a filter, which no withdrawn entry passes.
-    let mut filter = request.clone();
-    if ui.parameter("kind").is_none() {
-        filter.kind.clear();
-    }
-    let recalls = source.recalls(&filter)?;
+    let recalls = source.recalls(&request)?;
     let mut items: Vec<_> = recalls
         .iter()
         .map(|news| FeedItem::of_recall(ui, news))

@@ -155,6 +155,7 @@ impl<P: Clone + Ord> Engine<P> {
 
     fn list_ended(&mut self, peer: &P, list: &List) {
         let own = self.own();
+        let is_known = self.is_known_node(peer);
         let Some(neighbour) = self.neighbours.get_mut(peer) else {
             return;
         };
@@ -172,7 +173,11 @@ impl<P: Clone + Ord> Engine<P> {
                 let own = own.and_then(|own| ours.item(&own));
                 let theirs = own.and_then(|own| list.counterpart(own));
                 comparison.own_rank = theirs.map(|item| item.rank);
-                comparison.ahead = list.count_older(ours);
+                let mut older = list.older(ours);
+                comparison.ahead = older.len();
+                older.retain(|id| self.admission.membership(id).is_member());
+                // Any number of guests may lack every catalog, and a sync does not ask them.
+                comparison.lacking = if is_known { older } else { Vec::new() };
                 comparison.listed = Some(list.fingerprint);
 
                 self.replace_offers(peer, &list.items);
@@ -197,6 +202,7 @@ impl<P: Clone + Ord> Engine<P> {
             let comparison = &mut neighbour.comparison;
             comparison.own_rank = own_rank;
             comparison.ahead = 0;
+            comparison.lacking.clear();
             comparison.listed = Some(fingerprint);
             comparison.differing = None;
         }

@@ -38,6 +38,8 @@ pub struct PeerOffer {
     pub members: Vec<PublisherId>,
     /// Non-members for which the peer has a newer catalog.
     pub strangers: Vec<PublisherId>,
+    /// Members for which the peer has an older catalog than this node, or none.
+    pub lacking: Vec<PublisherId>,
     /// Whether the peer has a different charter, which may be newer than ours.
     pub has_other_charter: bool,
     /// Whether the peer has disconnected, or has failed to deliver the data that it offered.
@@ -160,6 +162,7 @@ impl<P: Clone + Ord> Engine<P> {
         let has_other_charter =
             self.has_other_charter(neighbour) && !neighbour.is_charter_exhausted;
         let mut offer = PeerOffer {
+            lacking: neighbour.comparison.lacking.clone(),
             has_other_charter,
             has_failed: has_other_charter && keeps_failing(Need::Charter),
             ..PeerOffer::default()

@@ -171,7 +171,9 @@ pub(crate) fn approve_guide(node: &Node) {
 
 /// Publishes a guide with the form. Its title and its file have the `text`.
 pub(crate) fn publish_in_form(node: &Node, text: &str) {
-    let guide = Form::guide_titled(&format!("Termine für die Ämter, Stellen und Büros im Kreishaus bei {text}"));
+    let guide = Form::guide_titled(&format!(
+        "Termine für die Ämter, Stellen und Büros im Kreishaus bei {text}"
+    ));
     let guide = guide.with_file("termine.txt", text);
     expect(node, EDITOR, &format!("{PROPOSAL}/form"), Some(&guide), 303);
     let preview = expect(node, APPROVER, PROPOSAL, None, 200);
@@ -196,7 +198,13 @@ pub(crate) fn erase_in_form(
     for (name, value) in answers {
         form = form.with(name, value);
     }
-    expect(node, APPROVER, &format!("{PROPOSAL}/form"), Some(&form), 303);
+    expect(
+        node,
+        APPROVER,
+        &format!("{PROPOSAL}/form"),
+        Some(&form),
+        303,
+    );
 
     let preview = expect(node, APPROVER, PROPOSAL, None, 200);
     if !preview.contains("name=\"digest\"") {

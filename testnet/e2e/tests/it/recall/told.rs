@@ -84,3 +84,21 @@ fn node_without_contact_gives_no_tick() {
         assert_eq!(output.json()["data"]["out_of_touch"], true);
     }
 }
+
+#[test]
+fn sync_names_the_catalog_that_a_member_withholds() {
+    let mut town = Town::started(2);
+    release(&town.nodes[1], "1.0").ok();
+    settle(&town);
+    let laptop = town.visitor("laptop");
+    let invitation = crate::connecting::invitation(&town.nodes[0]);
+    laptop.run(&["connect", &invitation]).ok();
+    data(&laptop, "download luechow-dannenberg/leitfaden --to kopie");
+
+    town.nodes[1].stop();
+    laptop.line("sync").ok();
+    data(&town.nodes[0], "trust luechow-dannenberg --block");
+    let synced = laptop.line("sync");
+    assert_eq!(synced.code, 3, "{synced:?}");
+    assert_says(&synced, &["luechow-dannenberg"]);
+}
