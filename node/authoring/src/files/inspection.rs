@@ -157,11 +157,13 @@ impl<'a, 's> Inspection<'a, 's> {
 
     fn observe_dataset(&self, candidate: &Candidate<'_>) -> Option<Observation> {
         let name = candidate.name();
-        // Somebody who has committed a table, or written an entry for it, has chosen to share it.
-        let is_chosen = self.input.commit.is_some() || !self.input.is_generated;
+        // A table in a program is usually its data, and somebody who writes an entry for one has chosen it.
+        let is_chosen =
+            candidate.is_in_tree || self.input.commit.is_some() || !self.input.is_generated;
         let remark = if datasets::is_database(name, candidate.format, candidate.start) {
             // Tests of a login usually come with a directory of invented people.
- let is_fixture = self.input.commit.is_some() && name.ends_with(".ldif") && passwords::is_test(name);
+            let is_fixture =
+                self.input.commit.is_some() && name.ends_with(".ldif") && passwords::is_test(name);
             if is_fixture {
                 Remark::FilesTables
             } else {
