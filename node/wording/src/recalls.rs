@@ -158,11 +158,7 @@ pub fn steps(item: &InboxItem) -> Option<Message> {
     // After a block or a lapse, nothing from that publisher is known to be a fix.
     let has_fix = unresolved.offered.is_some()
         && !matches!(item.what(), InboxKind::Blocked | InboxKind::Unavailable);
-    // Without a version, the command would also end the entry's other warnings.
-    let affected = match &unresolved.releases[..] {
-        [only] if only.release_id.is_some() => format!("{}@{}", &*item.reference, only.pin()),
-        _ => item.reference.to_string(),
-    };
+    let affected = item.affected()?;
     Some(if has_fix {
         msg!("recall-steps", ref = item.reference, affected)
     } else {

@@ -364,6 +364,16 @@ impl Document for InboxData {
 }
 
 impl InboxItem {
+    /// Returns the reference that ends this open warning. Without a version, `resolve` would also end the
+    /// entry's other warnings.
+    pub fn affected(&self) -> Option<String> {
+        let name = self.reference.as_str();
+        Some(match &self.unresolved.as_ref()?.releases[..] {
+            [only] if only.release_id.is_some() => format!("{name}@{}", only.pin()),
+            _ => name.to_owned(),
+        })
+    }
+
     pub const fn what(&self) -> InboxKind {
         self.event.kind()
     }

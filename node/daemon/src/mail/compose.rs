@@ -124,7 +124,7 @@ impl Composer {
             InboxRef::Other(_) => self.command(&item.next),
         });
         Section {
-            heading: self.say(heading(item.what(), &county)),
+            heading: self.say(heading(latest_kind(item), &county)),
             details: details.iter().map(|detail| defang(detail)).collect(),
             next,
             origin: Some(item.id.clone()),
@@ -256,6 +256,14 @@ impl Composer {
             reference.slug()
         ));
         link.unwrap_or_else(|| self.command(&SuggestedCommand::new(["show", reference])))
+    }
+}
+
+/// A warning stays open after an all-clear, but the all-clear is the news.
+fn latest_kind(item: &InboxItem) -> InboxKind {
+    match item.event.recall() {
+        Some(recall) if recall.all_clear.is_some() => InboxKind::AllClear,
+        _ => item.what(),
     }
 }
 

@@ -123,7 +123,16 @@ impl Node {
         let mut contacts: Vec<_> = self
             .read(move |view| {
                 let members = last_contact::read(&view.db).into_values();
-                Ok(members.chain(reader::last_sync(&home)).collect())
+                // Contacts are sampled, so a short one shows only in the catalogs that it has brought.
+                let signed = view.derived.publishers.iter().filter_map(|(id, known)| {
+                    let is_other_member =
+                        *id != view.own_id() && view.membership.is_member_or_own(id);
+                    is_other_member.then_some(known.head.as_ref()?.issued)
+                });
+                Ok(members
+                    .chain(signed)
+                    .chain(reader::last_sync(&home))
+                    .collect())
             })
             .await?;
         contacts.extend(self.net.status().await.map_err(stopping)?.reconciled_at);

@@ -407,6 +407,10 @@ impl QueryView {
             // The warning matters more than its details.
             Err(_) => Value::list(self.unresolved()),
         };
+        let first = warnings
+            .first()
+            .and_then(InboxItem::affected)
+            .unwrap_or_else(|| first.to_string());
         checks.report(
             CheckId::Recalled,
             msg!("check-recalled", names),

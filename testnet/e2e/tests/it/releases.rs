@@ -58,9 +58,12 @@ fn saved_text(node: &Node, reference: &str) -> String {
 
 /// Returns the path of a new backup.
 pub(crate) fn back_up(node: &Node) -> String {
-    let backup = data(node, "backup create .");
-    let file = node.home.with_file_name(backup["file"].as_str().unwrap());
-    file.display().to_string()
+    // Two backups of the same second have the same name.
+    let folder = tempfile::tempdir_in(node.home.parent().unwrap())
+        .unwrap()
+        .keep();
+    let backup = data(node, &format!("backup create {}", folder.display()));
+    backup["file"].as_str().unwrap().to_owned()
 }
 
 /// Stops the node, and replaces its home with `backup`.

@@ -151,3 +151,19 @@ fn script_gets_the_commands_for_doubtful_releases() {
     data(maker, &format!("{fewer} Behoben"));
     assert_eq!(recalled(maker, "leitfaden"), ["2.0.0", "3.0.0-beta.1"]);
 }
+
+#[test]
+fn steps_of_a_warning_end_only_that_warning() {
+    let town = Town::started(2);
+    let [maker, user] = &town.nodes[..] else {
+        panic!("two nodes")
+    };
+    release(maker, "1.0").ok();
+    settle(&town);
+    data(user, "download uelzen/leitfaden --to alt");
+    recall(maker, "1.0").ok();
+    settle(&town);
+
+    let inbox = user.converse(&["inbox"], "");
+    assert_says(&inbox, &["resolve uelzen/leitfaden@1.0 --gone"]);
+}

@@ -83,6 +83,8 @@ fn node_without_contact_gives_no_tick() {
         assert_eq!(output.code, 3, "{output:?}");
         assert_eq!(output.json()["data"]["out_of_touch"], true);
     }
+    let line = "adopt uelzen/leitfaden --stage operation --no-files";
+    assert_eq!(run_line(&town.nodes[1], line).code, 3);
 }
 
 #[test]

@@ -7,7 +7,7 @@ use crate::charter::data;
 use crate::releases::{GUIDE, recall, release};
 use crate::site::export;
 use crate::software::assert_says;
-use crate::town::{Town, service};
+use crate::town::{Town, service, wait_for};
 
 #[test]
 fn index_and_feed_of_a_site_show_a_recall() {
@@ -78,4 +78,25 @@ fn site_does_not_reveal_an_open_warning() {
     data(user, "resolve uelzen/leitfaden --keep");
     assert!(warned.keys().eq(export(user, &site).keys()));
     assert!(warned.values().any(|content| content == "1.0"));
+}
+
+#[test]
+fn site_does_not_reveal_downloads_beyond_the_quota() {
+    let mut town = Town::founded(2);
+    town.nodes[1].set("web.offer_files", "true");
+    town.nodes[1].set("assets.total", "4MiB");
+    crate::charter::start(&mut town.nodes);
+    let [maker, user] = &town.nodes[..] else {
+        panic!("two nodes")
+    };
+    crate::releases::share(maker, &"Regel ".repeat(300_000), "--version 1.0").ok();
+    settle(&town);
+    wait_for("the refused copy", || {
+        user.failing_checks().contains(&"copies_full".to_owned())
+    });
+
+    let site = town.folder().join("www");
+    let before = export(user, &site);
+    data(user, "download uelzen/leitfaden --to alt");
+    assert!(before.keys().eq(export(user, &site).keys()));
 }

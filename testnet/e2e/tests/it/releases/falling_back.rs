@@ -35,6 +35,15 @@ fn erasing_the_latest_release_sets_the_others_aside() {
 }
 
 #[test]
+fn lower_pre_release_does_not_take_the_offer_from_others() {
+    let town = maker_of(&["1.0-beta", "1.1-beta"]);
+    let maker = &town.nodes[0];
+    maker.withdraw("leitfaden@1.1-beta", "legal");
+    release(maker, "0.1-alpha").ok();
+    assert_eq!(offered(maker), None);
+}
+
+#[test]
 fn other_withdrawals_leave_the_offer_alone_or_go_back() {
     let town = maker_of(&["0.9", "1.0", "1.1"]);
     let maker = &town.nodes[0];
