@@ -241,6 +241,7 @@ mod tests {
         let history = History::of_releases(all.clone());
         assert!(history.are_all_aside());
         assert_eq!(history.benchmark(), Some(&all[0]));
-        assert_eq!(History::of_releases(all[1..2].to_vec()).benchmark(), None);
+        let only_beta = History::of_releases(all[1..2].to_vec());
+        assert_eq!(only_beta.benchmark(), Some(&all[1]));
     }
 }

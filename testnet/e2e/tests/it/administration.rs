@@ -181,7 +181,7 @@ fn resolving_deletes_the_blocked_version() {
     wait_for("the entry", || celle.title("uelzen/kuubu").is_some());
     wait_for("the return of the files", serves_files);
 
-    let resolve = "resolve uelzen/kuubu --gone";
+    let resolve = "resolve uelzen/kuubu@1.0.0 --gone";
     assert!(celle.status().to_string().contains(resolve));
     run_line(&celle, "download uelzen/kuubu").ok();
     run_line(&celle, resolve).ok();
