@@ -63,7 +63,9 @@ fn town(port: u16) -> Town {
     wait_version(other, "uelzen/anderes", "1.0.0");
     crate::software::download(other, "uelzen/da");
     owner.withdraw("weg", "mistake");
-    owner.withdraw("getilgt", "legal");
+    // The other entries have the same files, and stay.
+    let erased = owner.line("withdraw getilgt --reason legal --yes");
+    assert_eq!(erased.code, 3, "{erased:?}");
     wait_for("the erasure", || other.title("uelzen/getilgt").is_none());
 
     let file = town.folder().join("block.cbor").display().to_string();
