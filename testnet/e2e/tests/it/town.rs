@@ -453,7 +453,11 @@ impl Node {
             "/ip4/127.0.0.1/tcp/{port}"
         )]));
         network["private_ranges"] = toml_edit::value(toml_edit::Array::from_iter(["127.0.0.0/8"]));
-        settings["mail"].or_insert(toml_edit::table())["relay"].or_insert(toml_edit::value("none"));
+        // The program of an earlier release refuses this value.
+        if self.program == Path::new(PROGRAM) {
+            let mail = settings["mail"].or_insert(toml_edit::table());
+            mail["relay"].or_insert(toml_edit::value("none"));
+        }
         std::fs::write(path, settings.to_string()).unwrap();
     }
 
