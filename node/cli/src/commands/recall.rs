@@ -54,8 +54,10 @@ async fn ask_about_doubts(
     node: &Node,
     mut request: RecallRequest,
 ) -> Result<RecallRequest, Failure> {
-    let can_ask = session.is_interactive() && session.needs_confirmation();
-    let (true, Some(fix)) = (can_ask, request.before.clone()) else {
+    if !session.is_interactive() || !session.needs_confirmation() {
+        return Ok(request);
+    }
+    let Some(fix) = request.before.clone() else {
         return Ok(request);
     };
     let preview = RecallRequest {
