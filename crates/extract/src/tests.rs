@@ -88,6 +88,19 @@ fn markdown_hides_comments_and_struck_text() {
 }
 
 #[test]
+fn marker_for_a_tool_is_no_comment() {
+    let has_comments = |comment: &str| {
+        let text = format!("# Satzung\n\n<!-- {comment} -->\n");
+        let reading = Format::Markdown.parse(text.as_bytes());
+        reading.hidden.contains(&Hidden::Comments)
+    };
+    for marker in ["TOC", "/TOC", "markdownlint-disable MD013", "more", ""] {
+        assert!(!has_comments(marker), "{marker}");
+    }
+    assert!(has_comments("Tochter von Frau Muster") && has_comments("more names: Muster"));
+}
+
+#[test]
 fn word_hides_by_formats_styles_and_changes() {
     let styles = "<styles><style styleId='a'><rPr><vanish/></rPr></style><style styleId='b'><basedOn val='a'/></style></styles>";
     let body = "<body><p><r><t>Sat</t></r><ins><r><t>zung</t></r></ins><moveFrom><r><t>Geheim</t></r></moveFrom>

@@ -44,9 +44,12 @@ pub fn save(
     Ok(())
 }
 
-/// Deletes the record of `site`, or else the one without a folder. Returns whether there was either.
-pub fn forget(home: &Home, site: &Path) -> Result<bool, Failure> {
-    Ok(remove(&path_of(home, site))? || remove(&home.root().join(UNNAMED))?)
+/// Deletes the record of `site`, or the one that names no folder. Returns whether it existed.
+pub fn forget(home: &Home, site: Option<&Path>) -> Result<bool, Failure> {
+    match site {
+        Some(site) => remove(&path_of(home, site)),
+        None => remove(&home.root().join(UNNAMED)),
+    }
 }
 
 fn remove(path: &Path) -> Result<bool, Failure> {

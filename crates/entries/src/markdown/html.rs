@@ -75,9 +75,20 @@ fn markup_len(html: &str) -> Option<usize> {
     None
 }
 
+/// Whether `comment` only instructs a tool, such as one that writes a table of contents.
+fn is_marker(comment: &str) -> bool {
+    let comment = comment.trim().trim_start_matches('/').to_ascii_lowercase();
+    let tools = ["markdownlint-", "prettier-", "start doctoc", "end doctoc"];
+    ["", "more", "toc", "tocstop"].contains(&comment.as_str())
+        || tools.iter().any(|tool| comment.starts_with(tool))
+}
+
 fn read_tag(tag: &str, pieces: &mut Vec<Piece>) {
-    if tag.starts_with("<!--") {
-        return pieces.push(Piece::Comment);
+    if let Some(comment) = tag.strip_prefix("<!--") {
+        if !is_marker(comment.trim_end_matches("-->")) {
+            pieces.push(Piece::Comment);
+        }
+        return;
     }
     let inner = tag[1..].trim_end_matches('>');
     let (name, rest) = inner.split_once(char::is_whitespace).unwrap_or((inner, ""));

@@ -97,6 +97,7 @@ edit-home = Zur Übersicht
 edit-intro-all-clear = Damit ist der Rückruf aufgehoben. Die gewarnten Kreise erhalten eine Nachricht.
 edit-intro-asset = Beginnen Sie mit der Datei. Titel, Art und Aufgabe werden danach vorgeschlagen.
 edit-intro-close = Die Frage erscheint dann nicht mehr unter den offenen Fragen. Sie bleibt mit ihren Antworten lesbar.
+edit-intro-erase = Der Eintrag { $value } ist bereits zurückgezogen. Wenn Sie ihn löschen lassen, entfernen alle Kreise ihre Kopien binnen eines Tages.
 edit-intro-recall = Alle nachnutzenden Kreise werden gewarnt. Der Eintrag bleibt mit der Warnung sichtbar.
 edit-intro-release = Die nachnutzenden Kreise erhalten eine Nachricht. Die neue Datei ersetzt die bisherige Hauptdatei; Anlagen bleiben erhalten. Die frühere Version bleibt abrufbar, bis Sie sie zurückziehen.
 edit-intro-reuse = Die Meldung ist öffentlich. Sie erfahren dann von neuen Versionen und Rückrufen.

@@ -523,6 +523,7 @@ sign-warning = Warnung
 similar-uses = nutzt { $refs }
 site-done = Website nach { $folder } geschrieben: { $files } Dateien, { $size }
 site-forgotten = Die Website in { $folder } wird nicht mehr geprüft. Ihre Dateien wurden nicht gelöscht.
+site-forgotten-unnamed = Die Website, die eine frühere Version exportiert hat, wird nicht mehr geprüft. Ihre Dateien wurden nicht gelöscht.
 site-next = Öffnen Sie index.html in diesem Ordner, oder kopieren Sie den Ordner auf einen beliebigen Webserver. Nach Änderungen exportieren Sie erneut.
 
 site-omitted = Wegen eines ausgeblendeten Eintrags fehlen im signierten Bündel der Website dessen Katalog und die Kataloge, die auf dessen Bürgschaften beruhen: { $names }. Ihre Seiten bleiben erhalten; wer sich nur mit der Website verbindet, erhält sie nicht.

@@ -97,6 +97,7 @@ edit-home = Back to the overview
 edit-intro-all-clear = This lifts the recall. The counties that were warned are notified.
 edit-intro-asset = Begin with the file. Title, type and task are then suggested.
 edit-intro-close = The question then no longer appears among the open ones. It stays readable with its answers.
+edit-intro-erase = The entry { $value } is withdrawn already. If you have it erased, all counties delete their copies within a day.
 edit-intro-recall = All counties that use the solution are warned. The entry stays visible with the warning.
 edit-intro-release = The counties that use it are notified. The new file takes the place of the main file, and attachments are kept. The earlier version stays available until you withdraw it.
 edit-intro-reuse = The report is public. You then hear of new versions and recalls.

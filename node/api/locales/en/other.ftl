@@ -499,6 +499,7 @@ sign-warning = warning
 similar-uses = uses { $refs }
 site-done = Wrote the site to { $folder }: { $files } files, { $size }
 site-forgotten = The site in { $folder } is no longer checked. Its files were not deleted.
+site-forgotten-unnamed = The site that an earlier version exported is no longer checked. Its files were not deleted.
 site-next = Open index.html in that folder, or copy the folder to any web server. Export again after changes.
 
 site-omitted = Because you have hidden an entry, the site's signed bundle omits its catalog, and those that need its vouches: { $names }. Their pages stay, but nobody who connects to the site alone gets them.

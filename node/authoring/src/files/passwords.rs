@@ -84,6 +84,8 @@ const COMMON_VALUES: &[&str] = &[
 const REQUESTS: &[&str] = &["change", "example", "replace", "todo", "xxx", "your"];
 /// Words that turn a key into the name of a button or a route, as in `resetPassword`.
 const ACTIONS: &[&str] = &["change", "forgot", "generate", "hide", "reset", "show"];
+/// Words of a text that describes a password, or code that computes one.
+const HINT_WORDS: &[&str] = &["charact", "kennwort", "passw", "zeichen", "$", "+", "("];
 const PASSWORD_CHARS_MIN: usize = 4;
 
 /// A key that ends in a word for "password", and its value.
@@ -98,11 +100,19 @@ static ASSIGNMENT: LazyLock<Regex> = LazyLock::new(|| {
           | (?<define> ["'] [\ \t]* , [\ \t]* )             # define('…', '…')
           | ["']? >                                         # <key>value</key>, <a name="key">value</a>
           | ["'] [^<>]* > \s* <value>                       # <a name="key"><value>…</value>
+          | (?<blank> [\ \t]+ )                             # key value
         )
-        (?: " (?<double> [^"\s]{0,128} ) "
-          | ' (?<single> [^'\s]{0,128} ) '
+        (?: " (?<double> [^"\r\n]{0,128} ) "
+          | ' (?<single> [^'\r\n]{0,128} ) '
           | (?<bare> [^\s;"'<]{1,128} ) [\ \t]* (?: [\r\n;"\#] | </ | $ )
         )"#;
+    Regex::new(pattern).expect("the pattern is valid")
+});
+
+/// The password in a call of a MySQL client, where it follows `-p` without a blank.
+static OPTION: LazyLock<Regex> = LazyLock::new(|| {
+    let pattern = r#"(?x-u) \b (?: mysql | mariadb ) [^\n|;]{0,200}?
+        \  (?: -p | --password= ) ["']? ( [^\s"']{1,128} )"#;
     Regex::new(pattern).expect("the pattern is valid")
 });
 
@@ -128,16 +138,42 @@ pub(super) enum Strictness {
     Committed,
 }
 
+/// Settings name only variables of the environment, in capitals. A program has variables of its own.
+#[derive(Clone, Copy, Eq, PartialEq)]
+enum Syntax {
+    Settings,
+    Program,
+}
+
 struct Assignment {
     offset: usize,
     /// In lower case.
     value: String,
     is_quoted: bool,
+    /// Whether the value begins with `$`, and the file would take it for a variable.
+    is_variable: bool,
 }
 
 impl Assignment {
+    fn new(offset: usize, value: &[u8], is_quoted: bool, syntax: Syntax) -> Self {
+        let could_be_name = syntax == Syntax::Program || !value.iter().any(u8::is_ascii_lowercase);
+        Self {
+            offset,
+            value: lowercase(value),
+            is_quoted,
+            is_variable: value.starts_with(b"$") && (could_be_name || !is_quoted),
+        }
+    }
+
     fn has_digit(&self) -> bool {
         self.value.contains(|c: char| c.is_ascii_digit())
+    }
+
+    /// Whether the value is rather a label or a hint than a password with blanks.
+    fn is_sentence(&self) -> bool {
+        let mentions = |word: &&str| self.value.contains(word);
+        self.value.contains(char::is_whitespace)
+            && (!self.has_digit() || HINT_WORDS.iter().any(mentions))
     }
 
     /// Whether the value is neither a variable, a path, a call nor a placeholder.
@@ -149,7 +185,10 @@ impl Assignment {
             && !is_rule_or_version(value)
             && !["${", "{{", "#{"].iter().any(|start| value.contains(start))
             && (self.is_quoted || !value.ends_with(')'))
-            && !is_placeholder(value)
+            && !self.is_variable
+            && (!value.starts_with('$') || self.has_digit())
+            && !is_placeholder(value.trim_start_matches('$'))
+            && !self.is_sentence()
             && !COMMON_VALUES.contains(&value)
     }
 }
@@ -163,8 +202,8 @@ fn is_rule_or_version(value: &str) -> bool {
         || (value.split('.').count() == 3 && value.split('.').all(is_number))
 }
 
-fn assignments(bytes: &[u8]) -> impl Iterator<Item = Assignment> {
-    let all = ASSIGNMENT.captures_iter(bytes).filter_map(|found| {
+fn assignments(bytes: &[u8], syntax: Syntax) -> impl Iterator<Item = Assignment> {
+    let all = ASSIGNMENT.captures_iter(bytes).filter_map(move |found| {
         let offset = found.get(0)?.start();
         // Other calls and lists name a field there, as in `only('password', 'email')`.
         let before = &bytes[offset.saturating_sub(64)..offset];
@@ -179,13 +218,25 @@ fn assignments(bytes: &[u8]) -> impl Iterator<Item = Assignment> {
         }
         let quoted = found.name("double").or(found.name("single"));
         let value = quoted.or(found.name("bare"))?.as_bytes();
-        Some(Assignment {
-            offset,
-            value: lowercase(value),
-            is_quoted: quoted.is_some(),
-        })
+        let assignment = Assignment::new(offset, value, quoted.is_some(), syntax);
+        // Without a sign between them, only a line of two words is no sentence.
+        let is_first_word = !key_start.trim_start().contains(char::is_whitespace);
+        if found.name("blank").is_some() && !(is_first_word && assignment.has_digit()) {
+            return None;
+        }
+        Some(assignment)
     });
-    all.filter(Assignment::is_literal)
+    let options = OPTION.captures_iter(bytes).filter_map(|found| {
+        let value = found.get(1)?;
+        let is_quoted = true;
+        Some(Assignment::new(
+            value.start(),
+            value.as_bytes(),
+            is_quoted,
+            Syntax::Program,
+        ))
+    });
+    all.chain(options).filter(Assignment::is_literal)
 }
 
 /// Returns the offset of the first password that the file `path` sets for an installation.
@@ -219,7 +270,12 @@ pub(super) fn in_settings(path: &str, bytes: &[u8], strictness: Strictness) -> O
     });
     let is_default =
         |found: &Assignment| strictness == Strictness::Committed && users.contains(&found.value);
-    let password = assignments(bytes).find(|found| counts(found) && !is_default(found))?;
+    let syntax = if has_extension(SETTINGS) && !has_extension(CODE) {
+        Syntax::Settings
+    } else {
+        Syntax::Program
+    };
+    let password = assignments(bytes, syntax).find(|found| counts(found) && !is_default(found))?;
     Some(password.offset)
 }
 
@@ -263,7 +319,7 @@ fn lowercase(bytes: &[u8]) -> String {
 
 /// Whether any file seems to set a password. Examples match too, so this justifies only a remark.
 pub(super) fn is_mentioned(bytes: &[u8]) -> bool {
-    assignments(bytes).any(|found| found.has_digit())
+    assignments(bytes, Syntax::Program).any(|found| found.has_digit())
 }
 
 fn words(path: &str) -> impl Iterator<Item = &str> {
@@ -318,6 +374,11 @@ mod tests {
             ("dbconfig.php", "$password = 'Heide!Kraut';"),
             ("db.xml", "<password>Elbe77</password>"),
             ("sicherung.sh", "export PGPASSWORD=Elbe77\n"),
+            ("db.ini", "password = \"Moor Huhn 42\""),
+            ("appsettings.json", "{\"password\": \"$Elbe77\"}"),
+            ("ldap.conf", "binddn cn=amt\nbindpw Elbe77\n"),
+            ("sicherung.sh", "mysqldump -u root -pElbe77 wohngeld"),
+            ("sicherung.sh", "mariadb --password='Elbe77' wohngeld"),
         ] {
             assert!(
                 in_settings(path, text.as_bytes(), Strictness::Full).is_some(),
@@ -331,6 +392,12 @@ mod tests {
         for (path, text) in [
             ("app.ini", "password=\nuser=deich"),
             ("app.yml", "password: ${DB_1}"),
+            ("app.yml", "password: $DB_1"),
+            ("config.php", "'password' => \"$dbPass1\","),
+            ("app.conf", "# Ask for the password 2x\n"),
+            ("sicherung.sh", "mysqldump -u root -p$PASS1 -P3306 db1"),
+            ("sicherung.sh", "mysql -p db2026"),
+            ("de.json", "\"password\": \"Kennwort mit 12 Zeichen\""),
             ("app.yml", "password: changeme"),
             ("app.yml", "password: /run/secrets/db1"),
             ("app.yml", "reset_password: false"),

@@ -20,8 +20,8 @@ pub(super) struct ExportArgs {
 #[derive(Debug, clap::Subcommand)]
 enum ExportAction {
     Site {
-        #[arg(value_name = "FOLDER")]
-        folder: PathBuf,
+        #[arg(value_name = "FOLDER", required_unless_present = "forget")]
+        folder: Option<PathBuf>,
         #[arg(long)]
         forget: bool,
     },
@@ -36,10 +36,10 @@ enum ExportAction {
 pub(super) async fn run(session: &mut Session<'_>, args: ExportArgs) -> Result<u8, Failure> {
     match args.action {
         ExportAction::Site {
-            folder,
-            forget: true,
-        } => site::forget(session, &folder),
-        ExportAction::Site { folder, .. } => site::run(session, folder).await,
+            folder: Some(folder),
+            forget: false,
+        } => site::run(session, folder).await,
+        ExportAction::Site { folder, .. } => site::forget(session, folder.as_deref()),
         ExportAction::Bundle { publisher, file } => {
             let request = ExportRequest {
                 publisher,

@@ -1,11 +1,12 @@
 //! The page with a form and its errors.
 
 use askama::Template;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::{Label, msg};
 use kreisnetz_api::{ProblemKind, ProblemLevel, ShowData};
 use kreisnetz_authoring::editing::{Action, Preview, Proposal, allow_input, field_of};
 use kreisnetz_authoring::form_values::{is_within, rows};
+use kreisnetz_catalog::is_erasure;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::schema;
@@ -202,6 +203,14 @@ pub(super) fn page(
     let mut hidden = builder.hidden(&fields);
     hidden.extend(context_inputs(proposal)?);
 
+    let withdrawn = withdrawn_entry(editor, action);
+    if withdrawn.is_some()
+        && let Some(reason) = first.iter_mut().find(|control| control.key == "reason")
+    {
+        reason.choices.retain(|choice| is_erasure(&choice.value));
+        reason.hint.clear();
+    }
+
     let mut controls: Vec<&mut Control> = first.iter_mut().chain(&mut more).collect();
     let errors = assign(&mut controls, mistakes);
     if errors.is_empty() {
@@ -225,7 +234,12 @@ pub(super) fn page(
         .is_some_and(|name| name == "strategy");
     let title = match action {
         Action::New { .. } if is_strategy => ui.say(msg!("edit-title-strategy")),
+        _ if withdrawn.is_some() => ui.say(msg!("web-error-erase-link")),
         _ => wording::title(ui, action, is_short),
+    };
+    let intro = match withdrawn {
+        Some(value) => Some(ui.say(msg!("edit-intro-erase", value))),
+        None => wording::intro(ui, action, is_short),
     };
 
     let id = &summary.id;
@@ -233,7 +247,7 @@ pub(super) fn page(
         ui,
         user: editor.user_name(),
         title,
-        intro: wording::intro(ui, action, is_short),
+        intro,
         question: question_text,
         about: about.as_ref().map(|data| about_link(ui, data)),
         pointers: pointers(editor, proposal, has_recall),
@@ -251,6 +265,16 @@ pub(super) fn page(
         discard: proposal.is_saved.then(|| editor.preview_href(id, false)),
     };
     Outcome::html(status, &page)
+}
+
+/// Returns the name of the entry that `action` withdraws, if only its erasure is left to do.
+fn withdrawn_entry(editor: &Editor<'_>, action: &Action) -> Option<String> {
+    if !matches!(action, Action::Withdraw { .. }) {
+        return None;
+    }
+    let reference = editor.about(action)?;
+    let failure = editor.ui.show(&reference).err()?;
+    matches!(failure.cause(), Some(Cause::NotErased { .. })).then_some(reference)
 }
 
 /// Returns the reference of the question that `proposal` answers, without a version.

@@ -526,3 +526,16 @@ fn plain_withdrawal_outdates_a_site_after_two_days() {
     export(&town.nodes[0], &site);
     assert!(!is_outdated(&town.nodes[0]));
 }
+
+#[test]
+fn mistyped_folder_does_not_forget_the_site_of_an_earlier_release() {
+    let town = Town::founded(1);
+    let node = &town.nodes[0];
+    let record = node.home.join("site.txt");
+    fs::write(&record, "").unwrap();
+
+    assert_ne!(node.line("export site vertippt --forget").code, 0);
+    assert!(record.exists());
+    node.line("export site --forget").ok();
+    assert!(!record.exists());
+}

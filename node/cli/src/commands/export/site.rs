@@ -58,29 +58,31 @@ pub(super) async fn run(session: &mut Session<'_>, folder: PathBuf) -> Result<u8
     Ok(0)
 }
 
-/// Ends the warnings about the site in `folder`, and leaves its files as they are.
-pub(super) fn forget(session: &mut Session<'_>, folder: &Path) -> Result<u8, Failure> {
+/// Ends the warnings about the site in `folder`, and leaves its files as they are. Without a folder, this
+/// concerns the site of version 0.14.0, which did not record it.
+pub(super) fn forget(session: &mut Session<'_>, folder: Option<&Path>) -> Result<u8, Failure> {
     session.global.reject_dry_run("export site")?;
     let home = Home::new(session.home());
-    let site = resolved(&home, folder);
-    if !site_records::forget(&home, &site)? {
-        return Err(
-            failure!("error-not_found-site_record", folder = site.display())
+    let site = folder.map(|folder| resolved(&home, folder));
+    if !site_records::forget(&home, site.as_deref())? {
+        return Err(match site {
+            Some(site) => failure!("error-not_found-site_record", folder = site.display())
                 .hint(msg!("hint-not_found-site_record")),
-        );
+            None => crate::prompts::missing("FOLDER"),
+        });
     }
 
+    let done = match folder {
+        Some(folder) => msg!("site-forgotten", folder = folder.display()),
+        None => msg!("site-forgotten-unnamed"),
+    };
     let data = SiteData {
-        folder: folder.display().to_string(),
+        folder: folder.unwrap_or(Path::new("")).display().to_string(),
         ..SiteData::default()
     };
     let response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
-    session.print(&response, |response, screen| {
-        marked_line(
-            screen,
-            Mark::Success,
-            msg!("site-forgotten", folder = response.data.folder),
-        )
+    session.print(&response, |_, screen| {
+        marked_line(screen, Mark::Success, &done)
     })?;
     Ok(0)
 }

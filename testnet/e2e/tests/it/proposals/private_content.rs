@@ -128,7 +128,9 @@ fn page_of_a_withdrawn_entry_leads_to_its_erasure() {
     node.withdraw("bus", "mistake");
     assert!(page().contains(FORM));
 
-    assert!(expect(node, APPROVER, FORM, None, 200).contains("personal-data"));
+    let form = expect(node, APPROVER, FORM, None, 200);
+    assert!(form.contains("personal-data") && form.contains("uelzen/bus"));
+    assert!(!form.contains(r#"value="mistake""#), "{form}");
     let erasure = Form::default()
         .with("_action", r#"{"type":"withdraw","slug":"bus"}"#)
         .with("_kind", "service")
