@@ -20,12 +20,20 @@ pub enum Change {
     },
     /// Withdraws an entry, or turns an existing withdrawal into an [erasure](Leaf::is_erased).
     Withdraw { slug: Slug, reason: String },
+    /// Lists an entry as withdrawn that the catalog has never had, because an earlier identity had it.
+    Tombstone {
+        slug: Slug,
+        kind: String,
+        reason: String,
+    },
 }
 
 impl Change {
     pub const fn slug(&self) -> &Slug {
         match self {
-            Self::Put { slug, .. } | Self::Withdraw { slug, .. } => slug,
+            Self::Put { slug, .. } | Self::Withdraw { slug, .. } | Self::Tombstone { slug, .. } => {
+                slug
+            }
         }
     }
 }
@@ -107,6 +115,9 @@ impl Revision {
                         return Err(RevisionError::NotFound(slug));
                     };
                     tombstone(old, seq, reason)?
+                }
+                Change::Tombstone { slug, kind, reason } => {
+                    Leaf::withdrawn(slug, kind, seq, reason)
                 }
             };
             newest.insert(leaf.slug().clone(), leaf);

@@ -242,6 +242,14 @@ pub(crate) fn clear(
     Ok(true)
 }
 
+/// Deletes all that the alarm knows about the own catalog, which another one replaces.
+pub(crate) fn forget_own_catalog(transaction: &WriteTransaction) -> Result<(), StorageError> {
+    clear(transaction, None)?;
+    let lost = lost_leaves(&transaction.open_table(LOST)?)?;
+    release_lost(transaction, &lost)?;
+    Ok(transaction.open_table(OWN_HEADS)?.retain(|_, _| false)?)
+}
+
 pub(crate) fn release_lost(
     transaction: &WriteTransaction,
     saved: &[Leaf],

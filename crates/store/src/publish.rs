@@ -86,6 +86,7 @@ pub fn publish(
 
     let is_ordinary = changes.iter().any(|change| match change {
         Change::Put { kind, .. } => !RESERVE_KINDS.contains(&kind.as_str()),
+        Change::Tombstone { .. } => true,
         Change::Withdraw { .. } => false,
     });
     let revision = Revision::next(prev.as_ref(), stored.tree(), changes, floor)?;

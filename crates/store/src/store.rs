@@ -247,6 +247,22 @@ impl Store {
         Ok(transaction.commit()?)
     }
 
+    /// Makes `identity` the node's own, and its earlier one a publisher like any other.
+    ///
+    /// # Errors
+    ///
+    /// If storage fails. The store is then unfit for use, so call this on a copy.
+    pub fn change_own_identity(&mut self, identity: &Identity) -> Result<(), StorageError> {
+        let transaction = database::begin_write(&self.database)?;
+        crate::alarm::forget_own_catalog(&transaction)?;
+        transaction.open_table(OWN_BLOCKED)?.retain(|_, _| false)?;
+        crate::erasure::require_rewrite(&transaction)?;
+        transaction.commit()?;
+
+        self.put_identity(identity)?;
+        self.set_own_publisher(&identity.publisher())
+    }
+
     /// Saves opaque peer state under `name`, replacing any previous value.
     pub fn put_peer_state(&mut self, name: &str, bytes: &[u8]) -> Result<(), StorageError> {
         let transaction = database::begin_write(&self.database)?;

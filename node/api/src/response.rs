@@ -98,6 +98,8 @@ pub enum WarningKind {
     NoRoom,
     /// An adoption assumes another release than the one that was saved here.
     SavedInstead,
+    /// Erased text stays on this disk, because there is no room to write the store anew.
+    NotPurged,
     /// A kind that a later version has added.
     #[serde(other)]
     Other,

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, PublishData, PublishRequest, Warning};
-use kreisnetz_catalog::Position;
+use kreisnetz_catalog::{Change, Content, Leaf, Position};
 use kreisnetz_entries::entry::{Conformance, Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::ValidationContext;
@@ -21,7 +21,7 @@ use kreisnetz_store::StoreReader;
 
 use super::plan::Plan;
 use super::{Announce, Authoring, PlanSources};
-use crate::plan::{ChangeSet, Origin};
+use crate::plan::{ChangeSet, EntryChange, Origin};
 
 /// The outcome of copying another publisher's entries.
 #[derive(Default)]
@@ -196,16 +196,21 @@ impl Copier<'_> {
         let old = self.old.identity.publisher();
 
         let mut selected = BTreeMap::new();
+        let mut withdrawn = BTreeSet::new();
         let mut unknown: Vec<&String> = named.iter().collect();
         for leaf in self.db.leaves(&old).map_err(read_failure)? {
-            let Some(entry) = self.live_entry(self.old, leaf.slug())? else {
+            let slug = leaf.slug();
+            let is_named = |slug: &Slug| named.iter().any(|name| name == slug.as_str());
+            let Some(entry) = self.live_entry(self.old, slug)? else {
+                if (named.is_empty() || is_named(&slug.asset())) && self.copy_tombstone(&leaf)? {
+                    unknown.retain(|name| *name != slug.as_str());
+                    withdrawn.insert(slug.clone());
+                }
                 continue;
             };
-            let slug = leaf.slug();
             unknown.retain(|name| *name != slug.as_str());
             // The recalls of a former member do not count for the copy, so they go with their entry.
             let recalled = entry.recall().and_then(|recall| recall.about());
-            let is_named = |slug: &Slug| named.iter().any(|name| name == slug.as_str());
             let is_selected = named.is_empty()
                 || is_named(&slug.asset())
                 || recalled.is_some_and(|about| is_named(about.slug()));
@@ -222,7 +227,8 @@ impl Copier<'_> {
                 }
             } else if is_selected && self.is_transferable(&entry) {
                 // Releases go with their asset, which sorts before them.
-                if slug.release_id().is_none() || selected.contains_key(&slug.asset()) {
+                let asset = slug.asset();
+                if *slug == asset || selected.contains_key(&asset) || withdrawn.contains(&asset) {
                     self.copied.insert(slug.clone());
                     selected.insert(slug.clone(), entry);
                 }
@@ -235,6 +241,41 @@ impl Copier<'_> {
             }
             None => Ok(selected),
         }
+    }
+
+    /// Copies the tombstone `leaf` if it still decides something, and returns whether it did.
+    ///
+    /// An erasure keeps its files from being published again. A withdrawn asset or release can still be
+    /// recalled.
+    fn copy_tombstone(&mut self, leaf: &Leaf) -> Result<bool, Failure> {
+        let Content::Withdrawn { reason } = leaf.content() else {
+            return Ok(false);
+        };
+        let slug = leaf.slug();
+        let old = EntryKey::new(self.old.identity.publisher(), slug.clone());
+        let own = self.db.leaf(&self.snapshot.own_id(), slug);
+        // The store shows a blocked entry as a tombstone, although its publisher has signed none.
+        let is_blocked = self.db.omitted_leaf(&old.publisher, slug);
+        if own.map_err(read_failure)?.is_some() || is_blocked.map_err(read_failure)?.is_some() {
+            return Ok(false);
+        }
+        let releases = self.db.release_leaves(&old).map_err(read_failure)?;
+        if !leaf.is_erased() && slug.release_id().is_none() && releases.is_empty() {
+            return Ok(false);
+        }
+
+        self.change_set.changes.push(EntryChange {
+            change: Change::Tombstone {
+                slug: slug.clone(),
+                kind: leaf.kind().to_owned(),
+                reason: reason.clone(),
+            },
+            kind: leaf.kind().into(),
+            before: None,
+            after: None,
+        });
+        self.copied.insert(slug.clone());
+        Ok(true)
     }
 
     fn is_transferable(&self, entry: &Entry) -> bool {

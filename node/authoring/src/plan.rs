@@ -47,7 +47,7 @@ impl EntryChange {
     /// Returns the reason of a withdrawal.
     pub(crate) fn reason(&self) -> Option<&str> {
         match &self.change {
-            Change::Withdraw { reason, .. } => Some(reason),
+            Change::Withdraw { reason, .. } | Change::Tombstone { reason, .. } => Some(reason),
             Change::Put { .. } => None,
         }
     }

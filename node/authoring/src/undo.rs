@@ -164,7 +164,7 @@ fn is_revertible(change: &EntryChange) -> bool {
     is_content(change)
         && match &change.change {
             Change::Put { .. } => change.before.is_some() || !is_singleton,
-            Change::Withdraw { .. } => change.before.is_some(),
+            Change::Withdraw { .. } | Change::Tombstone { .. } => change.before.is_some(),
         }
 }
 

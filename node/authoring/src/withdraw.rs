@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{ApiResponse, PublishData, Warning, WithdrawRequest, choice};
+use kreisnetz_api::{ApiResponse, PublishData, Warning, WarningKind, WithdrawRequest, choice};
 use kreisnetz_catalog::{Content, Leaf, Position, is_erasure};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
@@ -15,6 +15,7 @@ use kreisnetz_entries::release::{Release, ReleaseId};
 use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
 use kreisnetz_entries::{EntryKey, Slug};
+use kreisnetz_home::DiskSpace;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::{Scope, Snapshot};
 
@@ -118,9 +119,18 @@ pub(crate) fn plan(
             ]
             .map(Warning::new),
         );
+        set.warnings.extend(purge_warning(sources));
         leftovers::report(copies, pictures, request.copies.is_some(), reason, &mut set);
     }
     Plan::new(sources, snapshot, next, set)
+}
+
+/// Says so if the disk lacks the room for the copy of the store that removes erased text from it.
+fn purge_warning(sources: &PlanSources) -> Option<Warning> {
+    let bytes = sources.home.store().metadata().ok()?.len();
+    let message = msg!("warning-erasure_no_room");
+    let has_room = DiskSpace::new(&sources.home).fits(bytes);
+    (!has_room).then(|| Warning::of_kind(WarningKind::NotPurged, message))
 }
 
 /// Adds the `named` leaves to `leaves`, with the releases that they take along.

@@ -175,9 +175,7 @@ fn check_report(report: &BundleReport) -> Result<(), Failure> {
         return Ok(());
     }
     match report.integrity {
-        Integrity::Truncated => {
-            Err(failure!("error-store_damaged-export").hint(msg!("hint-store_damaged-export")))
-        }
+        Integrity::Truncated => Err(failure!("error-node_not_running-stream")),
         Integrity::Intact | Integrity::Altered => {
             let publisher = report
                 .refused

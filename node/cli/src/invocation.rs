@@ -7,7 +7,7 @@ use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_entries::county;
 use kreisnetz_home::config::{LoadedConfig, Sources, load};
 use kreisnetz_home::store::require_current_format;
-use kreisnetz_home::{Home, io_failure, is_absent, read_text};
+use kreisnetz_home::{Home, io_failure, is_absent, read_text, unfinished};
 use tokio::runtime::Builder;
 
 use crate::args::Global;
@@ -72,11 +72,12 @@ impl Invocation<'_, '_> {
 
     /// Loads the settings using `load`. Also loads the home's county list.
     ///
-    /// Refuses a home of another format, before the command can change anything in it.
+    /// Refuses a home of another format or with an unfinished restore, before the command can change anything in it.
     pub(crate) fn load_with(
         &self,
         load: impl FnOnce(Sources) -> Result<LoadedConfig, Failure>,
     ) -> Result<LoadedConfig, Failure> {
+        unfinished::settle(&self.home())?;
         require_current_format(&self.home())?;
         self.load_in_any_format(load)
     }

@@ -184,8 +184,7 @@ impl Assets {
     pub(super) fn read_failure(&self, id: &Digest, error: ReadError) -> Failure {
         match error {
             ReadError::Incomplete => not_stored(),
-            ReadError::Io(error) => failure!("error-store_damaged-why", why = %error)
-                .hint(msg!("hint-store_damaged-why")),
+            ReadError::Io(error) => Failure::internal(format!("reading a stored file: {error}")),
             ReadError::ChecksumMismatch => {
                 tracing::warn!(event = "false_checksum", set = %id, "manifest has a wrong SHA-256; deleting its files");
                 if let Err(error) = self.store.set_valid(id, false) {

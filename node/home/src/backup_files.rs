@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{BackupItem, Moment};
 
-use crate::io_failure;
+use crate::{io_failure, open_file};
 
 /// Prefix of backup file names.
 const PREFIX: &str = "kreisnetz-";
@@ -54,6 +54,25 @@ pub fn newest(folder: &Path, slug: &str, now: Moment) -> Option<Moment> {
         .filter_map(|name| parse_timestamp(&name, slug))
         .filter(|created| *created <= now)
         .max()
+}
+
+/// Deletes the unfinished files that killed backups of the county `slug` have left in `folder`. A backup that
+/// is still running holds a lock on its file.
+///
+/// Errors are ignored, because they must not prevent the next backup.
+pub fn remove_leftovers(folder: &Path, slug: &str) {
+    for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
+        let name = entry.file_name();
+        let name = name.to_string_lossy();
+        let is_ours = name.strip_suffix(".unfinished").is_some_and(|name| {
+            let name = Path::new(name).with_extension("tar");
+            belongs_to(&name.to_string_lossy(), slug)
+        });
+        let path = entry.path();
+        if is_ours && open_file(&path).is_ok_and(|file| file.try_lock().is_ok()) {
+            let _ = fs::remove_file(&path);
+        }
+    }
 }
 
 fn matches_pattern(c: char, pattern: char) -> bool {

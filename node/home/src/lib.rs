@@ -34,6 +34,7 @@ pub mod site_records;
 pub mod store;
 pub mod threads;
 pub mod timing;
+pub mod unfinished;
 mod write;
 
 pub use atomic_file::AtomicFile;

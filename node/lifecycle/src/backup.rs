@@ -55,7 +55,7 @@ struct Metadata {
     version: String,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     foreign: Vec<foreign::ForeignSet>,
-    /// Slugs of the foreign sets that did not fit.
+    /// Names of the sets that did not fit.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     left_out: Vec<String>,
 }

@@ -1,11 +1,13 @@
-//! Inspects and signs charter files without a running node, for example on an offline machine.
+//! Inspects and signs charter files, and checks them before they are taken. This needs no running node,
+//! so a trustee can sign on an offline machine.
 
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{CharterData, CharterRelation};
+use kreisnetz_api::{CharterChangeKind, CharterData, CharterRelation, Publisher};
 use kreisnetz_catalog::Chain;
+use kreisnetz_entries::county::{find_strict, parse_ags};
 use kreisnetz_identity::{Identity, PublisherId, RecoveryKey, SecretKey};
 
 use crate::recover::root_keys;
@@ -41,13 +43,75 @@ pub fn require_signable(chain: &Chain, description: &CharterData) -> Result<(), 
         return Err(failure!("error-import_invalid-charter_irregular")
             .hint(msg!("hint-import_invalid-charter_irregular")));
     }
-    if let Some(effect) = &description.effect
-        && effect.relation == CharterRelation::Fork
-    {
-        return Err(failure!("error-expectation_failed-charter_outdated")
-            .hint(msg!("hint-expectation_failed-charter_outdated")));
+    require_no_fork(description)
+}
+
+/// Fails if the version in `description` would undo what the trustees have decided since it was proposed.
+///
+/// # Errors
+///
+/// `expectation_failed`.
+pub fn require_no_fork(description: &CharterData) -> Result<(), Failure> {
+    let Some(effect) = &description.effect else {
+        return Ok(());
+    };
+    let lifts_block = effect.changes.iter().any(|change| change.kind.ends_block());
+    match effect.relation {
+        CharterRelation::Fork => Err(failure!("error-expectation_failed-charter_outdated")
+            .hint(msg!("hint-expectation_failed-charter_outdated"))),
+        CharterRelation::Unrelated if lifts_block => {
+            Err(failure!("error-expectation_failed-charter_unrelated")
+                .hint(msg!("hint-expectation_failed-charter_unrelated")))
+        }
+        _ => Ok(()),
     }
-    Ok(())
+}
+
+/// Checks the memberships that the version in `description` would end without a block. Such a county may
+/// have joined after the proposal, so it must be among the `dropped` ones.
+///
+/// Returns whether a confirmation must do instead. That is so if the version blocks a publisher, because a
+/// thief could otherwise delay his block with ever new false members.
+///
+/// # Errors
+///
+/// `missing_input`.
+pub fn check_lapses(description: &CharterData, dropped: &[String]) -> Result<bool, Failure> {
+    let Some(effect) = &description.effect else {
+        return Ok(false);
+    };
+    let is_blocked = |member: &Publisher| description.blocked.iter().any(|one| one.id == member.id);
+    let is_named = |member: &Publisher| dropped.iter().any(|name| is_name_of(member, name));
+    let mut lapsing: Vec<_> = effect.lapsing.iter().collect();
+    lapsing.retain(|member| !is_blocked(member) && !is_named(member));
+    if lapsing.is_empty() {
+        return Ok(false);
+    }
+
+    let changes = match &description.predecessor {
+        Some(predecessor) if effect.changes.is_empty() => &predecessor.changes,
+        _ => &effect.changes,
+    };
+    if changes
+        .iter()
+        .any(|change| change.kind == CharterChangeKind::Blocked)
+    {
+        return Ok(true);
+    }
+
+    let slugs: Vec<_> = lapsing.iter().map(|member| member.slug.as_str()).collect();
+    Err(
+        failure!("error-missing_input-take_lapsing", names = slugs.join(", ")).hint(msg!(
+            "hint-missing_input-take_lapsing",
+            names = slugs.join(",")
+        )),
+    )
+}
+
+fn is_name_of(member: &Publisher, name: &str) -> bool {
+    let ags = parse_ags(name).or_else(|| Some(find_strict(name).ok()?.ags()));
+    [&member.id, &member.slug].contains(&&name.to_lowercase())
+        || ags.is_some_and(|ags| member.ags == Some(ags.to_string()))
 }
 
 /// Signs the charter with the keys on the trustees' recovery `sheets`. Calls `prompt` for any

@@ -7,6 +7,7 @@
 mod holder;
 mod journal;
 mod plan;
+mod replacement;
 mod request;
 mod settings;
 #[cfg(test)]
@@ -15,6 +16,7 @@ mod tests;
 pub use holder::find_county;
 pub use journal::Journal;
 pub use plan::{check_contact, check_proxy, no_network, with_proxy};
+pub use replacement::{Replacement, replace_identity};
 pub use request::{InitRequest, RootKeys, RootKeysError};
 #[cfg(test)]
 pub(crate) use tests::test_home;
@@ -157,6 +159,49 @@ fn check(plan: &Plan, home: &Home, request: &InitRequest) -> Result<InitOutcome,
     })
 }
 
+/// The secrets of a new identity.
+struct NewKeys {
+    recovery: Vec<RecoveryKey>,
+    signer: Signer,
+    transport: SecretKey,
+}
+
+impl NewKeys {
+    fn generate(plan: &Plan, shape: RootKeys, entropy: &mut Entropy) -> Result<Self, Failure> {
+        let recovery: Vec<RecoveryKey> = (0..shape.count)
+            .map(|_| RecoveryKey::generate(entropy))
+            .collect();
+        Ok(Self {
+            signer: first_signer(plan, &recovery, shape, entropy.secret_key())?,
+            transport: entropy.secret_key(),
+            recovery,
+        })
+    }
+
+    fn sheets<'a>(
+        &'a self,
+        plan: &'a Plan,
+        request: &'a InitRequest,
+        clock: Clock,
+    ) -> impl Iterator<Item = NewSheet<'a>> {
+        (1..)
+            .zip(&self.recovery)
+            .map(move |(number, key)| NewSheet {
+                key,
+                number,
+                identity: self.signer.identity(),
+                charter: &plan.charter,
+                created: moment_of(clock.now()),
+                language: request.language,
+            })
+    }
+
+    fn write(&self, home: &Home) -> Result<(), Failure> {
+        write_key(&home.transport_key(), KeyRole::Transport, &self.transport)?;
+        home.write_signer(&self.signer)
+    }
+}
+
 fn create(
     plan: &mut Plan,
     home: &Home,
@@ -165,26 +210,14 @@ fn create(
     mut entropy: Entropy,
     presenter: &mut dyn SheetPresenter,
 ) -> Result<InitData, Failure> {
-    let keys: Vec<RecoveryKey> = (0..request.root_keys.count)
-        .map(|_| RecoveryKey::generate(&mut entropy))
-        .collect();
-    let signer = first_signer(plan, &keys, request.root_keys, entropy.secret_key())?;
-    let identity = signer.identity();
-    let transport = entropy.secret_key();
-    let peer = peer_id(&transport);
+    let new = NewKeys::generate(plan, request.root_keys, &mut entropy)?;
+    let identity = new.signer.identity();
+    let peer = peer_id(&new.transport);
     if let Some(founder) = &request.found {
         plan.charter = founder.charter(&plan.charter, identity, &peer)?;
     }
-
     let plan = &*plan;
-    let sheets = (1..).zip(&keys).map(|(number, key)| NewSheet {
-        key,
-        number,
-        identity,
-        charter: &plan.charter,
-        created: moment_of(clock.now()),
-        language: request.language,
-    });
+    let sheets = new.sheets(plan, request, clock);
 
     create_folder(home.root(), FOLDER_MODE)?;
     let _lock = HomeLock::acquire(home)?;
@@ -193,7 +226,7 @@ fn create(
     Journal::begin(home, &new_paths(home, &files, &sheet_files))?;
 
     let written = hand_out_sheets(home, sheets, &sheet_files, presenter)
-        .and_then(|()| write_home(plan, home, request, &signer, &transport));
+        .and_then(|()| write_home(plan, home, request, &new));
     if let Err(failure) = written {
         // If this fails too, the journal stays for the next run.
         let _ = Journal::roll_back(home, &sheet_files);
@@ -246,14 +279,12 @@ fn write_home(
     plan: &Plan,
     home: &Home,
     request: &InitRequest,
-    signer: &Signer,
-    transport: &SecretKey,
+    new: &NewKeys,
 ) -> Result<(), Failure> {
-    write_plain_files(plan, home, signer.identity())?;
-    write_key(&home.transport_key(), KeyRole::Transport, transport)?;
-    home.write_signer(signer)?;
+    write_plain_files(plan, home, new.signer.identity())?;
+    new.write(home)?;
     settings::write(home, &settings::render(plan, home, request)?)?;
-    store_identity(home, signer.identity())
+    store_identity(home, new.signer.identity())
 }
 
 /// Saves `identity` as the node's own identity, creating the store if necessary.

@@ -2,9 +2,14 @@
 //! keys.
 //!
 //! [`run`] drives the process. `local` reads the home and the `--from` file, `remote` queries
-//! peers, `selection` decides what to publish, and `install` writes the result. Nothing is written
-//! until the operator confirms the preview. An interrupted recovery can be rerun.
+//! peers, `base` chooses the catalog to start from, `selection` decides what to publish, and `install`
+//! writes the result. Nothing is written until the operator confirms the preview. An interrupted
+//! recovery can be rerun.
+//!
+//! No default undoes an erasure, a recall or a vouch of the county. What only the operator can know is
+//! asked, and a confirmation is no answer.
 
+mod base;
 mod install;
 mod local;
 mod remote;
@@ -17,15 +22,16 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use base::{Base, Catalogs};
 use install::Installation;
 use jiff::civil::Date;
-use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{
     AnswerSource, ApiResponse, CatalogSource, RecentChange, RecoverData, Warning, moment_of,
 };
 use kreisnetz_catalog::admission::Policy;
-use kreisnetz_catalog::{Chain, Head, Leaf, Ranked, VerifiedUpdate};
+use kreisnetz_catalog::{Chain, Head, Leaf, VerifiedUpdate};
 use kreisnetz_entries::naming::Claim;
 use kreisnetz_home::clock::Clock;
 use kreisnetz_home::config::LoadedConfig;
@@ -35,8 +41,9 @@ use kreisnetz_identity::{
     Digest, Identity, KeyRole, PublicKey, RecoveryKey, SecretKey, Signer, Verified, next_epoch,
 };
 use local::{LocalState, SourceFile};
-use remote::{Fetched, Peers};
-use selection::{BaseAge, Selection};
+use remote::Peers;
+use selection::Selection;
+pub use selection::{Answer, Patterns, Question};
 
 use crate::recovery_sheet::RecoverySheet;
 
@@ -48,16 +55,13 @@ pub struct RecoverRequest {
     pub from: Option<PathBuf>,
     /// Path of a charter file that overrides the stored charter.
     pub network: Option<PathBuf>,
-    /// Slugs of the entries to leave out of the recovered catalog. A trailing `*` matches any
-    /// suffix.
-    pub drop: Vec<String>,
-    /// Slugs of the entries to take from the newest known catalog. A trailing `*` matches any
-    /// suffix.
-    pub keep: Vec<String>,
+    pub patterns: Patterns,
     /// Whether to recover without contacting any peers.
     pub offline: bool,
     /// Whether the signing key was stolen. If not set, the operator is asked where it matters.
-    pub stolen: bool,
+    pub stolen: Option<bool>,
+    /// Whether this machine was put back to an earlier state. Asked like `stolen`.
+    pub put_back: Option<bool>,
     /// Whether the county leaves the network. Its profile then says so, and its node stays the same.
     pub leave: bool,
     /// Whether to only return the preview, without writing anything.
@@ -75,19 +79,18 @@ pub trait Operator {
     /// `missing_input` if the session is not interactive.
     fn prompt_key(&mut self, number: usize) -> Result<RecoveryKey, Failure>;
 
-    /// Shows `changes` and asks whether a thief made them. Returns `false` if nobody can be asked.
-    fn was_key_stolen(&mut self, changes: &[RecentChange]) -> Result<bool, Failure>;
+    /// Shows `changes` and asks whether a thief made them. Returns `None` if nobody can be asked.
+    fn was_key_stolen(&mut self, changes: &[RecentChange]) -> Result<Option<bool>, Failure>;
 
-    /// Asks whether this machine was put back to an earlier state. Returns `false` if nobody can be asked.
-    fn was_put_back(&mut self) -> Result<bool, Failure>;
+    /// Asks whether this machine was put back to an earlier state. Returns `None` if nobody can be asked.
+    fn was_put_back(&mut self) -> Result<Option<bool>, Failure>;
 
-    /// Asks whether the county itself has given the vouch that `change` adds. Returns `None` if nobody can be
-    /// asked.
-    fn is_own_vouch(&mut self, change: &RecentChange) -> Result<Option<bool>, Failure>;
-
-    /// Asks whether the county itself has made `change`, which is an erasure or concerns a release or a
-    /// recall. Returns `None` if the user does not know, or cannot be asked.
-    fn is_own_change(&mut self, change: &RecentChange) -> Result<Option<bool>, Failure>;
+    /// Asks whether the county itself has made `change`.
+    fn is_own_change(
+        &mut self,
+        change: &RecentChange,
+        question: Question,
+    ) -> Result<Answer, Failure>;
 
     /// Shows what will be published and asks for confirmation.
     ///
@@ -125,6 +128,7 @@ impl From<VerifiedUpdate> for Catalog {
 /// - `signature_invalid` if a sheet belongs to another identity
 /// - `key_missing` if there are too few sheets
 /// - `timeout` or `not_found` if the newest catalog cannot be determined
+/// - `missing_input` if a question without a default has no answer
 /// - `import_invalid` if the newest catalog lacks entries
 /// - any error from the [`Operator`]
 pub fn run(
@@ -154,40 +158,18 @@ pub fn run(
     })?;
 
     let catalogs = Catalogs::fetch(&home, &inputs)?;
-    let foreign = catalogs.foreign_changes();
-    let is_stolen = request.stolen || (!foreign.is_empty() && operator.was_key_stolen(&foreign)?);
-    let may_be_alone = request.offline || request.from.is_some() || leaves_alone;
-    let (source, base) = choose_base(
-        &inputs.local_state,
-        catalogs.from_file.as_ref(),
-        &catalogs.fetched,
-        may_be_alone,
-        is_stolen,
-    )?;
-
-    // Only the machine that holds the signing key can know all that the county has signed.
-    let had_key = source == CatalogSource::Trusted
-        || (source == CatalogSource::Home && inputs.local_state.has_key && !foreign.is_empty());
-    let is_signer = had_key && !catalogs.fetched.has_later_epoch(base);
-    let age = if is_signer && !operator.was_put_back()? {
-        BaseAge::Current
-    } else if source == CatalogSource::Network {
-        BaseAge::Fetched
-    } else {
-        BaseAge::Earlier
-    };
-
-    let is_blocked = |slug: &_| charter.blocks_entry(&identity.publisher(), slug);
+    if !request.offline && !leaves_alone {
+        catalogs.require_answer(&mut request, operator)?;
+    }
+    let base = catalogs.choose_base(&request, operator)?;
     let mut selection = Selection::new(
-        base,
-        age,
+        base.catalog,
+        base.age,
         &catalogs.all(),
-        &request.drop,
-        &request.keep,
-        is_blocked,
-        |change| operator.is_own_change(change),
+        &request.patterns,
+        |slug| charter.blocks_entry(&identity.publisher(), slug),
+        |change, question| operator.is_own_change(change, question),
     )?;
-    selection.ask_about_vouches(|change| operator.is_own_vouch(change))?;
 
     // Keepers fetch the last files from the node that the catalog names.
     let kept_transport = if request.leave {
@@ -204,7 +186,6 @@ pub fn run(
         home: &home,
         inputs: &inputs,
         catalogs: &catalogs,
-        source,
         base,
         selection: &selection,
         leaves_alone,
@@ -297,89 +278,6 @@ impl Inputs {
     }
 }
 
-/// The versions of the county's catalog in the home, in the `--from` file and at the peers.
-struct Catalogs<'a> {
-    local_state: &'a LocalState,
-    from_file: Option<Catalog>,
-    fetched: Fetched,
-}
-
-impl<'a> Catalogs<'a> {
-    fn fetch(home: &Home, inputs: &'a Inputs) -> Result<Self, Failure> {
-        let mut from_file = match &inputs.file {
-            Some(file) => Some(file.catalog(&inputs.identity)?),
-            None => None,
-        };
-
-        let mut fetched = inputs.peers.fetch(&inputs.identity);
-        let mut members_copies = vec![fetched.catalog];
-        if home.is_reader() && !inputs.local_state.is_damaged {
-            members_copies.push(local::readers_copy(home, &inputs.identity)?);
-        }
-        // A bundle that is ahead of the home is the network's view, and may have a thief's work.
-        if let (Some(SourceFile::Bundle(_)), Some(ours)) =
-            (&inputs.file, &inputs.local_state.catalog)
-        {
-            members_copies.push(from_file.take_if(|file| file.head.rank() > ours.head.rank()));
-        }
-        let members_copies = members_copies.into_iter().flatten();
-        fetched.catalog = members_copies.max_by_key(|catalog| catalog.head.rank());
-
-        Ok(Self {
-            local_state: &inputs.local_state,
-            from_file,
-            fetched,
-        })
-    }
-
-    fn all(&self) -> Vec<&Catalog> {
-        let catalogs = [
-            self.local_state.catalog.as_ref(),
-            self.from_file.as_ref(),
-            self.fetched.catalog.as_ref(),
-        ];
-        catalogs.into_iter().flatten().collect()
-    }
-
-    /// Returns the changes that a thief may have made. Renewals and new addresses do not count.
-    fn foreign_changes(&self) -> Vec<RecentChange> {
-        if !self.is_suspicious() {
-            return Vec::new();
-        }
-        let LocalState {
-            trusted, catalog, ..
-        } = self.local_state;
-        let ours = self
-            .from_file
-            .as_ref()
-            .or(trusted.as_ref())
-            .or(catalog.as_ref());
-        Selection::unchanged(ours, &self.all()).ignored()
-    }
-
-    /// Whether another machine may have signed with the county's key.
-    fn is_suspicious(&self) -> bool {
-        let ours = self
-            .from_file
-            .as_ref()
-            .or(self.local_state.catalog.as_ref());
-        let is_behind = ours
-            .zip(self.fetched.catalog.as_ref())
-            .is_some_and(|(ours, theirs)| theirs.head.rank() > ours.head.rank());
-        is_behind || self.local_state.trusted.is_some()
-    }
-
-    /// Returns the highest epoch of any known head or signing key.
-    fn last_epoch(&self) -> Option<u64> {
-        let epochs = self.all().into_iter().map(|catalog| catalog.head.epoch);
-        let missed_epoch = self.fetched.missed.map(|rank| rank.epoch);
-        epochs
-            .chain(missed_epoch)
-            .chain(self.local_state.epoch)
-            .max()
-    }
-}
-
 /// Returns the entries that the recovery writes itself. `left` is the day on which the county leaves.
 fn added_entries(
     selection: &Selection<'_>,
@@ -400,8 +298,7 @@ struct Recovery<'a> {
     home: &'a Home,
     inputs: &'a Inputs,
     catalogs: &'a Catalogs<'a>,
-    source: CatalogSource,
-    base: Option<&'a Catalog>,
+    base: Base<'a>,
     selection: &'a Selection<'a>,
     /// Whether the county leaves a network that has no other member.
     leaves_alone: bool,
@@ -423,8 +320,8 @@ impl Recovery<'_> {
         let own = identity.publisher();
         let derived = self.inputs.local_state.derived.as_ref();
         let (ended_vouches, lapsing) = vouches::ended(self.selection, own, charter, derived);
-        let source_issued = match self.base {
-            Some(base) if self.source != CatalogSource::Trusted => {
+        let source_issued = match self.base.catalog {
+            Some(base) if self.base.source != CatalogSource::Trusted => {
                 Some(moment_of(base.head.issued))
             }
             _ => None,
@@ -438,7 +335,7 @@ impl Recovery<'_> {
             check_digits: own.check_digits().to_string(),
             network_check_digits: charter.check_digits().to_string(),
             epoch: self.epoch,
-            source: self.source,
+            source: self.base.source,
             source_issued,
             peers_asked: self.catalogs.fetched.queried as u64,
             peers_answered: self.catalogs.fetched.responded as u64,
@@ -460,7 +357,7 @@ impl Recovery<'_> {
         let fetched = &self.catalogs.fetched;
         let has_bundle = matches!(self.inputs.file, Some(SourceFile::Bundle(_)));
         // An alarmed home has received the newest catalog that was signed elsewhere.
-        let is_alarmed = self.source == CatalogSource::Trusted;
+        let is_alarmed = self.base.source == CatalogSource::Trusted;
         if self.leaves_alone {
             response = response.warn(msg!("warning-leave_alone"));
         } else if fetched.catalog.is_none() && !has_bundle && !is_alarmed {
@@ -468,11 +365,8 @@ impl Recovery<'_> {
         } else if fetched.responded == 0 {
             response = response.warn(msg!("warning-recover_offline"));
         }
-        if self.catalogs.from_file.is_some() && self.source != CatalogSource::File {
+        if self.catalogs.from_file.is_some() && self.base.source != CatalogSource::File {
             response = response.warn(msg!("warning-recover_file_older"));
-        }
-        if fetched.has_missed_newer(&self.catalogs.all()) {
-            response = response.warn(msg!("warning-recover_missed_newer"));
         }
         if matches!(self.inputs.file, Some(SourceFile::Backup(_))) && !self.home.store().exists() {
             response = response.warn(msg!("warning-recover_catalog_only"));
@@ -609,59 +503,4 @@ pub(crate) fn root_keys<'a>(
         }
     }
     Ok(roots)
-}
-
-/// Chooses the catalog that the recovery starts from: the newest one that no thief may have signed.
-fn choose_base<'a>(
-    local_state: &'a LocalState,
-    from_file: Option<&'a Catalog>,
-    fetched: &'a Fetched,
-    may_be_alone: bool,
-    is_stolen: bool,
-) -> Result<(CatalogSource, Option<&'a Catalog>), Failure> {
-    if from_file.is_some() && (is_stolen || local_state.trusted.is_some()) {
-        return Ok((CatalogSource::File, from_file));
-    }
-
-    let copies = [
-        (CatalogSource::Home, local_state.catalog.as_ref()),
-        (CatalogSource::File, from_file),
-    ];
-    let (own_source, ours) = copies
-        .into_iter()
-        .max_by_key(|(_, copy)| copy.map(|catalog| catalog.head.rank()))
-        .unwrap_or((CatalogSource::None, None));
-    let is_newer =
-        |theirs: &&Catalog| ours.is_none_or(|ours| theirs.head.rank() > ours.head.rank());
-    let newer = fetched.catalog.as_ref().filter(is_newer);
-    // Only the root keys can start an epoch, so a later one is no sign of a theft. Its key can have
-    // been stolen too, however.
-    let trusts_epoch = fetched.has_later_epoch(ours) && !is_stolen;
-
-    if local_state.trusted.is_some() && !trusts_epoch {
-        return Ok((CatalogSource::Trusted, local_state.trusted.as_ref()));
-    }
-    if fetched.queried > 0 && fetched.responded == 0 && !may_be_alone {
-        return Err(remote::unreachable(
-            fetched.queried,
-            fetched.private_address,
-            ours.is_some() || newer.is_some(),
-        ));
-    }
-
-    // A newer head in the same epoch comes from another machine or from a thief. Distrust it, as
-    // during an alarm.
-    let distrusts_newer = (local_state.has_key || is_stolen) && !trusts_epoch;
-    match (ours, newer) {
-        (Some(ours), Some(_)) if distrusts_newer => Ok((own_source, Some(ours))),
-        (_, Some(newer)) => Ok((CatalogSource::Network, Some(newer))),
-        (Some(ours), None) => Ok((own_source, Some(ours))),
-        (None, None) if may_be_alone => Ok((CatalogSource::None, None)),
-        (None, None) if fetched.queried == 0 => Err(failure!("error-not_found-no_addresses")
-            .hint(msg!("hint-not_found-no_addresses"))
-            .with_cause(Cause::NothingToRecover)),
-        (None, None) => {
-            Err(failure!("error-not_found-own_catalog").hint(msg!("hint-not_found-own_catalog")))
-        }
-    }
 }

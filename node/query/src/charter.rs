@@ -98,7 +98,8 @@ impl QueryView {
             ..request.clone()
         };
         let published = |id: &PublisherId| self.published_contacts(id);
-        let chain = proposal::propose(&self.derived, &self.membership, request, published)?;
+        let (chain, staying) =
+            proposal::propose(&self.derived, &self.membership, request, published)?;
         self.require_entries(request)?;
 
         let data = CharterData {
@@ -106,6 +107,9 @@ impl QueryView {
             ..self.examine(&chain)?
         };
         let mut response = self.warn_missing_addresses(self.respond(data));
+        response
+            .warnings
+            .extend(staying.into_iter().map(Warning::new));
         if chain.county_trustees().count() == 2 {
             response = response.warn(msg!("warning-charter_two_trustees"));
         }

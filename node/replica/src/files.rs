@@ -190,9 +190,7 @@ pub fn write_failure(error: &WriteError) -> Failure {
         WriteError::DiskFull => {
             failure!("error-disk_full-files").hint(msg!("hint-disk_full-files"))
         }
-        WriteError::Io { .. } => {
-            failure!("error-store_damaged-why", why = %error).hint(msg!("hint-store_damaged-why"))
-        }
+        WriteError::Io { path, source } => kreisnetz_home::io_failure(path.as_ref(), source),
     }
 }
 

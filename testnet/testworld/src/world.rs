@@ -179,7 +179,7 @@ impl World {
     fn split(&self, ags: &str, change: Change) -> Vec<Change> {
         let drafted = match &change {
             Change::Put { entry, .. } => Entry::parse(entry).ok(),
-            Change::Withdraw { .. } => None,
+            Change::Withdraw { .. } | Change::Tombstone { .. } => None,
         };
         let Some(drafted) =
             drafted.filter(|entry| entry.asset().is_some() && entry.manifest().is_some())

@@ -93,6 +93,9 @@ impl County {
                     entries.push(entry.clone());
                     Leaf::live(slug, kind, seq, &entry)
                 }
+                Change::Tombstone { slug, kind, reason } => {
+                    Leaf::withdrawn(slug, kind, seq, reason)
+                }
                 Change::Withdraw { slug, reason } => {
                     Leaf::withdrawn(slug, "asset".into(), seq, reason)
                 }

@@ -20,7 +20,7 @@ backup-holds =
     }
 backup-incomplete = { $file } lässt sich zurückspielen, ist aber unvollständig: { $county }, { $day }, Katalogstand { $seq }
 backup-lacking-files = Diese Dateien waren auf dem Knoten beschädigt oder fehlten, daher fehlen sie in der Sicherung: { $names }. Siehe kreisnetz help files_damaged
-backup-left-out = Für diese Dateien anderer Kreise, die das Netz nicht ersetzen kann, fehlte der Platz: { $names }. Nehmen Sie eine größere Platte oder speichern Sie sie mit { $kreisnetz } download.
+backup-left-out = Für die Dateien von { $names } war in der Sicherung kein Platz. Sie fasst höchstens 100.000 Dateien und lässt auf ihrem Datenträger Platz frei. Speichern Sie diese Dateien mit { $kreisnetz } download.
 backup-next = Weiter: in ein anderes Gebäude kopieren · { $kreisnetz } backup verify { QUOTE($file) }
 backup-none = Keine Sicherung vorhanden.
 backup-outside = Nicht gesichert, da außerhalb des Datenordners: { $paths }

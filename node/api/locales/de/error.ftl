@@ -5,6 +5,7 @@ error-address_in_use-address = { $address } ist belegt
 
 error-already_initialised = Der Ordner enthält bereits eine Identität
 error-already_initialised-differs = { $home } enthält bereits die Identität von { $publisher }; { $difference }
+error-already_initialised-identity = Dieser Datenordner enthält die Identität von { $name } (Prüfziffern { $digits }); es wurde nichts geändert
 error-already_initialised-member = { $name } ist bereits Mitglied dieses Netzes
 error-already_initialised-other_address = ihr Knoten hat eine andere Adresse
 error-already_initialised-other_contact = sie hat eine andere Kontaktadresse
@@ -80,6 +81,7 @@ error-expectation_failed = Der Katalog hat sich inzwischen geändert
 error-expectation_failed-alarm = Die Liste der Stände, die dieser Rechner nicht signiert hat, hat sich geändert; es wurde nichts bestätigt
 error-expectation_failed-charter_changed = Die Satzung dieses Knotens wurde inzwischen geändert
 error-expectation_failed-charter_outdated = Der Vorschlag beruht auf einer überholten Fassung und würde das Netz spalten
+error-expectation_failed-charter_unrelated = Diese Datei gehört zu einem anderen Netz und würde die Sperren Ihres Netzes aufheben
 error-expectation_failed-download = { $ref } wurde während des Herunterladens geändert oder zurückgezogen
 
 error-expectation_failed-expected = Der Katalog hat den Stand { $actual }, nicht { $expected }
@@ -160,6 +162,12 @@ error-key_missing-undelegated = Der Signierschlüssel { $key } passt nicht zu { 
 
 error-missing_input = Eine Angabe fehlt
 error-missing_input-answers = Es fehlen Angaben, die nur Sie machen können; es wurde nichts veröffentlicht
+error-missing_input-backup_settings = Diese Sicherung legt fest, wer veröffentlichen darf oder was gesperrt ist ({ $names }). Diese Angaben sind nicht signiert, und --yes bestätigt sie nicht
+error-missing_input-changes =
+    { $count ->
+        [one] Diese Änderung kann
+       *[other] Diese { $count } Änderungen können
+    } von Ihnen oder von einem Dieb stammen. Bitte entscheiden Sie selbst
 error-missing_input-edit_files = Diese Dateien würden aus diesem Ordner übernommen, und dafür genügt --yes nicht; es wurde nichts veröffentlicht
 error-missing_input-editor = Der Editor benötigt ein Terminal
 error-missing_input-flag = { $flag } fehlt
@@ -173,7 +181,10 @@ error-missing_input-like = Dieser Datenordner gehört zu keinem Kreis; für „a
 error-missing_input-neighbours = Dieser Datenordner gehört zu keinem Kreis; für „nachbarn“ fehlt daher der Kreis
 error-missing_input-network = Dieser Rechner ist noch mit keinem Netz verbunden
 
+error-missing_input-put_back = Bitte geben Sie an, ob dieser Rechner auf einen früheren Stand zurückgesetzt wurde. Ihm würden dann Ihre späteren Entscheidungen fehlen
 error-missing_input-recall_versions = Bitte geben Sie an, welche Versionen betroffen sind
+error-missing_input-stolen = Diese Änderungen wurden in Ihrem Namen signiert, aber nicht auf diesem Rechner. Bitte geben Sie an, ob der Schlüssel entwendet wurde
+error-missing_input-take_lapsing = Mit dieser Fassung würde die Mitgliedschaft von { $names } enden; es wurde nichts geändert
 error-missing_input-vouches = Diese Bürgschaften können von Ihnen oder von einem Angreifer stammen; Sie müssen über jede entscheiden
 error-moved = der Kreis ist auf einen anderen Rechner umgezogen; dieser signiert nichts mehr
 
@@ -191,6 +202,7 @@ error-node_busy-index = Der Suchindex ist nicht benutzbar; der Knoten legt ihn n
 error-node_not_running = Der Knoten läuft nicht
 error-node_not_running-broken_off = Die Verbindung zum Knoten ist abgebrochen
 error-node_not_running-socket = Der Knoten läuft nicht (kein Socket unter { $socket })
+error-node_not_running-stream = Der Knoten wurde beendet, bevor er alles gesendet hatte
 error-node_not_running-web = Der Knoten stellt die Seite unter { $address } noch nicht bereit
 
 error-node_starting = Der Knoten wird gerade gestartet oder beendet
@@ -225,6 +237,7 @@ error-not_found-no_catalog = Von { $county } liegt hier noch kein Katalog vor
 error-not_found-no_files = Zu { $ref } gibt es keine Dateien
 error-not_found-no_folder = Den Ordner { $parent } gibt es nicht
 error-not_found-no_readme = Zu { $ref } gibt es keine README, die sich anzeigen lässt
+error-not_found-nobody_to_ask = Kein anderes Mitglied konnte nach Ihrem neuesten Katalog gefragt werden. Spätere Löschungen, Rückrufe und Bürgschaften würden daher rückgängig gemacht; es wurde nichts geändert
 error-not_found-not_in_file = { $file } enthält keinen Katalog für { $name }
 error-not_found-offer = Von { $ref } wird keine Version angeboten; nennen Sie eine als { $ref }@VERSION
 error-not_found-old_catalog = Dieser Knoten hat keinen Katalog einer früheren Identität von { $name }
@@ -257,6 +270,7 @@ error-not_initialised = kreisnetz ist hier noch nicht eingerichtet
 error-not_initialised-home = In { $home } ist noch kein Knoten eingerichtet
 error-not_initialised-reader = Dafür ist eine eigene Identität nötig; dieser Rechner hat nur einen Lesezugang
 
+error-not_initialised-restore = Das Einspielen einer Sicherung in { $home } wurde unterbrochen
 error-not_ready = Der Knoten ist nicht betriebsbereit
 
 error-not_ready-systemctl = „systemctl { $verb } { $unit }“ ist fehlgeschlagen: { $why }
@@ -301,7 +315,6 @@ error-signatures_missing-charter_proposal = { $file } ist ein Vorschlag, dem Unt
 
 error-store_damaged = Die Datenbank ist beschädigt
 error-store_damaged-at = { $path }: { $what }
-error-store_damaged-export = Der Export wurde abgebrochen; der Grund steht im Protokoll des Knotens
 error-store_damaged-lost = { $path } liegt nicht mehr an seinem Platz oder wurde ausgetauscht; was jetzt signiert würde, wäre nach dem nächsten Start verloren
 error-store_damaged-missing = Die Datenbank { $path } fehlt, obwohl es hier eine Identität gibt
 error-store_damaged-open = Die Datenbank { $path } ist beschädigt: { $why }
@@ -321,6 +334,7 @@ error-timeout-download = Das Herunterladen war nach { $seconds } s nicht abgesch
 error-timeout-held_by = Der Stand ist signiert und gespeichert; bisher haben ihn { $held_by } von { $wait } Knoten
 error-timeout-invitation = Kein Knoten aus der Einladung war erreichbar; nichts wurde gespeichert
 error-timeout-leave = Kein anderes Mitglied hat bestätigt, dass ihm Ihr letzter Katalog samt Dateien vorliegt. Die Schlüssel wurden deshalb nicht vernichtet
+error-timeout-missed_newer = Ein anderer Knoten hat einen neueren Stand Ihres Katalogs, aber der Abruf ist fehlgeschlagen; es wurde nichts geändert
 error-timeout-private = Kein anderer Knoten hat geantwortet. Private Adressen wie { $address } werden nur angewählt, wenn network.private_ranges sie erlaubt; nichts wurde geändert
 error-timeout-saving = Die Dateien sind angekommen, aber das Speichern war nach { $seconds } s nicht abgeschlossen
 error-timeout-seconds = Keine Antwort nach { $seconds } s

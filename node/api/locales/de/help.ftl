@@ -227,6 +227,7 @@ help-command-init =
       --root-keys 2/3      drei Blätter, von denen zwei benötigt werden
       --network DATEI      die Satzung, anstelle einer Einladung
       --new-identity       obwohl der Kreis Mitglied ist: das Blatt ist verloren
+      --replace ALTE_ID    mit --new-identity: die bisherige Identität des Ordners
       --found              ein neues Netz gründen, statt einem beizutreten
       --address HOST       mit --found: HOST:PORT, https://HOST oder HOST (beides)
       --proxy ADRESSE      Proxy für den Internetzugang; none: ohne Proxy
@@ -246,6 +247,12 @@ help-command-leave =
 
       --sheet DATEI        das Wiederherstellungsblatt, für jedes einmal; sonst
                            wird der Schlüssel abgefragt
+      --stolen[=false]     ob der Schlüssel entwendet wurde
+      --put-back[=false]   ob dieser Rechner zurückgesetzt wurde
+      --keep NAME          diese neuere Änderung übernehmen; '*' für alle;
+                           führt Gelöschtes oder NAME@VERSION wieder auf
+      --revert NAME        diese Änderung verwerfen; es gilt Ihr eigener Stand
+      --drop NAME          diesen Eintrag weglassen; 'spam-*' für mehrere
 help-command-list =
     kreisnetz liste [WAS]: in den Katalogen stöbern; ohne WAS alle Einträge
 
@@ -337,12 +344,14 @@ help-command-recover =
                            wird der Schlüssel abgefragt
       --from DATEI         Sicherung oder Bündel; es gilt der neueste Stand,
                            nach einem Diebstahl dieser
-      --drop NAME          diesen Eintrag weglassen; 'spam-*' für mehrere
-      --keep NAME          diese neuere Änderung übernehmen; '*' für alle;
-                           führt Gelöschtes oder NAME@VERSION wieder auf
       --network DATEI      die Satzung, falls die des Blatts fehlt oder alt ist
       --offline            keinen anderen Knoten fragen
-      --stolen             Schlüssel entwendet: keinem neueren Stand trauen
+      --stolen[=false]     ob der Schlüssel entwendet wurde
+      --put-back[=false]   ob dieser Rechner zurückgesetzt wurde
+      --keep NAME          diese neuere Änderung übernehmen; '*' für alle;
+                           führt Gelöschtes oder NAME@VERSION wieder auf
+      --revert NAME        diese Änderung verwerfen; es gilt Ihr eigener Stand
+      --drop NAME          diesen Eintrag weglassen; 'spam-*' für mehrere
 help-command-resolve =
     kreisnetz erledigen EINTRAG: beendet die Warnung vor einer Version
 
@@ -651,6 +660,8 @@ help-subcommand-backup-restore =
     { $kreisnetz } recover
 
       --replace            in einen belegten Ordner; sein Inhalt wird verschoben
+      --accept-settings    mit --yes: Freigabe- und Bearbeitungsrechte sowie
+                           Sperren der Sicherung übernehmen
       --files-only         nur beschädigte oder verlorene Dateien ersetzen
 help-subcommand-backup-verify =
     kreisnetz backup verify [DATEI]: prüft, ob eine Sicherung unversehrt ist
@@ -690,6 +701,7 @@ help-subcommand-charter-take =
 
     Das genügt auf einem Knoten; die Knoten geben die Fassung untereinander weiter.
 
+      --drop KREIS         hinnehmen, dass dieses Mitglied ausscheidet; wiederholbar
       --without-majority   auf diesem Knoten übernehmen, obwohl Unterschriften fehlen
 help-subcommand-config-check =
     kreisnetz config check [DATEI]: prüft alle Einstellungen
@@ -949,18 +961,18 @@ help-topic-recovery =
 
     Schlüssel gestohlen: Ist der Rechner noch vertrauenswürdig, halten Sie den
     Knoten an und führen dort { $kreisnetz } recover --stolen aus. Anderswo signierte
-    Änderungen werden rückgängig gemacht. Auf einem neuen Rechner geben Sie mit
-    --from eine Sicherung von vor dem Diebstahl an oder lassen fremde Einträge mit
-    --drop weg.
+    Änderungen werden rückgängig gemacht. Auf einem neuen Rechner spielen Sie zuerst
+    eine Sicherung von vor dem Diebstahl ein.
 
-    Zu jeder abweichenden Version, jedem Rückruf und jeder Löschung werden Sie
-    gefragt. Ohne Antwort bleiben neue Rückrufe bestehen, nach dem Einspielen einer
-    Sicherung oder eines Snapshots auch Löschungen. Über spätere Bürgschaften müssen
-    Sie dann selbst entscheiden, auf Nachfrage oder mit --keep und --drop.
-    Prüfen Sie die Liste von recover: Sie kann Einträge des Diebes enthalten.
+    Weichen die Kataloge ab, werden Sie gefragt, ob der Schlüssel entwendet und ob der
+    Rechner zurückgesetzt wurde. Ein Skript antwortet mit --stolen[=false] und
+    --put-back[=false]. Nach einem Diebstahl geben Sie an, welche Änderungen von Ihnen
+    stammen. Nach einer Sicherung oder einem Snapshot bleiben Rückrufe, Bürgschaften
+    und Rücknahmen im Zweifel bestehen. Über neue und geänderte Einträge entscheiden
+    Sie selbst, auf Nachfrage oder mit --keep, --revert und --drop.
 
-    Blatt verloren oder gestohlen: Führen Sie in einem leeren Datenordner
-    { $kreisnetz } init EINLADUNG --new-identity aus. Übernehmen Sie Ihre Einträge mit
+    Blatt verloren oder gestohlen: Halten Sie den Knoten an, und führen Sie
+    { $kreisnetz } init --new-identity aus. Übernehmen Sie Ihre Einträge mit
     { $kreisnetz } veröffentlichen --from KREIS, und bitten Sie Ihre Bürgen, für die
     neue Identität zu bürgen, und danach die Treuhänder, die alte zu sperren.
 help-topic-tasks = Aufgaben: wofür ein Kreis Software oder einen Dienst braucht. Bei --task gilt jede der beiden Spalten.

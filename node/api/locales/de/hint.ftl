@@ -9,6 +9,7 @@ hint-already_initialised =
     für eine andere: --home ORDNER
 hint-already_initialised-address = die Adresse ändern: { $kreisnetz } config set network.external HOST:4480
     eine interne IP-Adresse muss außerdem in network.private_ranges stehen
+hint-already_initialised-identity = nur wenn ihr Wiederherstellungsblatt verloren oder gestohlen ist, geben Sie sie auf mit: --replace { $id }
 hint-already_initialised-member =
     Einen verlorenen Rechner ersetzen Sie mit: { $kreisnetz } recover --sheet DATEI
     Nur wenn auch das Wiederherstellungsblatt verloren ist: { $kreisnetz } init --new-identity
@@ -72,6 +73,7 @@ hint-exists-yes = mit --yes ersetzen
 
 hint-expectation_failed = { $kreisnetz } veröffentlichen --dry-run
 hint-expectation_failed-charter_outdated = den Vorschlag neu erstellen: { $kreisnetz } satzung vorschlagen
+hint-expectation_failed-charter_unrelated = für einen Wechsel des Netzes bitten Sie um eine Einladung und prüfen, welche Sperren enden: { $kreisnetz } connect EINLADUNG --dry-run
 hint-expectation_failed-download = sehen Sie nach, was jetzt angeboten wird, und wiederholen Sie dann den Befehl: { $kreisnetz } zeige { QUOTE($ref) }
 
 hint-expectation_failed-recover = wiederholt sich der Fehler, besitzt möglicherweise jemand anderes Ihren Wiederherstellungsschlüssel: kreisnetz hilfe recovery
@@ -146,6 +148,11 @@ hint-key_missing-sheets = --sheet DATEI für jedes Blatt einmal angeben
 hint-missing_input = geben Sie den Wert mit seiner Option an
 hint-missing_input-answers = ergänzen Sie sie oder führen Sie den Befehl im Terminal aus. Wurde ein vorhandener Eintrag nicht erkannt, nennen Sie ihn mit --replace KURZNAME
 hint-missing_input-backup_dir = einen Ordner nennen, oder dauerhaft festlegen: { $kreisnetz } config set backup.dir ORDNER
+hint-missing_input-backup_settings = prüfen Sie die Angaben mit --dry-run; stammen sie von Ihnen, ergänzen Sie: --accept-settings
+hint-missing_input-changes =
+    nennen Sie Ihre eigenen mit --keep NAME und die übrigen mit --revert NAME; '*' steht für alle nicht genannten
+    --revert veröffentlicht Ihren früheren Stand; haben Sie darin seither Text gelöscht, geben Sie --drop NAME an
+    am Terminal werden Sie ohne --yes gefragt
 hint-missing_input-charter = charter.cbor bei einem Mitglied anfordern und mit --network DATEI angeben, oder die Datei des Blatts mit --sheet DATEI
 hint-missing_input-choice = zur Auswahl stehen: { TERM($allowed, $vocabulary) }
 hint-missing_input-digits = die Prüfziffern { $digits } telefonisch mit einem Treuhänder abgleichen, dann --yes angeben
@@ -165,11 +172,20 @@ hint-missing_input-network =
     für den Beitritt bei einem Mitglied eine Einladung anfordern, dann: { $kreisnetz } init EINLADUNG
     stattdessen mit einer Satzungsdatei: { $kreisnetz } init --network DATEI
     ein neues Netz gründen: { $kreisnetz } init --found
+hint-missing_input-put_back =
+    ergänzen Sie --put-back, wenn ein Snapshot oder eine Kopie eingespielt wurde, sonst --put-back=false
+    am Terminal werden Sie ohne --yes gefragt
 hint-missing_input-question = geben Sie für eine Frage --title und --task an
 hint-missing_input-recall_versions = geben Sie { $ref }@VERSION, --before VERSION oder --all an; eine Übersicht zeigt: { $kreisnetz } zeige { QUOTE($ref) } --versions
     .form = Kreuzen Sie mindestens eine an.
 hint-missing_input-sheet = die Datei des Wiederherstellungsblatts mit --sheet DATEI angeben oder den Befehl im Terminal ausführen
 
+hint-missing_input-stolen =
+    ergänzen Sie --stolen=false, wenn alle von Ihrem Kreis stammen, sonst --stolen
+    am Terminal werden Sie ohne --yes gefragt
+hint-missing_input-take_lapsing =
+    soll ein seither beigetretenes Mitglied bleiben, den Vorschlag neu erstellen: { $kreisnetz } satzung vorschlagen
+    wollen die Treuhänder diese Mitgliedschaften beenden, ergänzen Sie: --drop { $names }
 hint-missing_input-vouches =
     nennen Sie Ihre eigenen mit --keep NAME, sonst können Mitglieder ausscheiden, und die übrigen mit --drop NAME
     am Terminal werden Sie ohne --yes gefragt
@@ -231,12 +247,15 @@ hint-not_found-mirror = den Namen der Quelle nennt jeder gespiegelte Eintrag: { 
 hint-not_found-nearest = meinten Sie „{ $nearest }“?
 hint-not_found-no_addresses =
     die Satzung Ihres Netzes angeben: --network DATEI
-    den Katalog aus einer Sicherung oder einem Bündel nehmen: --from DATEI
+    den Katalog aus dem Bündel eines Mitglieds nehmen: --from DATEI
     mit einem leeren Katalog beginnen: --offline
 hint-not_found-no_backup = jetzt sichern: { $kreisnetz } backup create
 hint-not_found-no_catalog = der Kreis nimmt noch nicht teil, oder sein Katalog wurde noch nicht übertragen: { $kreisnetz } peers
 hint-not_found-no_files = Links und Kontakt: { $kreisnetz } zeige { QUOTE($ref) }
 hint-not_found-no_readme = Dateien auflisten: { $kreisnetz } zeige { QUOTE($ref) } --files
+hint-not_found-nobody_to_ask =
+    bitten Sie ein Mitglied, „export bundle -o DATEI“ auszuführen, und ergänzen Sie: --from DATEI
+    hat Ihr Netz kein weiteres Mitglied oder ist dieser Stand der neueste, ergänzen Sie: --offline
 hint-not_found-not_in_file = eine eigene Sicherung verwenden oder ein Mitglied um ein Bündel bitten: kreisnetz export bundle -o DATEI
 hint-not_found-old_catalog = Ist diese Identität noch Mitglied, warten Sie, bis { $kreisnetz } status keinen Rückstand mehr meldet. Andernfalls importieren Sie ein Bündel, das ihren Katalog enthält.
 hint-not_found-own_asset = { $kreisnetz } list mine
@@ -266,6 +285,7 @@ hint-not_initialised =
     nach Verlust des Datenordners nicht init, sondern: kreisnetz hilfe recovery
 hint-not_initialised-reader = mit dem eigenen Kreis teilnehmen: { $kreisnetz } init
 
+hint-not_initialised-restore = führen Sie es erneut aus: { $kreisnetz } backup restore { QUOTE($file) }
 hint-not_ready = { $kreisnetz } status
 
 hint-not_ready-systemctl = den Grund nennt: sudo journalctl -u { $unit }
@@ -313,7 +333,6 @@ hint-store_damaged =
     den Knoten anhalten und die neueste Sicherung prüfen: { $kreisnetz } backup verify
     sie einspielen; die beschädigten Daten bleiben erhalten: { $kreisnetz } backup restore --replace DATEI
     ohne Sicherung: kreisnetz hilfe backup
-hint-store_damaged-export = { hint-store_damaged-why }
 hint-store_damaged-lost = die Datei wiederherstellen und den Knoten neu starten; ist sie verloren: { $kreisnetz } backup restore --replace DATEI
 hint-store_damaged-missing = die Datei zurücklegen; falls sie verloren ist: { $kreisnetz } recover
 hint-store_damaged-why = den Datenträger und das Protokoll des Knotens prüfen und es erneut versuchen; bleibt der Fehler: { $kreisnetz } backup restore --replace DATEI
@@ -327,7 +346,8 @@ hint-timeout =
 hint-timeout-held_by = { $kreisnetz } peers
 hint-timeout-held_catalog =
     die Verbindung mit { $kreisnetz } doctor prüfen oder mit --network DATEI eine neuere Satzung angeben
-    mit dem Katalog dieses Rechners fortfahren, der veraltet sein kann: --offline
+    oder ein Mitglied bitten, „export bundle -o DATEI“ auszuführen, und ergänzen: --from DATEI
+    um alles rückgängig zu machen, was nach dem vorliegenden Stand geschah: --offline
 hint-timeout-invitation =
     hinter einem Proxy zuerst: { $kreisnetz } config set proxy.url http://proxy.intern:3128
     später wiederholen oder um eine neue Einladung bitten

@@ -203,6 +203,7 @@ problem-publiccode_surplus = diese Angabe wird nicht übernommen, weil höchsten
 problem-publiccode_unused = ist nicht lesbar und liefert keine Vorschläge; den Grund nennt: { $kreisnetz } new publiccode.yml
     .form = Die Datei ist nicht lesbar und liefert keine Vorschläge.
 problem-publiccode_value = entspricht nicht dem Standard für publiccode.yml und wird nicht übernommen
+problem-recent_change = { $change }: { $detail }
 problem-ref_ambiguous = „{ $actual }“ steht für mehrere Herausgeber: { $allowed }
     .form = { problem-bad_ref.form }
 problem-ref_circle = Diese neuen Einträge verweisen gegenseitig aufeinander: { $slugs }

@@ -21,6 +21,7 @@ warning-bundle_cut_off = das Bündel ist abgeschnitten
 warning-charter_no_address = Für den neuen Treuhänder { $where } ist keine Adresse bekannt; beitretende Knoten können ihn nicht anwählen. Nimmt er Verbindungen an, erstellen Sie den Vorschlag neu mit --address { $where }=ADRESSE
     .form = Für den neuen Treuhänder { $where } ist keine Adresse bekannt; beitretende Knoten können ihn nicht anwählen.
 warning-charter_no_node = Hier ist kein Knoten dieses Netzes eingerichtet. Die Datei wurde daher nicht mit der geltenden Satzung verglichen, und ausscheidende Mitglieder werden nicht genannt
+warning-charter_stays = { $where } bleibt durch die Bürgschaften von { $vouchers } Mitglied. Für einen Ausschluss müssen diese Bürgschaften enden, oder der Vorschlag braucht --block
 warning-charter_two_trustees = Zwei Kreise als Treuhänder müssen sich stets einig sein; fällt einer aus, ist keine Entscheidung mehr möglich. Empfohlen sind drei
 warning-copy_final = Diese Übernahme lässt sich nicht rückgängig machen; einzelne Einträge können Sie danach zurückziehen
 warning-discontinued = Der Herausgeber hat { $where } eingestellt
@@ -31,6 +32,7 @@ warning-erasure_copy =
        *[other] { $count } derselben Dateien
     }: { $files }
 warning-erasure_limits = Was Sie zurückziehen, zeigen die anderen Kreise nicht mehr an, sobald sie davon erfahren; binnen eines Tages löschen sie es. Ist der Rechner eines Kreises ausgeschaltet oder nicht verbunden, geschieht das entsprechend später. Wer die Dateien nachnutzt, wird gebeten, sie zu löschen. Nicht erreicht werden Sicherungen, Exporte und Ordner, in die jemand Dateien gespeichert hat. Der Name in der Internetadresse des Eintrags und die Versionsnummer bleiben öffentlich.
+warning-erasure_no_room = Dieser Datenträger ist fast voll. Der gelöschte Text bleibt deshalb in der Datenbankdatei dieses Rechners, bis Platz für eine Kopie dieser Datei ist. Andere Kreise löschen ihn trotzdem
 warning-erasure_pictures = Logo und Bildschirmfotos von { $where } bleiben öffentlich, auch wenn sie aus diesen Dateien stammen
 warning-erasure_spares = Von { $where } bleibt öffentlich: { $releases }
 warning-erasure_withdrawn_copy = { $name } enthielt dieselben Dateien und ist nur zurückgezogen; andere Kreise müssen sie nicht löschen
@@ -50,6 +52,7 @@ warning-inbox_full = Berücksichtigt sind nur die { $where } dringendsten Meldun
 warning-inbox_requests = Weitere Bitten um Bürgschaft: { $where }. Alle zeigt { $kreisnetz } aufnahme
     .form = Weitere Bitten um Bürgschaft: { $where }.
 warning-index_rebuilding = Der Suchindex wird gerade neu angelegt; manche Einträge werden noch nicht gefunden
+warning-invitation_unused = Die neue Identität ist eingerichtet, aber die Einladung wurde nicht verwendet: { $where }
 warning-leave_alone = Ihr Netz hat kein weiteres Mitglied, das Ihre Einträge aufbewahren könnte. Sie bleiben nur auf diesem Rechner, in Ihren Sicherungen und auf exportierten Websites erhalten.
 warning-mirror_delisted = Diese Software wird bei { $where } nicht mehr geführt.
 warning-mirrored = Aus einer öffentlichen Liste übernommen, ungeprüft. Quelle: { $where }
@@ -82,7 +85,6 @@ warning-recalled = { $where } wurde vom Herausgeber ZURÜCKGERUFEN: vor weiterer
 warning-recover_catalog_only = Aus der Sicherung werden nur der Katalog und seine Dateien übernommen. Für Einstellungen und Vorschläge führen Sie zuerst aus: { $kreisnetz } backup restore DATEI
 warning-recover_file_older = Statt des Katalogs aus der Datei wird ein neuerer Stand verwendet. Wurde der Schlüssel entwendet, ergänzen Sie --stolen; dann gilt die Datei.
 warning-recover_files = Die Wiederherstellung ist abgeschlossen, aber die Dateien wurden nicht aus der Sicherung übernommen: { $where }
-warning-recover_missed_newer = Ein anderer Knoten hat einen neueren Katalog, der nicht heruntergeladen werden konnte. Mit dem Signieren dieses Katalogs gehen die neueren Änderungen verloren
 warning-recover_no_charter = Es wurde keine Satzung mit Treuhändern gefunden. Fordern Sie charter.cbor bei einem Mitglied an, dann: { $kreisnetz } satzung übernehmen DATEI
 warning-recover_no_copy = Es liegt keine Kopie Ihres Katalogs von einem anderen Mitglied vor. Alles, was Sie nach dem vorliegenden Stand getan haben, geht verloren: Gelöschte Einträge werden wieder öffentlich, neue fehlen, und Kreise, für die Sie seither gebürgt haben, können die Mitgliedschaft verlieren. Hat Ihr Netz weitere Mitglieder, bitten Sie eines um die Datei aus `export bundle -o DATEI` und geben Sie sie hier mit `--from DATEI` an.
 warning-recover_offline = Kein anderer Knoten hat geantwortet; im Netz kann es einen neueren Katalog geben

@@ -20,7 +20,7 @@ backup-holds =
     }
 backup-incomplete = { $file } can be restored, but is not complete: { $county }, { $day }, catalog revision { $seq }
 backup-lacking-files = These files were damaged or missing at the node, so the backup lacks them: { $names }. See kreisnetz help files_damaged
-backup-left-out = There was no room for these files of other counties, which the network cannot replace: { $names }. Use a larger disk, or save them with { $kreisnetz } download.
+backup-left-out = The backup had no room for the files of { $names }. It holds at most 100,000 files, and leaves space free on its disk. Save these with { $kreisnetz } download.
 backup-next = Next: copy it to another building · { $kreisnetz } backup verify { QUOTE($file) }
 backup-none = There are no backups.
 backup-outside = Outside the home, and not in it: { $paths }

@@ -5,6 +5,7 @@ error-address_in_use-address = { $address } is taken
 
 error-already_initialised = the home holds an identity already
 error-already_initialised-differs = { $home } holds the identity of { $publisher } already; { $difference }
+error-already_initialised-identity = this data folder has the identity of { $name } (check digits { $digits }); nothing was changed
 error-already_initialised-member = { $name } is already a member of this network
 error-already_initialised-other_address = its node has another address
 error-already_initialised-other_contact = it has another contact address
@@ -80,6 +81,7 @@ error-expectation_failed = the catalog has changed meanwhile
 error-expectation_failed-alarm = the list of heads that this machine did not sign has changed; nothing was acknowledged
 error-expectation_failed-charter_changed = the charter of this node has changed meanwhile
 error-expectation_failed-charter_outdated = this proposal succeeds an earlier version than the one in force, and would split the network
+error-expectation_failed-charter_unrelated = this file belongs to another network, and would lift the blocks of yours
 error-expectation_failed-download = { $ref } was changed or withdrawn during the download
 
 error-expectation_failed-expected = the catalog is at revision { $actual }, not { $expected }
@@ -160,6 +162,12 @@ error-key_missing-undelegated = the signing key { $key } does not match { $path 
 
 error-missing_input = a value is missing
 error-missing_input-answers = some details can only come from you; nothing was published
+error-missing_input-backup_settings = this backup says who may publish or what is blocked ({ $names }); that is not signed, and --yes does not confirm it
+error-missing_input-changes =
+    { $count ->
+        [one] this change
+       *[other] each of these { $count } changes
+    } may be your own or a thief's, so you have to decide
 error-missing_input-edit_files = these files would be taken from this folder, and --yes does not confirm that; nothing was published
 error-missing_input-editor = the editor needs a terminal
 error-missing_input-flag = { $flag } is missing
@@ -173,7 +181,10 @@ error-missing_input-like = this data folder belongs to no county, so "others" ne
 error-missing_input-neighbours = this data folder belongs to no county, so "neighbours" needs one
 error-missing_input-network = this machine is not connected to a network yet
 
+error-missing_input-put_back = please say whether this machine was put back to an earlier state; it would then lack your later decisions
 error-missing_input-recall_versions = please say which versions are affected
+error-missing_input-stolen = these changes were signed in your name, but not on this machine; please say whether the key was stolen
+error-missing_input-take_lapsing = this version would end the membership of { $names }; nothing was changed
 error-missing_input-vouches = these vouches may be your own or a thief's, so you have to decide about each
 error-moved = the county has moved to another machine; this one signs nothing
 
@@ -191,6 +202,7 @@ error-node_busy-index = the search index cannot be used; the node rebuilds it
 error-node_not_running = the node is not running
 error-node_not_running-broken_off = the connection to the node was lost before it had answered
 error-node_not_running-socket = the node is not running (no socket at { $socket })
+error-node_not_running-stream = the node stopped before it had sent everything
 error-node_not_running-web = the node does not serve the page at { $address } yet
 
 error-node_starting = the node is starting or stopping
@@ -225,6 +237,7 @@ error-not_found-no_catalog = there is no catalog of { $county } here yet
 error-not_found-no_files = { $ref } has no files
 error-not_found-no_folder = there is no folder { $parent }
 error-not_found-no_readme = { $ref } has no README that can be shown
+error-not_found-nobody_to_ask = no other member could be asked for your newest catalog, so your later erasures, recalls and vouches would be undone; nothing was changed
 error-not_found-not_in_file = { $file } has no catalog of { $name }
 error-not_found-offer = no version of { $ref } is on offer; name one as { $ref }@VERSION
 error-not_found-old_catalog = this node holds no catalog of an earlier identity of { $name }
@@ -257,6 +270,7 @@ error-not_initialised = kreisnetz is not set up here yet
 error-not_initialised-home = kreisnetz is not set up in { $home } yet
 error-not_initialised-reader = this needs an identity, and this machine only reads the catalogs
 
+error-not_initialised-restore = the restore of a backup into { $home } was interrupted
 error-not_ready = the node cannot do its work
 
 error-not_ready-systemctl = "systemctl { $verb } { $unit }" failed: { $why }
@@ -301,7 +315,6 @@ error-signatures_missing-charter_proposal = { $file } is a proposal that lacks s
 
 error-store_damaged = the store is damaged
 error-store_damaged-at = { $path }: { $what }
-error-store_damaged-export = the bundle broke off; the node's log says why
 error-store_damaged-lost = { $path } was removed or replaced; anything signed now would be lost at the next start
 error-store_damaged-missing = the store { $path } is missing, though there is an identity here
 error-store_damaged-open = the store { $path } is damaged: { $why }
@@ -321,6 +334,7 @@ error-timeout-download = the download did not finish within { $seconds } s; { $h
 error-timeout-held_by = the change is signed and stored here, but only { $held_by } of { $wait } other nodes have it so far
 error-timeout-invitation = no node of the invitation was reached; nothing was stored
 error-timeout-leave = no other member has confirmed that it holds your last catalog and its files, so the keys were kept
+error-timeout-missed_newer = another node has a newer catalog of yours, but its download failed; nothing was changed
 error-timeout-private = no other node answered, and private addresses such as { $address } are dialled only if network.private_ranges allows them; nothing was changed
 error-timeout-saving = the files have arrived, but saving them did not finish within { $seconds } s
 error-timeout-seconds = no answer within { $seconds } s

@@ -220,6 +220,7 @@ help-command-init =
       --root-keys 2/3      create three sheets, any two of which can recover
       --network FILE       charter file, in place of an invitation
       --new-identity       although the county is a member: its sheet is lost
+      --replace OLD_ID     with --new-identity: the identity that this folder has
       --found              found a new network instead of joining one
       --address HOST       with --found: HOST:PORT, https://HOST, or HOST for both
       --proxy ADDRESS      proxy for outbound connections, or none
@@ -237,6 +238,12 @@ help-command-leave =
     files, and destroys the keys. Stop the node first. { $kreisnetz } recover undoes it.
 
       --sheet FILE         recovery sheet; repeatable (default: prompt for the key)
+      --stolen[=false]     whether the key was stolen
+      --put-back[=false]   whether this machine was put back to an earlier state
+      --keep SLUG          keep this change from a newer catalog; '*' keeps all;
+                           an erased entry or SLUG@VERSION is listed again
+      --revert SLUG        undo this change, and publish your own copy
+      --drop SLUG          omit this entry; 'spam-*' matches a prefix
 help-command-list =
     kreisnetz list [WHAT]: browse the catalogs; without WHAT, all entries
 
@@ -326,12 +333,14 @@ help-command-recover =
       --sheet FILE         recovery sheet; repeatable (default: prompt for the key)
       --from FILE          a backup or bundle; the newest copy is published,
                            but after a theft this one
-      --drop SLUG          omit this entry; 'spam-*' matches a prefix
-      --keep SLUG          keep this change from a newer catalog; '*' keeps all;
-                           an erased entry or SLUG@VERSION is listed again
       --network FILE       charter, if the one on the sheet is missing or outdated
       --offline            do not contact other nodes
-      --stolen             the key was stolen: trust no newer catalog
+      --stolen[=false]     whether the key was stolen
+      --put-back[=false]   whether this machine was put back to an earlier state
+      --keep SLUG          keep this change from a newer catalog; '*' keeps all;
+                           an erased entry or SLUG@VERSION is listed again
+      --revert SLUG        undo this change, and publish your own copy
+      --drop SLUG          omit this entry; 'spam-*' matches a prefix
 help-command-resolve =
     kreisnetz resolve REF: end the warning about a version that you have
 
@@ -635,6 +644,7 @@ help-subcommand-backup-restore =
     { $kreisnetz } recover
 
       --replace            move the contents of an existing folder aside
+      --accept-settings    with --yes: accept its approvers, editors and blocks
       --files-only         only replace damaged or lost files of entries
 help-subcommand-backup-verify =
     kreisnetz backup verify [FILE]: check that a backup is complete and undamaged
@@ -674,6 +684,7 @@ help-subcommand-charter-take =
 
     Run it on one node. The nodes pass the version on to each other.
 
+      --drop COUNTY        accept that this member drops out; repeatable
       --without-majority   take it on this node although signatures are missing
 help-subcommand-config-check =
     kreisnetz config check [FILE]: validate all settings
@@ -930,16 +941,15 @@ help-topic-recovery =
 
     If the key is stolen and you still trust the machine, stop the node and run
     { $kreisnetz } recover --stolen there. It reverts the changes that this machine did
-    not sign. On a new machine, add --from with a backup from before the theft, or
-    omit the thief's entries with --drop.
+    not sign. On a new machine, first restore a backup from before the theft.
 
-    You are asked about each release, recall and erasure that differs. Without an
-    answer, new recalls stay. From a backup, or on a machine that was put back to
-    an earlier state, erasures stay too, and a release must be in both catalogs.
-    From a backup, you must answer for each later vouch, or use --keep or --drop.
-    Review the list that recover shows: it may contain entries of the thief.
+    If the catalogs differ, you are asked whether the key was stolen, and whether the
+    machine was put back. A script answers with --stolen[=false] and
+    --put-back[=false]. After a theft, you say which changes are yours. From a backup
+    or a snapshot, recalls, vouches and withdrawals stay if you do not know; each new
+    or changed entry needs an answer, or --keep, --revert or --drop.
 
-    If the sheet is lost or stolen, run { $kreisnetz } init INVITATION --new-identity in
-    an empty data folder. Import your entries with { $kreisnetz } publish --from COUNTY,
+    If the sheet is lost or stolen, stop the node and run { $kreisnetz } init
+    with --new-identity. Copy your entries with { $kreisnetz } publish --from COUNTY,
     ask for vouches for the new identity, and then the trustees to block the old.
 help-topic-tasks = Tasks: what a county needs software or a service for. --task takes either column.

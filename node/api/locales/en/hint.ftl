@@ -9,6 +9,7 @@ hint-already_initialised =
     to begin another one: --home DIR
 hint-already_initialised-address = to change the address: { $kreisnetz } config set network.external HOST:4480
     an internal IP address must also be in network.private_ranges
+hint-already_initialised-identity = only if its recovery sheet is lost or stolen, give it up by adding: --replace { $id }
 hint-already_initialised-member =
     to replace a lost machine: { $kreisnetz } recover --sheet FILE
     only if the recovery sheet is lost too: { $kreisnetz } init --new-identity
@@ -72,6 +73,7 @@ hint-exists-yes = replace it with --yes
 
 hint-expectation_failed = { $kreisnetz } publish --dry-run
 hint-expectation_failed-charter_outdated = make it again: { $kreisnetz } charter propose
+hint-expectation_failed-charter_unrelated = to change networks, ask for an invitation, and see which blocks end: { $kreisnetz } connect INVITATION --dry-run
 hint-expectation_failed-download = see what is on offer now, and then repeat the command: { $kreisnetz } show { QUOTE($ref) }
 
 hint-expectation_failed-recover = if this happens again, somebody else may have your recovery key: kreisnetz help recovery
@@ -146,6 +148,11 @@ hint-key_missing-sheets = give --sheet FILE once for each sheet
 hint-missing_input = give the value with its flag
 hint-missing_input-answers = add them, or run the command in a terminal. If a published entry was not recognised, name it with --replace SLUG
 hint-missing_input-backup_dir = name a folder, or set a default: { $kreisnetz } config set backup.dir DIR
+hint-missing_input-backup_settings = read them with --dry-run; if they are yours, add: --accept-settings
+hint-missing_input-changes =
+    name yours with --keep SLUG, and the others with --revert SLUG; '*' stands for all that you have not named
+    --revert publishes your earlier copy; if you have erased text in it since, give --drop SLUG
+    at a terminal and without --yes, you are asked
 hint-missing_input-charter = get charter.cbor from any member and give --network FILE, or give the file of the sheet with --sheet FILE
 hint-missing_input-choice = choose from: { TERM($allowed, $vocabulary) }
 hint-missing_input-digits = compare the check digits { $digits } with a trustee by telephone, then give --yes
@@ -165,11 +172,20 @@ hint-missing_input-network =
     to join one, ask a member for an invitation and run: { $kreisnetz } init INVITATION
     with a charter file instead: { $kreisnetz } init --network FILE
     to found a new network: { $kreisnetz } init --found
+hint-missing_input-put_back =
+    add --put-back after a snapshot or a copy was restored, and otherwise --put-back=false
+    at a terminal and without --yes, you are asked
 hint-missing_input-question = for a question, give --title and --task
 hint-missing_input-recall_versions = give { $ref }@VERSION, --before VERSION or --all; for a list: { $kreisnetz } show { QUOTE($ref) } --versions
     .form = Tick at least one.
 hint-missing_input-sheet = name the file of the recovery sheet with --sheet FILE, or run the command in a terminal
 
+hint-missing_input-stolen =
+    add --stolen=false if your county made all of them, and otherwise --stolen
+    at a terminal and without --yes, you are asked
+hint-missing_input-take_lapsing =
+    to keep a member that has joined since the proposal, make it again: { $kreisnetz } charter propose
+    if the trustees mean to end these memberships, add: --drop { $names }
 hint-missing_input-vouches =
     name yours with --keep SLUG, or members may be expelled; name the others with --drop SLUG
     at a terminal and without --yes, you are asked
@@ -231,12 +247,15 @@ hint-not_found-mirror = each mirrored entry names its source: { $kreisnetz } sho
 hint-not_found-nearest = did you mean "{ $nearest }"?
 hint-not_found-no_addresses =
     give the charter of your network: --network FILE
-    take the catalog from a backup or bundle: --from FILE
+    take the catalog from a member's bundle: --from FILE
     start with an empty catalog: --offline
 hint-not_found-no_backup = make one: { $kreisnetz } backup create
 hint-not_found-no_catalog = it may not have joined yet, or its catalog is on the way: { $kreisnetz } peers
 hint-not_found-no_files = its links and contacts: { $kreisnetz } show { QUOTE($ref) }
 hint-not_found-no_readme = list its files: { $kreisnetz } show { QUOTE($ref) } --files
+hint-not_found-nobody_to_ask =
+    ask a member to run "export bundle -o FILE", and add: --from FILE
+    if your network has no other member, or this copy is the newest, add: --offline
 hint-not_found-not_in_file = take a backup of your own, or ask a member for a bundle: kreisnetz export bundle -o FILE
 hint-not_found-old_catalog = If that identity is still a member, wait until { $kreisnetz } status reports no lag. Otherwise import a bundle or a backup that has its catalog.
 hint-not_found-own_asset = { $kreisnetz } list mine
@@ -266,6 +285,7 @@ hint-not_initialised =
     if the home was lost, do not run init; see: kreisnetz help recovery
 hint-not_initialised-reader = to take part with your county: { $kreisnetz } init
 
+hint-not_initialised-restore = run it again: { $kreisnetz } backup restore { QUOTE($file) }
 hint-not_ready = { $kreisnetz } status
 
 hint-not_ready-systemctl = for the reason: sudo journalctl -u { $unit }
@@ -313,7 +333,6 @@ hint-store_damaged =
     stop the node and check the newest backup: { $kreisnetz } backup verify
     restore it; the damaged data is moved aside: { $kreisnetz } backup restore --replace FILE
     without a backup: kreisnetz help backup
-hint-store_damaged-export = { hint-store_damaged-why }
 hint-store_damaged-lost = put the file back and restart the node; if it is lost: { $kreisnetz } backup restore --replace FILE
 hint-store_damaged-missing = put the file back; if it is lost: { $kreisnetz } recover
 hint-store_damaged-why = check the disk and the node's log, then try again; if it persists: { $kreisnetz } backup restore --replace FILE
@@ -327,7 +346,8 @@ hint-timeout =
 hint-timeout-held_by = { $kreisnetz } peers
 hint-timeout-held_catalog =
     check the connection with { $kreisnetz } doctor, or give a newer charter with --network FILE
-    continue with the catalog on this machine, which may be old: --offline
+    or ask a member to run "export bundle -o FILE", and add: --from FILE
+    to undo whatever you did after the copy at hand, add: --offline
 hint-timeout-invitation =
     behind a proxy, first run: { $kreisnetz } config set proxy.url http://proxy.intern:3128
     try again later, or ask for a new invitation

@@ -198,6 +198,7 @@ problem-publiccode_surplus = this item is left out, because an entry holds at mo
 problem-publiccode_unused = cannot be read, so it suggests nothing; for the reason: { $kreisnetz } new publiccode.yml
     .form = The file cannot be read, so it suggests nothing.
 problem-publiccode_value = does not follow the publiccode.yml standard, and is left out
+problem-recent_change = { $change }: { $detail }
 problem-ref_ambiguous = "{ $actual }" stands for several publishers: { $allowed }
     .form = { problem-bad_ref.form }
 problem-ref_circle = new entries refer to each other in a cycle: { $slugs }

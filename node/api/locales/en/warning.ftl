@@ -21,6 +21,7 @@ warning-bundle_cut_off = the bundle is cut off
 warning-charter_no_address = no address is known for the new trustee { $where }, so joining nodes cannot dial it. If it accepts connections, propose again with --address { $where }=ADDRESS
     .form = No address is known for the new trustee { $where }, so joining nodes cannot dial it.
 warning-charter_no_node = there is no node of this network here, so the file was not compared with the charter in force, and members that would lapse are not listed
+warning-charter_stays = { $where } stays a member through the vouches of { $vouchers }; to put it out, they must end their vouches, or the proposal needs --block
 warning-charter_two_trustees = two counties as trustees must always agree, and are stuck when one falls silent. Three are advised
 warning-copy_final = this copy cannot be undone; you can withdraw single entries afterwards
 warning-discontinued = its publisher has discontinued { $where }
@@ -31,6 +32,7 @@ warning-erasure_copy =
        *[other] { $count } of the same files
     }: { $files }
 warning-erasure_limits = no node that learns of the withdrawal shows what you have withdrawn, and every running node deletes it within a day. A node that is switched off or has no connection keeps it until it learns of the withdrawal. Adopters are asked to delete the files that they adopted. This does not reach backups, exports, or folders that people saved files to. The slug and the version number stay public.
+warning-erasure_no_room = this disk is nearly full, so the erased text stays in the store file of this machine until there is room for a copy of that file; other counties delete it regardless
 warning-erasure_pictures = the logo and the screenshots of { $where } stay public, even if they came with these files
 warning-erasure_spares = these releases of { $where } stay public: { $releases }
 warning-erasure_withdrawn_copy = { $name } had the same files. It is withdrawn, but other counties need not delete it
@@ -50,6 +52,7 @@ warning-inbox_full = only the { $where } most urgent messages are included
 warning-inbox_requests = further requests for a vouch: { $where }. { $kreisnetz } pending lists all of them
     .form = Further requests for a vouch: { $where }.
 warning-index_rebuilding = the search index is being rebuilt; some entries are not found yet
+warning-invitation_unused = the new identity is in place, but the invitation was not used: { $where }
 warning-leave_alone = Your network has no other member that could keep your entries. They remain only on this machine, in your backups and on exported sites.
 warning-mirror_delisted = { $where } no longer lists this software.
 warning-mirrored = Copied from a public list, unverified. Source: { $where }
@@ -82,7 +85,6 @@ warning-recalled = { $where } was RECALLED by its publisher: stop using it until
 warning-recover_catalog_only = only the catalog and its files are taken from the backup; for its settings and proposals, first run: { $kreisnetz } backup restore FILE
 warning-recover_file_older = A newer copy of the catalog is used instead of the one in the file. If the key was stolen, add --stolen to start from the file.
 warning-recover_files = the recovery is complete, but the files were not taken from the backup: { $where }
-warning-recover_missed_newer = another node has a newer catalog, but its download failed; signing this catalog discards the newer changes
 warning-recover_no_charter = no charter with trustees was found; get charter.cbor from a member and run: { $kreisnetz } charter take FILE
 warning-recover_no_copy = No other member's copy of your catalog was found. Whatever you did after the copy at hand is undone: erased entries become public again, new entries are lost, and members for whom you have vouched since may lapse. If your network has other members, ask one to run `export bundle -o FILE`, and add `--from FILE` here.
 warning-recover_offline = no other node answered, so the network may have a newer catalog than this one

@@ -221,7 +221,10 @@ fn assignments(bytes: &[u8], syntax: Syntax) -> impl Iterator<Item = Assignment>
         let assignment = Assignment::new(offset, value, quoted.is_some(), syntax);
         // Without a sign between them, only a line of two words is no sentence.
         let is_first_word = !key_start.trim_start().contains(char::is_whitespace);
-        if found.name("blank").is_some() && !(is_first_word && assignment.has_digit()) {
+        // nginx passes requests on with `proxy_pass` and the like.
+        let is_route = found[0].starts_with(b"_pass ");
+        let is_setting = is_first_word && !is_route && assignment.has_digit();
+        if found.name("blank").is_some() && !is_setting {
             return None;
         }
         Some(assignment)
@@ -393,6 +396,7 @@ mod tests {
             ("app.ini", "password=\nuser=deich"),
             ("app.yml", "password: ${DB_1}"),
             ("app.yml", "password: $DB_1"),
+            ("nginx.conf", "  proxy_pass http://127.0.0.1:4481;\n"),
             ("config.php", "'password' => \"$dbPass1\","),
             ("app.conf", "# Ask for the password 2x\n"),
             ("sicherung.sh", "mysqldump -u root -p$PASS1 -P3306 db1"),

@@ -357,7 +357,7 @@ impl Planner<'_> {
                     msg!("problem-files_not_inherited", from = %asset.publisher),
                 ));
             }
-            // `publish --from` copies no tombstones.
+            // `publish --from` may not have copied the tombstone yet.
             let release = snapshot.stored_entry(&asset.of_release(id))?;
             if matches!(release, EntryState::Erased { .. }) {
                 return Ok(Some(msg!("problem-files_erased")));

@@ -34,7 +34,9 @@ impl Prepared {
         let changes = self.plan.set.changes.iter().map(|planned| {
             let content = match &planned.change {
                 Change::Put { entry, .. } => Digest::of(entry).to_string(),
-                Change::Withdraw { reason, .. } => reason.clone(),
+                Change::Withdraw { reason, .. } | Change::Tombstone { reason, .. } => {
+                    reason.clone()
+                }
             };
             (planned.slug().to_string(), content)
         });

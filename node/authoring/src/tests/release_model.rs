@@ -27,7 +27,7 @@ use kreisnetz_home::config::{self, LoadedConfig};
 use kreisnetz_home::{charter_file, store};
 use kreisnetz_identity::{Digest, RecoveryKey, Signer, Verified};
 use kreisnetz_lifecycle::backup::{self, Restore};
-use kreisnetz_lifecycle::recover::{self, Operator, RecoverRequest};
+use kreisnetz_lifecycle::recover::{self, Answer, Operator, Question, RecoverRequest};
 use kreisnetz_lifecycle::recovery_sheet::RecoverySheet;
 use kreisnetz_query::Requester;
 use kreisnetz_replica::Scope;
@@ -364,21 +364,21 @@ impl Operator for Administrator {
         Err(ErrorCode::MissingInput.into())
     }
 
-    fn was_key_stolen(&mut self, _: &[RecentChange]) -> Result<bool, Failure> {
-        Ok(true)
+    fn was_key_stolen(&mut self, _: &[RecentChange]) -> Result<Option<bool>, Failure> {
+        Ok(Some(true))
     }
 
-    fn was_put_back(&mut self) -> Result<bool, Failure> {
-        Ok(false)
+    fn was_put_back(&mut self) -> Result<Option<bool>, Failure> {
+        Ok(Some(false))
     }
 
-    fn is_own_vouch(&mut self, _: &RecentChange) -> Result<Option<bool>, Failure> {
-        Ok(None)
-    }
-
-    fn is_own_change(&mut self, change: &RecentChange) -> Result<Option<bool>, Failure> {
+    fn is_own_change(
+        &mut self,
+        change: &RecentChange,
+        question: Question,
+    ) -> Result<Answer, Failure> {
         let slug = change.slug.parse().unwrap();
-        Ok(match self.answers {
+        let is_own = match self.answers {
             // The question is then whether the files are the county's, wherever a thief has put them.
             Answers::Truthful
                 if change.change == LeafChange::Added && Slug::release_id(&slug).is_some() =>
@@ -386,7 +386,12 @@ impl Operator for Administrator {
                 Some(self.ours.entry(&slug).is_some())
             }
             Answers::Truthful => Some(self.ours.content(&slug) == self.newest.content(&slug)),
-            Answers::None => None,
+            // Whoever does not know, and has to answer, goes back to the backup.
+            Answers::None => (question != Question::Optional).then_some(false),
+        };
+        Ok(Answer {
+            is_own,
+            is_for_all: false,
         })
     }
 
@@ -844,7 +849,7 @@ impl History {
         let mut request = RecoverRequest {
             sheets: vec![RecoverySheet::parse("sheet", &self.sheet).unwrap()],
             offline: true,
-            stolen: true,
+            stolen: Some(true),
             ..RecoverRequest::default()
         };
         let neighbour = TempDir::new().unwrap();

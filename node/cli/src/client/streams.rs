@@ -9,8 +9,10 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use futures::{FutureExt, stream};
-use http_body_util::{BodyExt, StreamBody};
+use http_body_util::{BodyExt, Full, StreamBody};
+use hyper::Request;
 use hyper::body::{Bytes, Frame, Incoming};
+use hyper::header::{self, HeaderValue};
 use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Value, msg};
@@ -18,7 +20,7 @@ use kreisnetz_api::{
     AnswerSource, ApiResult, ExportRequest, FetchData, FetchLine, FetchProgress, FetchRequest,
     ImportData, ImportRequest, Moment, SiteRequest,
 };
-use kreisnetz_daemon::http::control::PLAN_HEADER;
+use kreisnetz_daemon::http::control::{FAILURE_TRAILER, PLAN_HEADER};
 use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::bundle::chunks::{self, Chunk, ChunkReader};
 use tokio::sync::{mpsc, watch};
@@ -43,19 +45,16 @@ impl Client {
             &self.read
         };
         let response = self
-            .wait(Self::send_to(socket, http_request(request)?))
+            .wait(Self::send_to(socket, stream_request(request)?))
             .await??;
 
         let plan = response
             .headers()
             .get(PLAN_HEADER)
             .and_then(|plan| serde_json::from_slice(plan.as_bytes()).ok());
-        // The node logs the cause. The client only sees a truncated bundle.
-        let truncated =
-            failure!("error-store_damaged-export").hint(msg!("hint-store_damaged-export"));
         Ok(Export {
             plan: plan.unwrap_or_default(),
-            chunks: self.receive(response.into_body(), truncated, pending()),
+            chunks: self.receive(response.into_body(), pending()),
             source: AnswerSource::Node,
             as_of: Moment::now(),
         })
@@ -64,10 +63,7 @@ impl Client {
     /// Opens a reader for the tar archive of an exported site.
     pub async fn site(&self, request: &SiteRequest) -> Result<ChunkReader, Failure> {
         let body = self.open_stream(request).await?;
-        // The node logs the cause.
-        let truncated =
-            failure!("error-store_damaged-export").hint(msg!("hint-store_damaged-export"));
-        Ok(ChunkReader::new(self.receive(body, truncated, pending())))
+        Ok(ChunkReader::new(self.receive(body, pending())))
     }
 
     /// Uploads a bundle, counting the uploaded bytes in `sent`.
@@ -98,7 +94,7 @@ impl Client {
             body = self.open_stream(request) => body?,
             failure = &mut expiry => return Err(failure),
         };
-        let chunks = self.receive(body, ErrorCode::NodeNotRunning.into(), expiry);
+        let chunks = self.receive(body, expiry);
         Ok(ChunkReader::new(chunks))
     }
 
@@ -147,16 +143,15 @@ impl Client {
 
     /// Sends a request and returns the unread body of its response.
     async fn open_stream<E: Endpoint>(&self, request: &E) -> Result<Incoming, Failure> {
-        let response = self.wait(self.send(http_request(request)?)).await??;
+        let response = self.wait(self.send(stream_request(request)?)).await??;
         Ok(response.into_body())
     }
 
-    /// Forwards a response body to a channel. Sends the error `truncated` if the body ends early,
-    /// and that of `expiry` if it comes first.
+    /// Forwards a response body to a channel. If the body ends early, sends the cause that the
+    /// node gives, or the error of `expiry` if that comes first.
     fn receive(
         &self,
         mut body: Incoming,
-        truncated: Failure,
         mut expiry: impl Future<Output = Failure> + Send + Unpin + 'static,
     ) -> mpsc::Receiver<Chunk> {
         let (sender, receiver) = chunks::channel();
@@ -171,9 +166,9 @@ impl Client {
                     Ok(None) => return,
                     Ok(Some(Ok(frame))) => match frame.into_data() {
                         Ok(data) => Ok(data),
-                        Err(_trailers) => continue,
+                        Err(trailers) => Err(failure_in(&trailers).unwrap_or_else(truncated)),
                     },
-                    Ok(Some(Err(_))) => Err(truncated.clone()),
+                    Ok(Some(Err(_))) => Err(truncated()),
                     Err(failure) => Err(failure),
                 };
                 let is_last = chunk.is_err();
@@ -184,6 +179,23 @@ impl Client {
         });
         receiver
     }
+}
+
+/// Asks the node to name the cause if it cannot finish its response.
+fn stream_request<E: Endpoint>(request: &E) -> Result<Request<Full<Bytes>>, Failure> {
+    let mut request = http_request(request)?;
+    let trailers = HeaderValue::from_static("trailers");
+    request.headers_mut().insert(header::TE, trailers);
+    Ok(request)
+}
+
+fn failure_in(trailers: &Frame<Bytes>) -> Option<Failure> {
+    let json = hex::decode(trailers.trailers_ref()?.get(FAILURE_TRAILER)?).ok()?;
+    serde_json::from_slice(&json).ok()
+}
+
+fn truncated() -> Failure {
+    failure!("error-node_not_running-stream")
 }
 
 /// Returns the failure of a fetch that has only got as far as `progress` within `limit`.

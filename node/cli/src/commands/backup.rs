@@ -12,8 +12,10 @@ use kreisnetz_api::{
     terminal,
 };
 use kreisnetz_entries::Slug;
+use kreisnetz_home::backup_files::remove_leftovers;
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::config::load_lenient;
+use kreisnetz_home::unfinished::RestoreMark;
 use kreisnetz_home::{AtomicFile, FOLDER_MODE, Home, SECRET_MODE, create_folder};
 use kreisnetz_lifecycle::backup::{self, Restore, belongs_to, file_name};
 use kreisnetz_replica::bundle::Export;
@@ -65,6 +67,8 @@ enum BackupAction {
         replace: bool,
         #[arg(long, conflicts_with = "replace")]
         files_only: bool,
+        #[arg(long, conflicts_with = "files_only")]
+        accept_settings: bool,
     },
 }
 
@@ -79,6 +83,11 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: BackupArgs) -> Resu
             | BackupAction::Verify { .. }
             | BackupAction::Restore { replace: true, .. },
         ) => invocation.load_in_any_format(load_lenient)?,
+        Some(BackupAction::Restore {
+            files_only: false, ..
+        }) if RestoreMark::path(&invocation.home()).exists() => {
+            invocation.load_in_any_format(load_lenient)?
+        }
         _ => invocation.load_with(load_lenient)?,
     };
     invocation.with_settings(&loaded, |session| block_on(run(session, args)))
@@ -110,11 +119,21 @@ async fn run(session: &mut Session<'_>, args: BackupArgs) -> Result<u8, Failure>
             print(session, data, render_files_restored)?;
             Ok(code)
         }
-        Some(BackupAction::Restore { file, replace, .. }) => restore(session, &file, replace),
+        Some(BackupAction::Restore {
+            file,
+            replace,
+            accept_settings,
+            ..
+        }) => restore(session, &file, replace, accept_settings),
     }
 }
 
-fn restore(session: &mut Session<'_>, file: &Path, replace: bool) -> Result<u8, Failure> {
+fn restore(
+    session: &mut Session<'_>,
+    file: &Path,
+    replace: bool,
+    accepts_settings: bool,
+) -> Result<u8, Failure> {
     let restore = Restore::plan(Home::new(session.home()), file, replace)?;
     let code = exit_code(&restore.preview.contents);
     if session.global.dry_run {
@@ -122,6 +141,14 @@ fn restore(session: &mut Session<'_>, file: &Path, replace: bool) -> Result<u8, 
             render_preview(data, screen) + &message_line(screen, msg!("nothing-written"))
         })?;
     } else if session.global.yes {
+        let sensitive = restore.sensitive_settings();
+        if !accepts_settings && !sensitive.is_empty() {
+            return Err(failure!(
+                "error-missing_input-backup_settings",
+                names = sensitive.join(", ")
+            )
+            .hint(msg!("hint-missing_input-backup_settings")));
+        }
         let data = restore.apply(session.output.now)?;
         print(session, data, |data, screen| {
             render_unsigned(data, screen) + &render_restored(data, screen)
@@ -175,7 +202,10 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
     if is_configured_folder && folder.starts_with(session.home()) {
         create_folder(&folder, FOLDER_MODE)?;
     }
-    let catalog = backup::access(session.loaded, &target, || create_spool(&target))?;
+    let catalog = backup::access(session.loaded, &target, || {
+        remove_leftovers(&folder, slug);
+        create_spool(&target)
+    })?;
     fill_spool(&catalog, ChunkReader::new(export.chunks)).await?;
 
     let now = session.output.now;
@@ -486,10 +516,12 @@ fn render_restored(data: &BackupRestoreData, screen: &Screen) -> String {
         seq = %data.contents.seq,
         records = data.contents.records
     );
-    outcome(&data.contents, done, screen)
-        + &facts(screen, &details)
-        + &message_line(screen, msg!("backup-restored-downloads"))
-        + &next_hint(screen, msg!("backup-restored-next"))
+    let mut text = outcome(&data.contents, done, screen) + &facts(screen, &details);
+    let has_kept_record = |folder| Home::new(folder).local_releases().exists();
+    if !data.replaced.as_ref().is_some_and(has_kept_record) {
+        text += &message_line(screen, msg!("backup-restored-downloads"));
+    }
+    text + &next_hint(screen, msg!("backup-restored-next"))
 }
 
 /// Renders one line per backup, newest first.

@@ -54,6 +54,8 @@ enum CharterAction {
         file: PathBuf,
         #[arg(long)]
         without_majority: bool,
+        #[arg(long, value_name = "COUNTY", value_delimiter = ',')]
+        drop: Vec<String>,
     },
 }
 
@@ -107,7 +109,11 @@ async fn run(session: &mut Session<'_>, args: CharterArgs) -> Result<u8, Failure
         Some(CharterAction::Take {
             file,
             without_majority,
-        }) => (Action::Take, take(session, &file, without_majority).await?),
+            drop,
+        }) => (
+            Action::Take,
+            take(session, &file, without_majority, &drop).await?,
+        ),
     };
 
     response.data.dry_run = session.global.dry_run;
@@ -232,6 +238,7 @@ async fn take(
     session: &mut Session<'_>,
     file: &Path,
     without_majority: bool,
+    dropped: &[String],
 ) -> ApiResult<CharterData> {
     let mut request = ApplyCharter {
         contents: hex::encode(read(session, file)?.encode()),
@@ -240,9 +247,11 @@ async fn take(
         dry_run: true,
     };
     let plan = send(session, &CharterOperation::Take(request.clone())).await?;
+    charter::require_no_fork(&plan.data)?;
     if session.global.dry_run {
         return Ok(plan);
     }
+    let needs_consent = charter::check_lapses(&plan.data, dropped)?;
 
     if let Some(effect) = plan.data.effect.as_ref().filter(|effect| effect.by_hand) {
         confirm(session, &plan.data, msg!("charter-take-go-on")).map_err(
@@ -255,19 +264,12 @@ async fn take(
             },
         )?;
         request.replaces = Some(effect.held.clone());
-    } else if ends_unblocked_membership(&plan.data) {
-        // That county may have become a member after the trustees signed.
+    } else if needs_consent {
         confirm(session, &plan.data, msg!("charter-take-lapsing"))?;
     }
 
     request.dry_run = false;
     send(session, &CharterOperation::Take(request)).await
-}
-
-/// Whether the charter ends the membership of a publisher that it does not block.
-fn ends_unblocked_membership(data: &CharterData) -> bool {
-    let mut lapsing = data.effect.iter().flat_map(|effect| &effect.lapsing);
-    lapsing.any(|member| data.blocked.iter().all(|party| party.id != member.id))
 }
 
 fn read(session: &Session<'_>, path: &Path) -> Result<Chain, Failure> {

@@ -16,7 +16,7 @@ use kreisnetz_home::entropy::Entropy;
 use kreisnetz_home::{Home, identity_file};
 use kreisnetz_lifecycle::application;
 use kreisnetz_lifecycle::founding::Founder;
-use kreisnetz_lifecycle::init::{self, InitOutcome, InitRequest, RootKeys};
+use kreisnetz_lifecycle::init::{self, InitOutcome, InitRequest, Replacement, RootKeys};
 use kreisnetz_wording::labels;
 
 use super::connect::{self, Connected, Input};
@@ -63,6 +63,8 @@ pub(super) struct InitArgs {
     mail_relay: Option<String>,
     #[arg(long, conflicts_with = "found")]
     new_identity: bool,
+    #[arg(long, value_name = "OLD_ID", requires = "new_identity")]
+    replace: Option<String>,
 }
 
 impl InitArgs {
@@ -118,7 +120,8 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: InitArgs) -> Result
         && let Some(unit) = home.service_unit()
     {
         // The node reads its charter and its addresses when it starts.
-        let needs_stop = args.invitation().is_some() && !invocation.global.dry_run;
+        let changes_home = args.invitation().is_some() || args.replace.is_some();
+        let needs_stop = changes_home && !invocation.global.dry_run;
         return service::supervise(&home, &unit, needs_stop);
     }
     invocation.drop_root_for_user()?;
@@ -137,10 +140,18 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: InitArgs) -> Result
 
 /// Asks the questions, connects if there is an invitation, and creates the identity.
 fn set_up(session: &mut Session<'_>, args: &InitArgs) -> Result<Created, Failure> {
-    require_keys(&Home::new(session.home()))?;
+    let home = Home::new(session.home());
+    let is_replaced =
+        args.new_identity && Replacement::of(&home, args.replace.as_deref())? == Replacement::Due;
+    if !is_replaced {
+        require_keys(&home)?;
+    }
     let args = &args.completed(session);
     let request = build_request(session, args)?;
     let relay = ask_relay(session, args)?;
+    if is_replaced {
+        return replace(session, args, request, relay.as_deref());
+    }
 
     let Some(invitation) = args.invitation() else {
         return Ok(Created {
@@ -169,6 +180,45 @@ fn set_up(session: &mut Session<'_>, args: &InitArgs) -> Result<Created, Failure
         outcome,
         warnings,
         exit_code: connected.exit_code(),
+    })
+}
+
+/// Gives the home a new identity in place of its own.
+fn replace(
+    session: &mut Session<'_>,
+    args: &InitArgs,
+    request: InitRequest,
+    relay: Option<&str>,
+) -> Result<Created, Failure> {
+    let home = Home::new(session.home());
+    let mut warnings = Vec::new();
+    // The service would go on reading the old key.
+    if home.uses_credential() {
+        let key = home.signing_key().display().to_string();
+        warnings.push(Warning::new(msg!("warning-renew_credential", where = key)));
+    }
+
+    let clock = session.loaded.clock()?;
+    let outcome = init::replace_identity(&request, clock, &mut SecretScreen::new(session))?;
+    for (key, value) in [(RELAY, relay), ("proxy.url", request.proxy_setting())] {
+        if let Some(value) = value {
+            session.loaded.set(key, value, false, request.dry_run)?;
+        }
+    }
+
+    // The home knows its network, so an invitation only adds addresses.
+    if let Some(invitation) = args.invitation()
+        && !request.dry_run
+        && let Err(failure) = block_on(connect_home(session, &request, &invitation))
+    {
+        let message = msg!("warning-invitation_unused", where = failure.message());
+        warnings.push(Warning::new(message));
+    }
+    Ok(Created {
+        request,
+        outcome,
+        warnings,
+        exit_code: 0,
     })
 }
 

@@ -8,7 +8,7 @@ use kreisnetz_api::{ApiResponse, RecoverData};
 use kreisnetz_home::Home;
 use kreisnetz_lifecycle::recover::{self, RecoverRequest};
 
-use super::recover::{Questions, drop_root_with_sheets, read_sheet, render_preview};
+use super::recover::{AnswerArgs, Questions, drop_root_with_sheets, render_preview};
 use crate::handover;
 use crate::invocation::{Invocation, block_on};
 use crate::render::layout::{marked_line, message_line};
@@ -20,25 +20,23 @@ use crate::session::Session;
 pub(super) struct LeaveArgs {
     #[arg(long, value_name = "FILE")]
     sheet: Vec<PathBuf>,
+    #[command(flatten)]
+    answers: AnswerArgs,
 }
 
 pub(super) fn main(mut invocation: Invocation<'_, '_>, args: LeaveArgs) -> Result<u8, Failure> {
     drop_root_with_sheets(&invocation, &args.sheet)?;
-    invocation.with_session(|session| run(session, &args))
+    invocation.with_session(|session| run(session, args))
 }
 
-fn run(session: &mut Session<'_>, args: &LeaveArgs) -> Result<u8, Failure> {
+fn run(session: &mut Session<'_>, args: LeaveArgs) -> Result<u8, Failure> {
     let loaded = session.loaded;
     let home = Home::new(session.home());
     home.require_publisher()?;
 
-    let sheets = args.sheet.iter().map(|path| read_sheet(session, path));
     let request = RecoverRequest {
-        sheets: sheets.collect::<Result<_, Failure>>()?,
         leave: true,
-        dry_run: session.global.dry_run,
-        language: session.screen.language,
-        ..RecoverRequest::default()
+        ..args.answers.into_request(session, &args.sheet)?
     };
     let mut response = recover::run(
         loaded,

@@ -15,7 +15,7 @@ use kreisnetz_catalog::is_erasure;
 use kreisnetz_entries::encoding::decode;
 use kreisnetz_home::{DASH, io_failure, read_prefix};
 use kreisnetz_identity::RecoveryKey;
-use kreisnetz_lifecycle::recover::{self, Operator, RecoverRequest};
+use kreisnetz_lifecycle::recover::{self, Answer, Operator, Patterns, Question, RecoverRequest};
 use kreisnetz_lifecycle::recovery_sheet::{RecoverySheet, SHEET_BYTES_MAX};
 use kreisnetz_wording::labels;
 use kreisnetz_wording::text::{join_nonempty, line};
@@ -42,16 +42,50 @@ pub(super) struct RecoverArgs {
     sheet: Vec<PathBuf>,
     #[arg(long, value_name = "FILE")]
     from: Option<PathBuf>,
-    #[arg(long, value_name = "SLUG", value_delimiter = ',')]
-    drop: Vec<String>,
-    #[arg(long, value_name = "SLUG", value_delimiter = ',')]
-    keep: Vec<String>,
     #[arg(long, value_name = "FILE")]
     network: Option<PathBuf>,
     #[arg(long)]
     offline: bool,
-    #[arg(long)]
-    stolen: bool,
+    #[command(flatten)]
+    answers: AnswerArgs,
+}
+
+/// What a script answers to the questions of `recover` and `leave`.
+#[derive(clap::Args, Debug)]
+pub(super) struct AnswerArgs {
+    #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = "true")]
+    stolen: Option<bool>,
+    #[arg(long, num_args = 0..=1, require_equals = true, default_missing_value = "true")]
+    put_back: Option<bool>,
+    #[arg(long, value_name = "SLUG", value_delimiter = ',')]
+    keep: Vec<String>,
+    #[arg(long, value_name = "SLUG", value_delimiter = ',')]
+    revert: Vec<String>,
+    #[arg(long, value_name = "SLUG", value_delimiter = ',')]
+    drop: Vec<String>,
+}
+
+impl AnswerArgs {
+    pub(super) fn into_request(
+        self,
+        session: &mut Session<'_>,
+        sheets: &[PathBuf],
+    ) -> Result<RecoverRequest, Failure> {
+        let sheets = sheets.iter().map(|path| read_sheet(session, path));
+        Ok(RecoverRequest {
+            sheets: sheets.collect::<Result<_, Failure>>()?,
+            stolen: self.stolen,
+            put_back: self.put_back,
+            patterns: Patterns {
+                keep: self.keep,
+                revert: self.revert,
+                drop: self.drop,
+            },
+            dry_run: session.global.dry_run,
+            language: session.screen.language,
+            ..RecoverRequest::default()
+        })
+    }
 }
 
 pub(super) fn main(mut invocation: Invocation<'_, '_>, args: RecoverArgs) -> Result<u8, Failure> {
@@ -124,24 +158,15 @@ fn parse_sheet(path: &Path, bytes: &[u8]) -> Result<(Zeroizing<String>, Recovery
 fn run(session: &mut Session<'_>, args: RecoverArgs) -> Result<u8, Failure> {
     let loaded = session.loaded;
     let global = session.global;
-    let screen = session.screen;
-
-    let sheets = args.sheet.iter().map(|path| read_sheet(session, path));
     let request = RecoverRequest {
-        sheets: sheets.collect::<Result<_, Failure>>()?,
         from: args.from,
         network: args.network,
-        drop: args.drop,
-        keep: args.keep,
         offline: args.offline,
-        stolen: args.stolen,
-        leave: false,
-        dry_run: global.dry_run,
-        language: screen.language,
+        ..args.answers.into_request(session, &args.sheet)?
     };
 
     // After a theft, the newest backup may hold the thief's work.
-    let wants_newest = !request.stolen && request.from.is_none();
+    let wants_newest = request.stolen != Some(true) && request.from.is_none();
     let response = match recover::run(
         loaded,
         request,
@@ -172,19 +197,11 @@ fn suggest_backup(session: &Session<'_>, failure: Failure) -> Failure {
 /// Asks the questions of a recovery at the terminal.
 pub(super) struct Questions<'a, 'b> {
     session: &'a mut Session<'b>,
-    /// The answer that the user has given for all remaining changes.
-    for_all: Option<Answer>,
 }
-
-/// Whether the county itself has made a change. `None` if the user does not know.
-type Answer = Option<bool>;
 
 impl<'a, 'b> Questions<'a, 'b> {
     pub(super) const fn new(session: &'a mut Session<'b>) -> Self {
-        Self {
-            session,
-            for_all: None,
-        }
+        Self { session }
     }
 
     const fn can_ask(&self) -> bool {
@@ -197,57 +214,54 @@ impl Operator for Questions<'_, '_> {
         SecretScreen::new(self.session).read_key(number)
     }
 
-    fn was_key_stolen(&mut self, changes: &[RecentChange]) -> Result<bool, Failure> {
+    fn was_key_stolen(&mut self, changes: &[RecentChange]) -> Result<Option<bool>, Failure> {
         if !self.can_ask() {
-            return Ok(false);
+            return Ok(None);
         }
         let screen = self.session.screen;
         self.session
             .show(&message_line(screen, msg!("recover-foreign")));
         self.session.show(&render_changes(changes, screen));
-        self.session.ask(None, msg!("recover-stolen"))
+        self.session.ask(None, msg!("recover-stolen")).map(Some)
     }
 
-    fn was_put_back(&mut self) -> Result<bool, Failure> {
-        if !self.can_ask() {
-            return Ok(false);
-        }
-        self.session.ask(None, msg!("recover-put-back"))
-    }
-
-    fn is_own_vouch(&mut self, change: &RecentChange) -> Result<Option<bool>, Failure> {
+    fn was_put_back(&mut self) -> Result<Option<bool>, Failure> {
         if !self.can_ask() {
             return Ok(None);
+        }
+        self.session.ask(None, msg!("recover-put-back")).map(Some)
+    }
+
+    fn is_own_change(
+        &mut self,
+        change: &RecentChange,
+        question: Question,
+    ) -> Result<Answer, Failure> {
+        if !self.can_ask() {
+            return Ok(Answer::default());
         }
         self.session.show(&render_changes(
             std::slice::from_ref(change),
             self.session.screen,
         ));
-        self.session.ask(None, msg!("recover-own-vouch")).map(Some)
-    }
 
-    fn is_own_change(&mut self, change: &RecentChange) -> Result<Option<bool>, Failure> {
-        if !self.can_ask() {
-            return Ok(None);
-        }
-        if let Some(answer) = self.for_all {
-            return Ok(answer);
-        }
-
-        self.session.show(&render_changes(
-            std::slice::from_ref(change),
-            self.session.screen,
-        ));
+        let text = match question {
+            Question::Optional => msg!("recover-own"),
+            Question::Required => msg!("recover-own-required"),
+            Question::Vouch => msg!("recover-own-vouch"),
+        };
         loop {
-            let typed = self.session.prompt(msg!("recover-own"))?.to_lowercase();
+            let typed = self.session.prompt(&text)?.to_lowercase();
             let for_all = [" all", " alle"]
                 .into_iter()
                 .find_map(|word| typed.strip_suffix(word));
             let word = for_all.unwrap_or(&typed).trim();
-            let answer = yes_or_no(word);
-            if answer.is_some() || ["", "?"].contains(&word) {
-                self.for_all = for_all.and(Some(answer));
-                return Ok(answer);
+            let is_own = yes_or_no(word);
+            if is_own.is_some() || (question == Question::Optional && ["", "?"].contains(&word)) {
+                return Ok(Answer {
+                    is_own,
+                    is_for_all: for_all.is_some(),
+                });
             }
         }
     }

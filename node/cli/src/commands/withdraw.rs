@@ -2,7 +2,7 @@
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{Leftovers, WithdrawRequest, choice};
+use kreisnetz_api::{Leftovers, WarningKind, WithdrawRequest, choice};
 use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
 
 use crate::connect::Node;
@@ -71,7 +71,10 @@ pub(super) async fn run(session: &mut Session<'_>, args: WithdrawArgs) -> Result
         }
         text
     })?;
-    Ok(if rest.is_some() {
+    let mut kinds = response.warnings.iter().map(|warning| warning.kind);
+    let stays_on_disk =
+        !response.data.dry_run && kinds.any(|kind| kind == Some(WarningKind::NotPurged));
+    Ok(if rest.is_some() || stays_on_disk {
         ErrorCode::Partial.exit()
     } else {
         0

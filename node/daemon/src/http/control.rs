@@ -11,8 +11,9 @@ mod sockets;
 mod streams;
 
 pub(crate) use sockets::Sockets;
-pub use streams::PLAN_HEADER;
+pub use streams::{FAILURE_TRAILER, PLAN_HEADER};
 
+use axum::middleware::from_fn;
 use futures::future::OptionFuture;
 use tokio_util::sync::CancellationToken;
 
@@ -26,7 +27,7 @@ const CONNECTIONS_MAX: usize = 128;
 /// Serves the API on all sockets until `stop` is cancelled, then completes in-flight responses.
 pub(crate) async fn serve(sockets: Sockets, node: Node, stop: CancellationToken) {
     let serve = |socket, access| {
-        let router = routes::router(node.clone(), access);
+        let router = routes::router(node.clone(), access).layer(from_fn(streams::name_cause));
         http::serve(socket, router, CONNECTIONS_MAX, stop.clone())
     };
     let group = sockets.group.map(|socket| serve(socket, Access::ReadOnly));

@@ -37,13 +37,18 @@ pub(super) async fn run(
         node.store_view.snapshot().own_id(),
         planned.into_iter().map(|(_, copy)| copy),
     );
-    for (files, demand) in sets
-        .into_iter()
-        .filter(|(_, demand)| *demand > Demand::Past)
-    {
+    for (files, demand) in sets {
         let slug = files.entry_key.slug.clone();
+        let original = AssetFiles {
+            entry_key: originals[&slug].clone(),
+            ..files.clone()
+        };
+        // Only the publisher has a past release, so there is nobody to ask for it.
+        if demand == Demand::Past && !node.assets.is_stored(&original.id()) {
+            continue;
+        }
         // Keepers drop the releases that are not on offer first.
-        if let Err(failure) = copy_files(node, originals[&slug].clone(), files).await
+        if let Err(failure) = copy_files(node, original.entry_key, files).await
             && demand == Demand::Current
             && !missing.contains(&slug.to_string())
         {

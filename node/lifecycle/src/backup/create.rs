@@ -1,5 +1,6 @@
 //! Backup creation. The file gets its final name only after it is verified and synced to disk.
 
+use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::BufReader;
 use std::io::{BufWriter, Seek, Write};
@@ -52,20 +53,29 @@ pub fn create(
     // `catalog` is on the disk of `target`.
     let disk = rustix::fs::fstatvfs(&catalog).map_err(|error| io_failure(target, &error.into()))?;
     let own_bytes: u64 = assets.iter().map(|(asset, _)| asset.summary.bytes).sum();
-    // The archive holds the manifest of each asset in addition to its files.
-    let own_members: u64 = assets
-        .iter()
-        .map(|(asset, _)| asset.summary.files + 1)
-        .sum();
     let free_bytes = disk.f_bavail * disk.f_frsize;
-    let free_members = MEMBERS_MAX.saturating_sub(members.files.len() + FIXED_MEMBERS) as u64;
-    let room = Room {
+    let mut room = Room {
         bytes: free_bytes.saturating_sub(own_bytes + loaded.config.assets.free_min.bytes()),
-        members: free_members.saturating_sub(own_members),
+        members: MEMBERS_MAX.saturating_sub(members.files.len() + FIXED_MEMBERS) as u64,
     };
-    let (foreign, left_out) = select(&home.blobs(), kept, room)?;
 
-    let sets = files::saved_sets(&assets, &foreign);
+    // What is on offer comes first, and then what only this county may still have of others.
+    let (current, older): (Vec<_>, Vec<_>) = assets
+        .iter()
+        .partition(|(_, demand)| *demand == Demand::Current);
+    let mut counted = BTreeSet::new();
+    let blobs = home.blobs();
+    let mut left_out = files::leave_out(&blobs, &current, &mut room.members, &mut counted)?;
+    let (foreign, foreign_left_out) = select(&blobs, kept, &mut room)?;
+    left_out.extend(foreign_left_out);
+    left_out.extend(files::leave_out(
+        &blobs,
+        &older,
+        &mut room.members,
+        &mut counted,
+    )?);
+
+    let sets = files::saved_sets(&assets, &foreign, &left_out);
     let metadata = Metadata {
         schema: SCHEMA.to_owned(),
         slug: slug.to_owned(),
@@ -79,7 +89,7 @@ pub fn create(
         metadata,
         catalog,
         members: members.files,
-        blobs: home.blobs(),
+        blobs,
         sets,
     };
 
@@ -87,6 +97,8 @@ pub fn create(
     let Some(file) = output.file() else {
         return Err(Failure::internal("temporary file is not open"));
     };
+    // This keeps the next backup from taking the file for a leftover. Not every network drive has locks.
+    let _ = file.try_lock();
     let written = contents.write(file, target, now);
 
     // On failure, `output` must be dropped with the rights that can delete it.

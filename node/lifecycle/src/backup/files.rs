@@ -9,10 +9,11 @@ use std::path::Path;
 
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_blobs::{Blob, BlobStore, FileSet, Purpose, read_manifest, stored_path};
+use kreisnetz_blobs::{Blob, BlobStore, FileSet, ImportError, Purpose, read_manifest, stored_path};
 use kreisnetz_catalog::VerifiedUpdate;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::manifest::{MANIFEST_BYTES_MAX, Manifest};
+use kreisnetz_entries::release::ReleaseId;
 use kreisnetz_home::{io_failure, open_file};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_replica::files::{AssetFiles, Demand, file_sets, write_failure};
@@ -20,7 +21,7 @@ use kreisnetz_replica::files::{AssetFiles, Demand, file_sets, write_failure};
 use super::FILES_PREFIX;
 use super::archive::{Writer, parse_sums, read_bytes};
 use super::foreign::ForeignSet;
-use super::verify::{VerifiedBackup, WalkError};
+use super::verify::VerifiedBackup;
 
 /// Returns the files that the encoded `entries` of `own` declare, without past releases.
 pub(crate) fn assets<'a>(
@@ -43,8 +44,48 @@ pub(super) struct SavedSet {
     is_required: bool,
 }
 
-pub(super) fn saved_sets(own: &[(AssetFiles, Demand)], foreign: &[ForeignSet]) -> Vec<SavedSet> {
-    let own = own.iter().map(|(asset, demand)| SavedSet {
+/// Names an own set that is left out. The ID tells it from other releases, and from a foreign set.
+fn name_of((asset, _): &(AssetFiles, Demand)) -> String {
+    let id = ReleaseId::of(&asset.summary.digest);
+    format!("{}@{id}", asset.entry_key.slug)
+}
+
+/// Deducts the members that `assets` need from `free`, and names those that do not fit. Files in `counted`
+/// need none, because releases share most of theirs.
+pub(super) fn leave_out(
+    blobs: &Path,
+    assets: &[&(AssetFiles, Demand)],
+    free: &mut u64,
+    counted: &mut BTreeSet<[u8; 32]>,
+) -> Result<Vec<String>, Failure> {
+    let mut left_out = Vec::new();
+    for own in assets {
+        let manifest = read_manifest(blobs, &own.0.id()).map_err(|error| write_failure(&error))?;
+        let Some(manifest) = manifest else {
+            continue;
+        };
+        let sums = manifest.files().iter().map(|file| *file.sha256());
+        let new: BTreeSet<_> = sums.filter(|sum| !counted.contains(sum)).collect();
+        // The manifest is a member too.
+        match free.checked_sub(new.len() as u64 + 1) {
+            Some(rest) => {
+                *free = rest;
+                counted.extend(new);
+            }
+            None => left_out.push(name_of(own)),
+        }
+    }
+    Ok(left_out)
+}
+
+/// Returns the sets of a backup, without the own ones that are `left_out`.
+pub(super) fn saved_sets(
+    own: &[(AssetFiles, Demand)],
+    foreign: &[ForeignSet],
+    left_out: &[String],
+) -> Vec<SavedSet> {
+    let own = own.iter().filter(|own| !left_out.contains(&name_of(own)));
+    let own = own.map(|(asset, demand)| SavedSet {
         set: asset.set(),
         purpose: Purpose::Own,
         with_files: true,
@@ -128,7 +169,7 @@ impl VerifiedBackup {
         &self,
         assets: &[(AssetFiles, Demand)],
     ) -> Result<Vec<String>, Failure> {
-        let mut sets = saved_sets(assets, &self.foreign);
+        let mut sets = saved_sets(assets, &self.foreign, &self.contents.left_out);
         sets.retain(|saved| saved.with_files);
         let manifests = self.read_manifests(&sets)?;
         let present: BTreeSet<&str> = parse_sums(&self.sums).map(|(_, sum)| sum).collect();
@@ -161,7 +202,7 @@ impl VerifiedBackup {
         assets: &[(AssetFiles, Demand)],
     ) -> Result<(), Failure> {
         let failed = |error| write_failure(&error);
-        let sets = saved_sets(assets, &self.foreign);
+        let sets = saved_sets(assets, &self.foreign, &self.contents.left_out);
         let manifests = self.read_manifests(&sets)?;
         let imported = self.import_blobs(store, &manifests)?;
 
@@ -223,11 +264,12 @@ impl VerifiedBackup {
         let mut imported = Vec::new();
         self.walk(|name, _, member| {
             if let Some(blob) = sums.get(name).and_then(|sum| blobs.remove(*sum)) {
-                let failed = |error| {
-                    WalkError::Failed(
-                        failure!("error-store_damaged-why", why = %error)
-                            .hint(msg!("hint-store_damaged-why")),
-                    )
+                let failed = |error| match error {
+                    ImportError::Write(error) => write_failure(&error),
+                    ImportError::Changed => {
+                        failure!("error-hash_mismatch-backup", path = self.name, why = %error)
+                            .hint(msg!("hint-hash_mismatch-backup"))
+                    }
                 };
                 // Otherwise a damaged file would count as stored already.
                 store.check(&blob).map_err(Failure::internal)?;

@@ -59,7 +59,7 @@ impl Room {
 pub(super) fn select(
     blobs: &Path,
     files: &KeptFiles,
-    mut room: Room,
+    room: &mut Room,
 ) -> Result<(Vec<ForeignSet>, Vec<String>), Failure> {
     if files.sets == 0 {
         return Ok(Default::default());

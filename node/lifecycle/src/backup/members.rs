@@ -14,7 +14,7 @@ use kreisnetz_replica::index::SYNONYMS_FILE;
 pub(super) const SETTINGS: &str = "config.toml";
 
 /// The files at the top of the home that a backup contains. Another one needs a new `SCHEMA`.
-const FILES: [&str; 6] = [
+pub(super) const FILES: [&str; 6] = [
     SETTINGS,
     SYNONYMS_FILE,
     LOCAL_RELEASES_FILE,
@@ -23,7 +23,7 @@ const FILES: [&str; 6] = [
     kreisnetz_home::policy::FILE_NAME,
 ];
 
-const FOLDERS: [&str; 2] = ["conflicts", proposals::FOLDER];
+pub(super) const FOLDERS: [&str; 2] = ["conflicts", proposals::FOLDER];
 
 /// Whether a restore may write the file `name` into the home.
 pub(super) fn is_restorable(name: &str) -> bool {

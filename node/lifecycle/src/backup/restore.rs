@@ -1,9 +1,10 @@
 //! Restores a home from a backup: settings, proposals, and a new store with identity and catalog.
 //!
-//! The restored home has no keys. `recover` creates them.
+//! The restored home has no keys. `recover` creates them. Until the last file is written, the home is marked
+//! as unfinished, and only another restore accepts it.
 
 use std::io::{self, Read};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
@@ -12,7 +13,11 @@ use kreisnetz_blobs::{BlobStore, Limits};
 use kreisnetz_entries::EntryKey;
 use kreisnetz_home::HomeLock;
 use kreisnetz_home::config::login;
+use kreisnetz_home::unfinished::RestoreMark;
+use kreisnetz_replica::derived::LocalReleases;
 use kreisnetz_replica::files::write_failure;
+use kreisnetz_store::PutError;
+use toml_edit::DocumentMut;
 
 use super::FILES_PREFIX;
 use super::{CATALOG, METADATA};
@@ -27,6 +32,7 @@ use kreisnetz_home::{
 #[derive(Debug)]
 pub struct Restore {
     home: Home,
+    file: PathBuf,
     backup: VerifiedBackup,
     replace: bool,
     /// What will be restored. The user must review its settings, policy and charter.
@@ -43,7 +49,7 @@ impl Restore {
     pub fn plan(home: Home, file: &Path, replace: bool) -> Result<Self, Failure> {
         let backup = home.as_user(file, || VerifiedBackup::open(file))?;
         let (catalog, charter) = backup.read_complete()?;
-        clear_home::conflicting_paths(&home, replace)?;
+        clear_home::check(&home, file, replace)?;
 
         // An older backup may have a password in the address of the proxy.
         let settings = backup.text("config.toml")?;
@@ -60,10 +66,28 @@ impl Restore {
         };
         Ok(Self {
             home,
+            file: file.to_owned(),
             backup,
             replace,
             preview,
         })
+    }
+
+    /// Returns the names of the unsigned settings in the backup that let somebody publish, or hide a
+    /// warning. Whoever could write to the backup could have added them.
+    pub fn sensitive_settings(&self) -> Vec<&'static str> {
+        let BackupRestoreData {
+            settings, policy, ..
+        } = &self.preview;
+        let sensitive: [(_, _, &[&str]); 3] = [
+            ("web.approvers", settings, &["web", "approvers"]),
+            ("web.editors", settings, &["web", "editors"]),
+            ("policy.toml", policy, &["block"]),
+        ];
+        let present = sensitive
+            .into_iter()
+            .filter(|(_, text, key)| text.as_ref().is_some_and(|text| has_value(text, key)));
+        present.map(|(name, ..)| name).collect()
     }
 
     /// Writes the home.
@@ -77,8 +101,10 @@ impl Restore {
         let backup = &self.backup;
         let (catalog, _) = backup.read()?;
 
-        let conflicting = clear_home::conflicting_paths(home, self.replace)?;
-        let (_lock, replaced) = clear_home::clear(home, &conflicting, now)?;
+        create_folder(home.root(), FOLDER_MODE)?;
+        let _lock = HomeLock::acquire(home)?;
+        clear_home::check(home, &self.file, self.replace)?;
+        let replaced = clear_home::clear(home, &self.file, now)?;
         // The journal of an interrupted `init` would make the next `init` delete the restored
         // files.
         crate::init::Journal::commit(home)?;
@@ -89,6 +115,7 @@ impl Restore {
             name => Ok(write_member(home, name, member)?),
         })?;
         write_new(&home.identity(), PLAIN_MODE, backup.identity.bytes())?;
+        LocalReleases::complete_restored(home, replaced.as_ref().map(Home::new).as_ref())?;
 
         let mut store = store::create(home, &backup.identity)?;
         // `plan` has checked that the charter blocks these. The node applies its other blocks.
@@ -96,17 +123,34 @@ impl Restore {
         let absent = absent_slugs(&catalog).map(|slug| EntryKey::new(own, slug.clone()));
         let blocked = store.set_blocked(&absent.collect(), Vec::new());
         blocked.map_err(|error| store::storage_failure(&error))?;
-        store.put(&catalog).map_err(Failure::internal)?;
+        store.put(&catalog).map_err(|error| match error {
+            PutError::Storage(fault) => store::storage_failure(&fault),
+            error => Failure::internal(error),
+        })?;
+        drop(store);
 
         backup.import_files(&open_blobs(home)?, &backup.assets(&catalog))?;
+        RestoreMark::remove(home)?;
 
         Ok(BackupRestoreData {
             dry_run: false,
-            replaced,
+            replaced: replaced.map(|folder| folder.display().to_string()),
             next: vec![SuggestedCommand::new(["recover"])],
             ..self.preview
         })
     }
+}
+
+/// Whether the TOML `text` gives `key` any value but an empty list. The node ignores a file that does not
+/// parse.
+fn has_value(text: &str, key: &[&str]) -> bool {
+    let Ok(document) = text.parse::<DocumentMut>() else {
+        return false;
+    };
+    let item = key
+        .iter()
+        .try_fold(document.as_item(), |item, part| item.get(part));
+    item.is_some_and(|item| item.as_array().is_none_or(|list| !list.is_empty()))
 }
 
 /// Copies only the files of entries from the backup `file` into `home`, which replaces damaged ones.

@@ -1,24 +1,27 @@
 //! Decides which leaves a recovery publishes, and describes them for the preview.
 
+mod answers;
+mod patterns;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::{Language, msg};
-use kreisnetz_api::{
-    LeafChange, OfferChange, Problem, ProblemLevel, RecentChange, RecoveredEntry, UntrustedText,
-};
+use kreisnetz_api::{LeafChange, OfferChange, RecentChange, RecoveredEntry, UntrustedText};
 use kreisnetz_catalog::{CatalogLimits, Content, ENTRIES_MAX, Leaf, Ranked, Revision};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::reference::{Parts, Reference};
 use kreisnetz_entries::release::{History, Release};
 use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_entries::{Slug, Vouch, county};
-use kreisnetz_replica::{KnownReleases, offer_change};
+use kreisnetz_replica::offer_change;
 
 use super::Catalog;
+pub(super) use answers::as_problems;
+pub use answers::{Answer, Question};
+pub use patterns::Patterns;
 
 /// Slug of the entry that describes the county's node. A recovery drops this entry, because it
 /// contains the old transport key.
@@ -27,13 +30,6 @@ pub(super) const NODE_SLUG: &str = "node";
 const REPORTED_SLUGS_MAX: usize = 20;
 
 type Leaves<'a> = BTreeMap<&'a Slug, &'a Leaf>;
-
-/// What a pattern does to the entries that it matches.
-#[derive(Clone, Copy)]
-enum Action {
-    Keep,
-    Drop,
-}
 
 /// How much the catalog that a recovery starts from knows.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -53,10 +49,8 @@ pub(super) struct Selection<'a> {
     chosen: Leaves<'a>,
     base: Leaves<'a>,
     newest: Leaves<'a>,
-    /// The erasures, and the differences about releases and recalls, that the user has not answered.
-    unanswered: BTreeSet<&'a Slug>,
-    /// The vouches that only the newest catalog has, and that may be the county's own.
-    open_vouches: BTreeSet<&'a Slug>,
+    /// The differences to ask about that the user has not answered.
+    unanswered: BTreeMap<&'a Slug, Question>,
     catalogs: Vec<&'a Catalog>,
     /// The entries that the recovery writes itself.
     added: &'a [(Leaf, Vec<u8>)],
@@ -65,41 +59,28 @@ pub(super) struct Selection<'a> {
 impl<'a> Selection<'a> {
     /// Selects the entries of `base` to publish.
     ///
-    /// - Entries that match `drop` are left out, and so are blocked ones of which no copy is left.
-    /// - Entries that match `keep` are taken from the newest known catalog.
-    /// - If several patterns match, the most specific one wins.
-    /// - For each other erasure, release or recall that differs, `is_own` says whether the change is the
-    ///   county's. Without an answer, [`Self::default_side`] decides.
+    /// The `patterns` answer first, and `is_own` is asked about the remaining differences. Blocked entries of
+    /// which no copy is left are left out.
     ///
-    /// Fails if the content of a selected entry is missing. Skipping the entry instead would let
+    /// Fails if a difference without a default has no answer.
+    ///
+    /// Also fails if the content of a selected entry is missing. Skipping the entry instead would let
     /// any peer remove it by withholding the content.
     pub(super) fn new(
         base: Option<&'a Catalog>,
         age: BaseAge,
         known: &[&'a Catalog],
-        drop: &[String],
-        keep: &[String],
+        patterns: &Patterns,
         is_blocked: impl Fn(&Slug) -> bool,
-        is_own: impl FnMut(&RecentChange) -> Result<Option<bool>, Failure>,
+        is_own: impl FnMut(&RecentChange, Question) -> Result<Answer, Failure>,
     ) -> Result<Self, Failure> {
         let mut selection = Self::unchanged(base, known);
-        if age == BaseAge::Fetched {
-            selection.distrust_later_vouches();
-        }
-        for slug in selection.differing() {
-            let [trusted, newest] = selection.sides(slug);
-            if is_vouch(newest) && age != BaseAge::Current {
-                selection.open_vouches.insert(slug);
-            // Even an erasure does not end a vouch, or a thief could expel a member.
-            } else if selection.needs_caution(slug) && !is_vouch(trusted) {
-                selection.choose(slug, selection.default_side(slug, age));
-                selection.unanswered.insert(slug);
-            }
-        }
-        selection.apply_patterns(keep, drop)?;
-        selection.ask(is_own)?;
+        selection.take_defaults(age);
+        selection.apply_patterns(patterns, age)?;
+        selection.ask(age, is_own)?;
         selection.erase_releases_with_their_assets();
         selection.keep_aside_with_erasures();
+        selection.require_answers()?;
 
         for slug in selection.absent() {
             if is_blocked(slug) {
@@ -122,185 +103,14 @@ impl<'a> Selection<'a> {
             base: leaves_of(base),
             newest: leaves_of(newest),
             catalogs: base.into_iter().chain(known.iter().copied()).collect(),
-            unanswered: BTreeSet::new(),
-            open_vouches: BTreeSet::new(),
+            unanswered: BTreeMap::new(),
             added: &[],
         }
-    }
-
-    /// Removes the vouches from a fetched `base` that no older catalog has, so that they need an answer.
-    fn distrust_later_vouches(&mut self) {
-        let ranks = self.catalogs.iter().map(|catalog| catalog.head.rank());
-        let newest = ranks.max();
-        let older = self
-            .catalogs
-            .iter()
-            .filter(|catalog| Some(catalog.head.rank()) < newest);
-        let known: BTreeSet<_> = older
-            .flat_map(|catalog| &catalog.leaves)
-            .filter_map(Leaf::entry)
-            .collect();
-
-        let is_known = |leaf: &Leaf| leaf.entry().is_some_and(|entry| known.contains(&entry));
-        self.base
-            .retain(|_, leaf| !is_vouch(Some(leaf)) || is_known(leaf));
-    }
-
-    /// Applies the patterns from the least to the most specific, so that the latter wins.
-    fn apply_patterns(&mut self, keep: &[String], drop: &[String]) -> Result<(), Failure> {
-        let keeps = keep.iter().map(|pattern| (pattern, Action::Keep));
-        let drops = drop.iter().map(|pattern| (pattern, Action::Drop));
-        let mut rules: Vec<_> = keeps.chain(drops).collect();
-        rules.sort_by_key(|(pattern, _)| {
-            let is_exact = !pattern.ends_with('*');
-            (is_exact, pattern.len())
-        });
-
-        for (pattern, action) in rules {
-            // A prefix stands for changes. A release or an erased entry that is named is listed again.
-            let is_named = !pattern.ends_with('*') || Reference::split(pattern).version.is_some();
-            for slug in self.matching(pattern)? {
-                // A membership may rest on it.
-                let [trusted, _] = self.sides(slug);
-                if !is_named && is_vouch(trusted) {
-                    self.answer(slug, trusted);
-                    continue;
-                }
-                self.apply(action, slug, is_named);
-            }
-        }
-        Ok(())
-    }
-
-    fn apply(&mut self, action: Action, slug: &'a Slug, is_named: bool) {
-        let [trusted, newest] = self.sides(slug);
-        let is_release = slug.release_id().is_some();
-        let leaf = match action {
-            Action::Keep
-                if is_named
-                    && (is_release || self.is_recall(slug) || erasure(newest).is_some()) =>
-            {
-                live(newest).or(live(trusted)).or(newest)
-            }
-            Action::Keep => newest,
-            // Dropping a thief's all-clear must not drop the recall.
-            Action::Drop if self.is_recall(slug) && self.differs(slug) => trusted,
-            Action::Drop => erasure(trusted).or(erasure(newest)),
-        };
-        self.answer(slug, leaf);
-
-        if is_named && is_release {
-            self.keep_asset_of(slug);
-        }
-        // If they stayed listed, their holders would not be warned.
-        if !is_release && (matches!(action, Action::Drop) || leaf.is_none()) {
-            let releases = [&self.base, &self.newest]
-                .into_iter()
-                .flat_map(|leaves| leaves.range::<Slug, _>(slug.releases()));
-            for release in releases.map(|(slug, _)| *slug).collect::<Vec<_>>() {
-                self.apply(Action::Drop, release, false);
-            }
-        }
-    }
-
-    /// Asks about the differences that no pattern has answered.
-    fn ask(
-        &mut self,
-        mut is_own: impl FnMut(&RecentChange) -> Result<Option<bool>, Failure>,
-    ) -> Result<(), Failure> {
-        for slug in self.unanswered.clone() {
-            let [trusted, newest] = self.sides(slug);
-            let change = self.change(slug);
-            let Some(is_own) = is_own(&change)? else {
-                continue;
-            };
-            // The answer is about the all-clear. The recall may be ours, and newer than the backup.
-            if !is_own && change.change == LeafChange::Cleared && live(trusted).is_none() {
-                continue;
-            }
-            self.answer(slug, if is_own { newest } else { trusted });
-            // After a fork, an erased asset can still have a listed release.
-            if !self.is_confirmed_erasure(&slug.asset()) {
-                self.keep_asset_of(slug);
-            }
-        }
-        Ok(())
-    }
-
-    /// Asks about each vouch that only the newest catalog has, unless a pattern has answered.
-    ///
-    /// There is no default. Dropping a vouch may expel a member, and keeping it may admit a thief's fake.
-    pub(super) fn ask_about_vouches(
-        &mut self,
-        mut is_own: impl FnMut(&RecentChange) -> Result<Option<bool>, Failure>,
-    ) -> Result<(), Failure> {
-        let mut problems = Vec::new();
-        for slug in self.open_vouches.clone() {
-            let [trusted, newest] = self.sides(slug);
-            let change = self.change(slug);
-            match is_own(&change)? {
-                Some(is_own) => self.answer(slug, if is_own { newest } else { trusted }),
-                None => {
-                    let subject = change.detail.unwrap_or_default();
-                    let message = msg!("problem-vouch_unconfirmed", subject);
-                    problems.push(Problem::new(ProblemLevel::Warning, slug.as_str(), message));
-                }
-            }
-        }
-        if problems.is_empty() {
-            return self.require_bytes();
-        }
-
-        let failure = failure!("error-missing_input-vouches");
-        Err(failure
-            .hint(msg!("hint-missing_input-vouches"))
-            .with_problems(problems))
-    }
-
-    /// Takes the erasure of each release that nobody has answered for, if that of its asset is taken.
-    fn erase_releases_with_their_assets(&mut self) {
-        for slug in self.unanswered.clone() {
-            let [_, newest] = self.sides(slug);
-            let asset = self.chosen.get(&slug.asset()).copied();
-            if erasure(asset).is_some() && erasure(newest).is_some() {
-                self.choose(slug, newest);
-            }
-        }
-    }
-
-    /// Keeps the releases aside that nobody has answered for, if a later erasure in their asset is taken. The
-    /// erasure has set them aside, because they may hold the same data.
-    fn keep_aside_with_erasures(&mut self) {
-        let is_newly_erased = |slug: &&Slug| {
-            let [trusted, newest] = self.sides(slug);
-            erasure(trusted).is_none() && erasure(newest).is_some() && self.takes_newest(slug)
-        };
-        let erased = self.chosen.keys().copied().filter(is_newly_erased);
-        let assets: BTreeSet<Slug> = erased.map(Slug::asset).collect();
-
-        for slug in self.unanswered.clone() {
-            let sides = self.sides(slug);
-            // Any other difference may be a thief's.
-            if assets.contains(&slug.asset())
-                && let [Some(trusted), Some(newest)] = sides.map(|leaf| self.entry_of(leaf?))
-                && trusted
-                    .with_aside(true)
-                    .is_ok_and(|aside| aside.digest() == newest.digest())
-            {
-                self.choose(slug, sides[1]);
-            }
-        }
-    }
-
-    fn is_confirmed_erasure(&self, slug: &Slug) -> bool {
-        let [_, newest] = self.sides(slug);
-        erasure(newest).is_some() && self.takes_newest(slug) && !self.unanswered.contains(slug)
     }
 
     fn answer(&mut self, slug: &'a Slug, leaf: Option<&'a Leaf>) {
         self.choose(slug, leaf);
         self.unanswered.remove(slug);
-        self.open_vouches.remove(slug);
     }
 
     fn choose(&mut self, slug: &'a Slug, leaf: Option<&'a Leaf>) {
@@ -349,38 +159,6 @@ impl<'a> Selection<'a> {
             .any(|leaf| leaf.kind() == Kind::Recall.name())
     }
 
-    /// Whether undoing the change of `slug` could make bad files count as fine, or bring erased ones back.
-    fn needs_caution(&self, slug: &Slug) -> bool {
-        let [trusted, newest] = self.sides(slug);
-        let is_listed = live(trusted).or(live(newest)).is_some();
-        let is_newly_erased = erasure(newest).is_some() && erasure(trusted).is_none();
-        is_newly_erased || (is_listed && (slug.release_id().is_some() || self.is_recall(slug)))
-    }
-
-    /// Returns the side of a difference that is taken if nobody knows who has made it.
-    ///
-    /// New recalls stay. A current base wins otherwise. For an earlier one, the side wins that is safer
-    /// for other counties.
-    fn default_side(&self, slug: &Slug, age: BaseAge) -> Option<&'a Leaf> {
-        let [trusted, newest] = self.sides(slug);
-        if erasure(trusted).is_some() {
-            return trusted;
-        }
-        if self.is_recall(slug) && slug.release_id().is_none() {
-            // `rewritten` removes an all-clear that only the newest catalog has.
-            let recall = live(trusted).or(live(newest));
-            // Even an erasure yields to an open recall, or a thief could make bad files count as fine.
-            let is_open = recall.is_some_and(|leaf| !self.is_cleared(leaf));
-            if is_open || (recall.is_some() && erasure(newest).is_none()) {
-                return recall;
-            }
-        }
-        match age {
-            BaseAge::Earlier | BaseAge::Fetched if live(newest).is_none() => newest,
-            _ => trusted,
-        }
-    }
-
     fn is_cleared(&self, leaf: &Leaf) -> bool {
         let entry = self.entry_of(leaf);
         entry.is_some_and(|entry| {
@@ -398,7 +176,7 @@ impl<'a> Selection<'a> {
             Some(entry.without(field)?.bytes().to_vec())
         };
         let mut entries = BTreeSet::new();
-        for slug in &self.unanswered {
+        for slug in self.unanswered.keys() {
             if live(self.base.get(slug).copied()).is_none() {
                 entries.extend(without(slug, FieldName::AllClear));
             }
@@ -406,6 +184,12 @@ impl<'a> Selection<'a> {
 
         let sides = [&self.base, &self.newest].map(|leaves| (leaves, self.histories(leaves)));
         let chosen = self.histories(&self.chosen);
+        // A thief may have set the newest release aside, and left its words.
+        let ends_aside = |slug: &Slug| {
+            let releases = chosen.get(slug).into_iter().flat_map(History::releases);
+            let newest = releases.max_by_key(|release| release.order());
+            newest.is_some_and(|release| release.is_aside)
+        };
         // An asset may have lost all its releases.
         for slug in sides.iter().flat_map(|(_, histories)| histories.keys()) {
             let asset_in = |leaves: &Leaves<'a>| leaves.get(slug).map(|leaf| leaf.content());
@@ -419,7 +203,7 @@ impl<'a> Selection<'a> {
             // The trusted side decides if it can. A thief may have removed a release and left its words.
             let was_signed_together = match trusted.flatten() {
                 Some(source) => Some(source) == latest_in(&chosen),
-                None => [trusted, newest].contains(&Some(latest_in(&chosen))),
+                None => [trusted, newest].contains(&Some(latest_in(&chosen))) && !ends_aside(slug),
             };
             if !was_signed_together {
                 entries.extend(without(slug, FieldName::Words));
@@ -540,52 +324,6 @@ impl<'a> Selection<'a> {
         .hint(msg!("hint-import_invalid-absent_entries")))
     }
 
-    /// Returns the slugs that match `pattern`.
-    ///
-    /// Fails if there are none, because a mistyped pattern could otherwise leave an attacker's
-    /// entry in the catalog.
-    fn matching(&self, pattern: &str) -> Result<BTreeSet<&'a Slug>, Failure> {
-        let slugs = self
-            .catalogs
-            .iter()
-            .flat_map(|catalog| catalog.leaves.iter().map(Leaf::slug));
-        let mut slugs: BTreeSet<&Slug> = slugs.collect();
-        let Parts {
-            slug: name,
-            version,
-            ..
-        } = Reference::split(pattern);
-        match (version, name.strip_suffix('*')) {
-            (Some(version), _) => {
-                slugs.retain(|slug| slug.release_id().is_some() && slug.asset().as_str() == name);
-                if version != "*" {
-                    let all = slugs
-                        .iter()
-                        .filter_map(|slug| Release::from_entry(&self.latest_entry(slug)?))
-                        .collect();
-                    let id = KnownReleases {
-                        asset: name.to_owned(),
-                        all,
-                    }
-                    .select(version)?
-                    .id();
-                    slugs.retain(|slug| slug.release_id() == Some(id));
-                }
-            }
-            (None, Some(prefix)) => slugs.retain(|slug| slug.as_str().starts_with(prefix)),
-            (None, None) => slugs.retain(|slug| slug.as_str() == name),
-        }
-
-        if slugs.is_empty() {
-            return Err(
-                failure!("error-not_found-pattern", pattern).hint(msg!("hint-not_found-pattern"))
-            );
-        }
-
-        slugs.retain(|slug| slug.as_str() != NODE_SLUG);
-        Ok(slugs)
-    }
-
     pub(super) fn leaves(&self) -> Vec<Leaf> {
         self.chosen.values().copied().cloned().collect()
     }
@@ -651,7 +389,7 @@ impl<'a> Selection<'a> {
     pub(super) fn unconfirmed(&self) -> Vec<RecentChange> {
         let taken = self
             .unanswered
-            .iter()
+            .keys()
             .filter(|slug| self.takes_newest(slug));
         taken.map(|slug| self.change(slug)).collect()
     }

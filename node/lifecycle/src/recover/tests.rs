@@ -1,16 +1,19 @@
 #![allow(clippy::unwrap_used)]
 
+mod histories;
 mod releases;
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 
 use kreisnetz_api::LeafChange;
-use kreisnetz_catalog::{Change, LeafTree, Revision};
+use kreisnetz_catalog::{Change, LeafTree, Ranked, Revision};
 use kreisnetz_store::{Publication, publish};
 use kreisnetz_testkit::{key, withdraw};
 use tempfile::TempDir;
 
+use super::remote::Fetched;
+use super::selection::BaseAge;
 use super::*;
 use crate::init::{self, InitRequest, NonInteractive, test_home};
 use kreisnetz_home::config::{Sources, find_home, load};
@@ -19,20 +22,16 @@ use kreisnetz_home::store;
 struct ScriptedOperator(Vec<RecoveryKey>, bool);
 
 impl Operator for ScriptedOperator {
-    fn was_key_stolen(&mut self, _: &[RecentChange]) -> Result<bool, Failure> {
-        Ok(false)
+    fn was_key_stolen(&mut self, _: &[RecentChange]) -> Result<Option<bool>, Failure> {
+        Ok(Some(true))
     }
 
-    fn was_put_back(&mut self) -> Result<bool, Failure> {
-        Ok(false)
+    fn was_put_back(&mut self) -> Result<Option<bool>, Failure> {
+        Ok(Some(false))
     }
 
-    fn is_own_vouch(&mut self, _: &RecentChange) -> Result<Option<bool>, Failure> {
-        Ok(None)
-    }
-
-    fn is_own_change(&mut self, _: &RecentChange) -> Result<Option<bool>, Failure> {
-        Ok(None)
+    fn is_own_change(&mut self, _: &RecentChange, _: Question) -> Result<Answer, Failure> {
+        Ok(Answer::default())
     }
 
     fn prompt_key(&mut self, _: usize) -> Result<RecoveryKey, Failure> {
@@ -51,6 +50,31 @@ struct County {
 
 fn clock() -> Clock {
     Clock::fixed("2026-11-23T13:00:00Z").unwrap()
+}
+
+fn patterns(keep: &[&str], drop: &[&str]) -> Patterns {
+    let owned = |patterns: &[&str]| patterns.iter().map(ToString::to_string).collect();
+    Patterns {
+        keep: owned(keep),
+        drop: owned(drop),
+        revert: Vec::new(),
+    }
+}
+
+/// Selects from a single catalog.
+fn select<'a>(
+    catalog: &'a Catalog,
+    patterns: &Patterns,
+    blocked: &str,
+) -> Result<Selection<'a>, Failure> {
+    Selection::new(
+        Some(catalog),
+        BaseAge::Earlier,
+        &[catalog],
+        patterns,
+        |slug| slug.as_str() == blocked,
+        |_, _| Ok(Answer::default()),
+    )
 }
 
 fn put(slug: &str) -> Change {
@@ -237,7 +261,7 @@ fn recovery_can_be_rerun_after_a_crash() {
     let old = county.signer();
     let first = county
         .recover(RecoverRequest {
-            drop: vec!["b".into()],
+            patterns: patterns(&[], &["b"]),
             ..county.request()
         })
         .unwrap();
@@ -259,10 +283,9 @@ fn recovery_discards_the_attackers_changes_by_default() {
     ] {
         let county = County::new();
         county.raise_alarm();
-        let keep = keep.into_iter().map(str::to_owned).collect();
         let data = county
             .recover(RecoverRequest {
-                keep,
+                patterns: patterns(keep.as_slice(), &[]),
                 ..county.request()
             })
             .unwrap();
@@ -289,17 +312,7 @@ fn recovery_fails_if_a_required_entry_is_missing() {
     catalog
         .entries
         .remove(&catalog.leaves[0].entry().unwrap().0);
-    let blocking = |blocked| {
-        Selection::new(
-            Some(&catalog),
-            BaseAge::Earlier,
-            &[],
-            &[],
-            &[],
-            |slug| slug.as_str() == blocked,
-            |_| Ok(None),
-        )
-    };
+    let blocking = |blocked| select(&catalog, &Patterns::default(), blocked);
     assert_eq!(blocking("a").unwrap().dropped(), ["a"]);
     assert_eq!(blocking("b").unwrap_err().code(), ErrorCode::ImportInvalid);
 }
@@ -351,7 +364,7 @@ fn incomplete_backup_needs_confirmation_to_restore() {
     let recover = |from: &PathBuf, drop: &[&str]| {
         county.recover(RecoverRequest {
             from: Some(from.clone()),
-            drop: drop.iter().map(ToString::to_string).collect(),
+            patterns: patterns(&[], drop),
             offline: true,
             ..county.request()
         })
@@ -375,24 +388,15 @@ fn missing_entries_are_filled_from_other_peers() {
         .find(|leaf| leaf.slug().as_str() == "b");
     newest.entries.remove(&b.unwrap().entry().unwrap().0);
     let mut fetched = Fetched::default();
-    let select = |fetched: &Fetched| {
-        let selection = Selection::new(
-            fetched.catalog.as_ref(),
-            BaseAge::Earlier,
-            &[],
-            &[],
-            &[],
-            |_| false,
-            |_| Ok(None),
-        );
-        selection
+    let count = |fetched: &Fetched| {
+        select(fetched.catalog.as_ref().unwrap(), &Patterns::default(), "")
             .map(|selection| selection.bytes().count())
             .map_err(|failure| failure.code())
     };
     fetched.add(newest);
-    assert_eq!(select(&fetched), Err(ErrorCode::ImportInvalid));
+    assert_eq!(count(&fetched), Err(ErrorCode::ImportInvalid));
     fetched.add(county.local_state().catalog.unwrap());
-    assert_eq!(select(&fetched), Ok(2));
+    assert_eq!(count(&fetched), Ok(2));
     assert_eq!(
         fetched.catalog.unwrap().head.seq,
         county.forged_catalog().head.seq
@@ -411,67 +415,55 @@ fn warning_lists_changes_made_by_the_attacker() {
     );
 }
 
-#[test]
-fn prefers_local_catalog_unless_private_key_is_lost() {
-    let county = County::new();
-    let fetched = Fetched {
+fn answered(catalog: Catalog) -> Fetched {
+    Fetched {
         queried: 1,
         responded: 1,
-        catalog: Some(county.forged_catalog()),
+        catalog: Some(catalog),
         ..Fetched::default()
+    }
+}
+
+#[test]
+fn exposed_key_still_makes_the_local_catalog_current() {
+    let county = County::new();
+    let fetched = answered(county.forged_catalog());
+    fs::set_permissions(county.home.signing_key(), fs::Permissions::from_mode(0o644)).unwrap();
+    let local_state = county.local_state();
+    let catalogs = Catalogs::new(&local_state, None, fetched);
+    let mut operator = ScriptedOperator(Vec::new(), true);
+    let base = catalogs.choose_base(&county.request(), &mut operator);
+    let base = base.unwrap();
+    assert_eq!(
+        (base.source, base.age),
+        (CatalogSource::Home, BaseAge::Current)
+    );
+}
+
+#[test]
+fn silent_peers_and_a_failed_download_stop_the_recovery() {
+    let county = County::new();
+    let local_state = county.local_state();
+    let require_answer = |fetched| {
+        let mut operator = ScriptedOperator(Vec::new(), true);
+        let catalogs = Catalogs::new(&local_state, None, fetched);
+        let result = catalogs.require_answer(&mut county.request(), &mut operator);
+        result.map_err(|failure| failure.code())
     };
-    assert_eq!(
-        choose_base(&county.local_state(), None, &fetched, false, false)
-            .unwrap()
-            .0,
-        CatalogSource::Home
-    );
-    fs::remove_file(county.home.signing_key()).unwrap();
-    assert_eq!(
-        choose_base(&county.local_state(), None, &fetched, false, false)
-            .unwrap()
-            .0,
-        CatalogSource::Network
-    );
     let silent = Fetched {
         queried: 3,
         ..Fetched::default()
     };
-    assert_eq!(
-        choose_base(&county.local_state(), None, &silent, false, false)
-            .unwrap_err()
-            .code(),
-        ErrorCode::Timeout
-    );
-}
+    assert_eq!(require_answer(silent), Err(ErrorCode::Timeout));
 
-#[test]
-fn detects_failed_download_of_newer_catalog() {
-    let county = County::new();
+    let missed = Some(county.forged_catalog().head.rank());
+    let with = |catalog| Fetched {
+        missed,
+        ..answered(catalog)
+    };
     let older = county.local_state().catalog.unwrap();
-    let newer = county.forged_catalog();
-    let fetched = Fetched {
-        missed: Some(newer.head.rank()),
-        ..Fetched::default()
-    };
-    assert!(fetched.has_missed_newer(&[&older]));
-    assert!(!fetched.has_missed_newer(&[&older, &newer]));
-    assert!(!Fetched::default().has_missed_newer(&[&older]));
-}
-
-#[test]
-fn exposed_key_keeps_local_catalog() {
-    let county = County::new();
-    let fetched = Fetched {
-        queried: 1,
-        responded: 1,
-        catalog: Some(county.forged_catalog()),
-        ..Fetched::default()
-    };
-    fs::set_permissions(county.home.signing_key(), fs::Permissions::from_mode(0o644)).unwrap();
-    let local_state = county.local_state();
-    let (source, _) = choose_base(&local_state, None, &fetched, false, false).unwrap();
-    assert_eq!(source, CatalogSource::Home);
+    assert_eq!(require_answer(with(older)), Err(ErrorCode::Timeout));
+    assert_eq!(require_answer(with(county.forged_catalog())), Ok(()));
 }
 
 #[test]
@@ -506,10 +498,18 @@ fn recovery_ignores_settings_from_a_backup() {
     let from = Some(county.backup());
     fs::remove_dir_all(county.home.root()).unwrap();
     let data = county.recover(RecoverRequest {
-        from,
+        from: from.clone(),
         ..county.request()
     });
-    assert_eq!(data.unwrap().peers_asked, 0);
+    // A peer from the backup's settings would have given `timeout`.
+    assert_eq!(data.unwrap_err().code(), ErrorCode::NotFound);
+
+    let request = RecoverRequest {
+        from,
+        offline: true,
+        ..county.request()
+    };
+    county.recover(request).unwrap();
     assert!(county.loaded().config.network.bootstrap.is_empty());
 }
 
@@ -579,7 +579,7 @@ fn failed_recovery_leaves_node_unchanged() {
         ),
         (
             RecoverRequest {
-                drop: vec!["typo".into()],
+                patterns: patterns(&[], &["typo"]),
                 ..county.request()
             },
             ErrorCode::NotFound,
@@ -666,16 +666,7 @@ fn recovery_limits_the_number_of_tombstones() {
         catalog
             .leaves
             .extend((0..9_000).map(|number| tombstone(format!("{reason}-{number}"), reason)));
-        let selection = Selection::new(
-            Some(&catalog),
-            BaseAge::Earlier,
-            &[&catalog],
-            &[],
-            &[],
-            |_| false,
-            |_| Ok(None),
-        )
-        .unwrap();
+        let selection = select(&catalog, &Patterns::default(), "").unwrap();
         assert_eq!(selection.leaves().len(), remaining);
     }
 }
@@ -683,16 +674,7 @@ fn recovery_limits_the_number_of_tombstones() {
 #[test]
 fn explicitly_kept_entries_are_not_dropped() {
     let catalog = County::new().forged_catalog();
-    let selection = Selection::new(
-        Some(&catalog),
-        BaseAge::Earlier,
-        &[&catalog],
-        &["*".into()],
-        &["b".into()],
-        |_| false,
-        |_| Ok(None),
-    )
-    .unwrap();
+    let selection = select(&catalog, &patterns(&["b"], &["*"]), "").unwrap();
     // The erasure of `a` stays.
     assert_eq!(selection.dropped(), ["evil"]);
 }

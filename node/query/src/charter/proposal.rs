@@ -21,12 +21,13 @@ use kreisnetz_replica::derived::{Derived, MembershipView};
 /// Maximum number of members that an error lists. A thief can admit thousands.
 const LAPSING_LISTED_MAX: usize = 200;
 
+/// Returns the next version, and a message for each dropped member that its vouches keep in.
 pub(super) fn propose(
     derived: &Derived,
     membership: &MembershipView,
     request: &CharterProposal,
     published: impl Fn(&PublisherId) -> Result<Vec<Contact>, Failure>,
-) -> Result<Chain, Failure> {
+) -> Result<(Chain, Vec<Message>), Failure> {
     let current = &membership.charter;
     let mut register = membership.current_register(derived);
     let mut draft = TermsBuilder {
@@ -68,18 +69,31 @@ pub(super) fn propose(
         }
     }
 
+    draft.names.apply(&terms, &mut register);
+    let after = register.admit();
+    let staying = dropped
+        .iter()
+        .filter(|id| after.membership(id).is_member())
+        .map(|id| {
+            let vouchers = draft.names.vouchers(id).into_iter();
+            let vouchers = Value::list(vouchers.map(|voucher| voucher.slug));
+            msg!("warning-charter_stays", where = derived.slug_of(id), vouchers)
+        });
+    let staying: Vec<_> = staying.collect();
+
     if terms == *current.terms() {
-        return Err(usage(
-            msg!("error-usage-charter_unchanged"),
-            msg!("hint-usage-charter_unchanged"),
-        ));
+        let hints = staying
+            .into_iter()
+            .chain([msg!("hint-usage-charter_unchanged")]);
+        return Err(failure!("error-usage-charter_unchanged").with_hints(hints));
     }
-    current.propose(terms).map_err(|error| {
+    let chain = current.propose(terms).map_err(|error| {
         usage(
             msg!("error-usage-charter_invalid", why = %error),
             msg!("hint-usage-charter_invalid"),
         )
-    })
+    })?;
+    Ok((chain, staying))
 }
 
 /// Returns the failure for a block that would also end the membership of the `lapsing` publishers.

@@ -264,7 +264,7 @@ impl QueryView {
             .local_releases
             .of_entry(entry_key, &self.derived);
         held.into_iter()
-            .filter(|local_release| !local_release.is_only_in_browser())
+            .filter(|held| !held.is_only_in_browser() && !held.is_only_possible())
             .map(|local_release| self.recall_id(entry_key, local_release.digest()))
             .collect()
     }

@@ -111,6 +111,10 @@ pub struct LocalRelease {
     /// Like `revision`, for the entry of the release.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) release_revision: Option<Digest>,
+    /// Set for the unknown release to which the county may have updated after a backup. The recalls up to
+    /// this head were known by then, so they do not concern it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) backed_up_at: Option<Sighting>,
 }
 
 /// A warning that the user has not resolved yet.
@@ -206,6 +210,11 @@ impl LocalRelease {
     pub fn is_placeholder(&self) -> bool {
         let is_unknown = self.manifest().is_none() && self.revision.is_none();
         is_unknown && !self.has_files && self.warning.is_none()
+    }
+
+    /// Whether this only stands for an update since a backup, and no recall has concerned it yet.
+    pub const fn is_only_possible(&self) -> bool {
+        self.backed_up_at.is_some() && self.warning.is_none()
     }
 
     pub fn is_same(&self, other: &Self) -> bool {

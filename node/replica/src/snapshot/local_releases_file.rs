@@ -36,6 +36,41 @@ impl LocalReleases {
         replace(&home.local_releases(), SECRET_MODE, &bytes)
     }
 
+    /// Adds to the record that a restore has written into `home` what may have been saved since the backup.
+    ///
+    /// The record of the `replaced` home knows that. Otherwise the county may have updated each adoption, so
+    /// it gets an unknown release, which every recall concerns that the backup does not know.
+    pub fn complete_restored(home: &Home, replaced: Option<&Home>) -> Result<(), Failure> {
+        let restored = read(home)?;
+        let later = replaced.map(read).transpose()?.flatten();
+        if restored.is_none() && later.is_none() {
+            return Ok(());
+        }
+
+        let mut complete = later.unwrap_or_default();
+        for (entry_key, earlier) in restored.unwrap_or_default().0 {
+            let all = complete.0.entry(entry_key).or_default();
+            let knows_adopted = all.iter().any(|known| known.is_adopted);
+            let adopted = earlier
+                .iter()
+                .find(|held| held.is_adopted && held.release.is_some() && !knows_adopted);
+            let unknown = adopted.map(|adopted| LocalRelease {
+                seen: adopted.seen.clone(),
+                backed_up_at: adopted.last_seen,
+                ..LocalRelease::default()
+            });
+
+            // The oldest release comes first.
+            let mut missing: Vec<_> = earlier.into_iter().chain(unknown).collect();
+            missing.retain(|held| !all.iter().any(|known| known.is_same(held)));
+            for held in &mut missing {
+                held.is_adopted &= !knows_adopted;
+            }
+            all.splice(..0, missing);
+        }
+        complete.save(home)
+    }
+
     /// Works out the local releases of a home that has no record of them.
     fn from_adoptions(home: &Home, snapshot: &Snapshot) -> Result<Self, Failure> {
         let mut local_releases = Self::default();

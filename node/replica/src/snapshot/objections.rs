@@ -134,6 +134,9 @@ impl Snapshot {
         let head = self.deciding_head(entry_key, local)?;
         if let Some(head) = head {
             objections.extend(self.disowned_attachments(entry_key, local, head)?);
+            if let Some(backup) = local.backed_up_at {
+                objections = &objections - &self.recalls_until(backup, head, &objections)?;
+            }
         } else {
             // The recalls of a new identity need no catalog of the old one.
             let has_moved = self.derived.current_key(entry_key) != *entry_key;
@@ -145,6 +148,29 @@ impl Snapshot {
             objections.extend(local.seen.iter().filter(|seen| !seen.is_block()).cloned());
         }
         Ok(objections)
+    }
+
+    /// Returns the recalls among `objections` that have not changed between the heads `then` and `now`.
+    fn recalls_until(
+        &self,
+        then: Sighting,
+        now: Sighting,
+        objections: &BTreeSet<Objection>,
+    ) -> Result<BTreeSet<Objection>, Failure> {
+        let mut known = BTreeSet::new();
+        // New keys number the leaves anew.
+        if (then.publisher, then.epoch) != (now.publisher, now.epoch) {
+            return Ok(known);
+        }
+        for objection in objections {
+            if let Objection::Recall(slug) = objection
+                && let Some(leaf) = self.db.leaf(&now.publisher, slug).map_err(read_failure)?
+                && leaf.rev() <= then.seq
+            {
+                known.insert(objection.clone());
+            }
+        }
+        Ok(known)
     }
 
     /// Returns the objection to attachments that only earlier keys than those of `head` have listed.

@@ -78,7 +78,7 @@ fn recover_gives_a_trustee_a_complete_command() {
     let uelzen = &town.nodes[0];
     uelzen.publish_service("bus", "Rufbus");
 
-    let recovered = uelzen.recover(&[]).ok().json();
+    let recovered = uelzen.recover(&["--put-back=false"]).ok().json();
     let warnings = recovered["warnings"].as_array().unwrap();
     let mut messages = warnings.iter().filter_map(|one| one["message"].as_str());
     let (_, flags) = messages
@@ -106,7 +106,7 @@ fn recover_names_the_backup_of_a_lone_county() {
     assert_refused(uelzen, "recover", &restore);
 
     run_line(uelzen, &restore).ok();
-    run_line(uelzen, &recover).ok();
+    run_line(uelzen, &format!("{recover} --offline")).ok();
     assert_eq!(uelzen.title("uelzen/bus").unwrap(), "Rufbus");
 }
 
@@ -116,7 +116,7 @@ fn recover_asks_about_theft_only_below_changes() {
     let uelzen = &town.nodes[0];
     uelzen.publish_service("bus", "Rufbus");
     let restore = back_up(uelzen);
-    uelzen.recover(&[]).ok();
+    uelzen.recover(&["--put-back=false"]).ok();
     run_line(uelzen, "export bundle -o same.bundle").ok();
     uelzen.publish_service("lotse", "Lotse");
     run_line(uelzen, "export bundle -o changed.bundle").ok();
@@ -144,7 +144,10 @@ fn restored_files_of_an_erased_entry_are_deleted() {
     run_line(uelzen, &restore).ok();
     assert!(has_file(uelzen, "1.0.0"));
 
-    let recover = format!("recover --from all.bundle --sheet {}", uelzen.sheet());
+    let recover = format!(
+        "recover --from all.bundle --stolen=false --sheet {}",
+        uelzen.sheet()
+    );
     run_line(uelzen, &recover).ok();
     uelzen.start();
     wait_for("the deletion", || !has_file(uelzen, "1.0.0"));

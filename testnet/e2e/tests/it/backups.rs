@@ -1,5 +1,7 @@
 //! Backing up a running node, and restoring its home after disk loss.
 
+mod restoring;
+
 use std::fs;
 
 use serde_json::Value;
@@ -107,10 +109,13 @@ fn restores_lost_data_from_backup_and_peers() {
         .fails(5, "already_initialised");
     fs::remove_dir_all(&node.home).unwrap();
     node.run(&["backup", "restore", &file, "--yes"]).ok();
-    let preview = node.recover(&["--from", &file, "--dry-run"]).ok().json();
+    let preview = node
+        .recover(&["--from", &file, "--stolen=false", "--dry-run"])
+        .ok()
+        .json();
     assert_eq!(preview["data"]["source"], "network");
     let preview = node
-        .recover(&["--stolen", "--from", &file, "--dry-run"])
+        .recover(&["--stolen", "--from", &file, "--revert=*", "--dry-run"])
         .ok()
         .json();
     assert_eq!(

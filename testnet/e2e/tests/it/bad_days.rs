@@ -297,9 +297,9 @@ fn only_reachable_node_is_recovered_with_a_members_copy() {
     let warned = run_line(&town.nodes[0], &line).ok();
     assert!(warned.stderr.contains("export bundle"), "{warned:?}");
 
-    // The option stands for the answer to the question about the vouch that the backup lacks.
+    // The option stands for the answer to the question about the changes that the backup lacks.
     let recipe = recipe("The only reachable node is lost")
-        .replace("--from all.bundle", "--from all.bundle --keep vouch-03353");
+        .replace("--from all.bundle", "--from all.bundle --stolen=false");
     follow(&recipe, &mut town);
     let uelzen = &town.nodes[0];
     uelzen.wait_title("harburg/bus", "Rufbus");
@@ -321,7 +321,9 @@ fn offline_recovery_uses_the_newest_copy() {
     for from in [&[][..], &["--from", old.to_str().unwrap()]] {
         fs::remove_dir_all(&uelzen.home).unwrap();
         run_line(uelzen, "connect all.bundle").ok();
-        uelzen.recover(&[&["--offline"], from].concat()).ok();
+        uelzen
+            .recover(&[&["--offline", "--stolen=false"], from].concat())
+            .ok();
         assert_eq!(uelzen.title("uelzen/lotse").unwrap(), "Lotse");
     }
 }
@@ -413,7 +415,14 @@ fn members_bundle_is_trusted_no_more_than_its_node() {
     run_line(&thief, "export bundle -o all.bundle").ok();
 
     let bundle = town.folder().join("all.bundle");
-    let recovered = uelzen.recover(&["--from", bundle.to_str().unwrap()]).ok();
+    let recovered = uelzen
+        .recover(&[
+            "--from",
+            bundle.to_str().unwrap(),
+            "--stolen",
+            "--put-back=false",
+        ])
+        .ok();
     assert_eq!(recovered.json()["data"]["ignored"][0]["slug"], "spam");
     assert_eq!(uelzen.title("uelzen/spam"), None);
 }

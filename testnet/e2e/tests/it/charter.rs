@@ -1,5 +1,7 @@
 //! Founding a network and changing its charter. The first two tests run recipes from the manuals.
 
+mod taking;
+
 use std::fs;
 
 use serde_json::{Value, json};
@@ -308,17 +310,18 @@ fn charter_change_needs_a_majority_or_explicit_override() {
     let file = town.folder().join("new.cbor").display().to_string();
     let unconfirmed = loerrach.run(&["charter", "take", &file, "--without-majority", "--json"]);
     assert_eq!(unconfirmed.json()["error"]["slug"], "missing_input");
-    run_line(coesfeld, "charter take new.cbor --without-majority").ok();
+    let take = "charter take new.cbor --drop luechow-dannenberg";
+    run_line(coesfeld, &format!("{take} --without-majority")).ok();
     assert_eq!(version(coesfeld), 2);
 
     sign(loerrach, "new.cbor");
     let planned = data(uelzen, "charter take new.cbor --dry-run");
     assert_eq!(planned["effect"]["by_hand"], false);
-    // Only the member that drops out needs a confirmation.
+    // Only the member that drops out has to be named.
     let unconfirmed = uelzen.run(&["charter", "take", &file, "--json"]);
     assert_eq!(unconfirmed.json()["error"]["slug"], "missing_input");
     assert_eq!(version(uelzen), 1);
-    run_line(uelzen, "charter take new.cbor").ok();
+    run_line(uelzen, take).ok();
     run_line(uelzen, "charter take charter.cbor").ok();
     assert_eq!(version(uelzen), 2, "an earlier version changes nothing");
 

@@ -78,7 +78,7 @@ fn recovery_warns_of_the_files_of_a_thief() {
     }
     thief.stop();
 
-    owner.recover(&["--stolen"]).ok();
+    owner.recover(&["--stolen", "--put-back=false"]).ok();
     owner.start();
     wait_version(adopter, HONEST, "1.0.0");
     let mut warnings = messages(adopter);
@@ -135,7 +135,7 @@ fn everything_that_a_thief_erased_is_recovered() {
     // From a backup, the erasures would stay without an answer.
     let backup = backup["data"]["file"].as_str().unwrap();
     for flags in [
-        &["--stolen"][..],
+        &["--stolen", "--put-back=false"][..],
         &["--stolen", "--from", backup, "--keep", "honest@1.0.0,lotse"],
     ] {
         other.start();

@@ -244,7 +244,8 @@ fn keeps_old_backups_when_key_theft_is_suspected() {
     let file = made["data"]["file"].as_str().unwrap();
     let has_advice = |more: &[&str]| {
         let words = ["recover", "--sheet", &sheet, "--offline", "--dry-run"];
-        let preview = uelzen.run(&[&words[..], more].concat()).ok();
+        let answers = ["--stolen", "--put-back=false", "--revert=*"];
+        let preview = uelzen.run(&[&words[..], &answers, more].concat()).ok();
         preview.stdout.contains("If your key was stolen")
     };
     assert!(has_advice(&["--from", file]));

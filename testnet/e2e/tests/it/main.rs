@@ -49,6 +49,7 @@ mod imports;
 mod index;
 mod instances;
 mod interop;
+mod interruptions;
 mod invalid_input;
 mod joining;
 mod keepers;

@@ -6,7 +6,10 @@ use kreisnetz_daemon::daemon::Timing;
 use serde_json::Value;
 
 use crate::assets::write_asset;
-use crate::charter::{run_line, sign};
+use crate::bad_days::{amend, id};
+use crate::charter::{assert_refused, data, run_line, sign, version};
+use crate::compromised_keys::{publish_asset, wait_version};
+use crate::recall::warnings::is_warned;
 use crate::recipes::Recipe;
 use crate::town::{Node, Town, wait_for};
 
@@ -58,12 +61,6 @@ fn new_identity_inherits_entries() {
         for node in &town.nodes[..3] {
             wait_for("a vouch", || node.run(&["vouch", id, "--yes"]).code == 0);
         }
-    };
-    let id = |node: &Node| {
-        node.data("trust self")["publisher"]["id"]
-            .as_str()
-            .unwrap()
-            .to_owned()
     };
     town.join("03351", "celle");
     write_asset(&town.nodes[3], 4, 1000);
@@ -134,4 +131,64 @@ fn new_identity_inherits_entries() {
     ];
     let warnings = new.run(&erase).ok().stderr;
     assert!(warnings.contains("does not erase celle"), "{warnings}");
+}
+
+#[test]
+#[ignore = "slow: takes five seconds or more"]
+fn new_identity_in_place_keeps_what_the_county_has_decided() {
+    let mut town = Town::started(1);
+    town.join("03351", "celle");
+    let [uelzen, celle] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    let vouch = |id: &str| {
+        wait_for("the vouch", || {
+            run_line(uelzen, &format!("vouch {id}")).code == 0
+        })
+    };
+    let old = id(celle);
+    vouch(&old);
+
+    publish_asset(uelzen, "torfplan", "1.0");
+    uelzen.publish_service("notiz", "Notiz");
+    celle.wait_title("uelzen/notiz", "Notiz");
+    data(celle, "download uelzen/torfplan --to torfplan");
+    data(celle, "trust uelzen/notiz --block");
+    for version in ["1.0", "1.1", "1.2", "1.3"] {
+        publish_asset(celle, "kita", version);
+    }
+    publish_asset(celle, "liste", "Erika");
+    publish_asset(celle, "alt", "0.9");
+    wait_version(uelzen, "celle/alt", "0.9");
+    data(uelzen, "download celle/alt --to alt");
+    celle.withdraw("liste", "personal-data");
+    celle.withdraw("alt", "replaced");
+    fs::remove_dir_all(celle.drafts()).unwrap();
+    celle.stop();
+
+    assert_refused(celle, "init --new-identity --sheet neu.txt", &old);
+    let replace = format!("init --new-identity --replace {old} --sheet neu.txt");
+    data(celle, &replace);
+    let new = id(celle);
+    data(celle, &replace);
+    assert!(new != old && id(celle) == new);
+
+    celle.start();
+    celle.wait_ready();
+    data(celle, "publish --from celle");
+    vouch(&new);
+    wait_for("the copies", || {
+        uelzen.title(&format!("{new}/kita")).is_some()
+    });
+    amend(uelzen, &format!("--block {old} --keep-members"));
+    wait_for("the block", || version(celle) == version(uelzen));
+    assert!(!is_warned(uelzen));
+
+    data(uelzen, "download celle/kita@1.0 --to kita");
+    data(celle, "recall alt@0.9 --reason Unsicher");
+    wait_for("the recall of the withdrawn asset", || is_warned(uelzen));
+    data(uelzen, "recall torfplan@1.0 --reason Unsicher");
+    wait_for("the recall of the download", || is_warned(celle));
+    assert_refused(celle, "show uelzen/notiz", "--forget");
+    assert_refused(celle, "show celle/liste", "withdrawn");
 }

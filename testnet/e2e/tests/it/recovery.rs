@@ -1,5 +1,7 @@
 //! `recover` after a lost machine and after a stolen key.
 
+mod decisions;
+
 use std::fs;
 
 use kreisnetz_address::{Contact, Invitation};
@@ -150,7 +152,10 @@ fn recovery_reverts_changes_made_by_a_key_thief() {
     uelzen.publish_service("lotse", "Lotse");
     uelzen.stop();
 
-    let recovered = uelzen.recover(&[]).ok().json();
+    let recovered = uelzen
+        .recover(&["--stolen", "--put-back=false"])
+        .ok()
+        .json();
     assert_eq!(recovered["data"]["source"], "trusted", "{recovered}");
     uelzen.start();
     uelzen.wait_ready();

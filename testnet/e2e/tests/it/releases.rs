@@ -101,7 +101,8 @@ fn steal_key(town: &mut Town) -> Node {
 
 /// Recovers the stopped first county, and waits until all nodes have its new catalog.
 fn recover_from_theft(town: &mut Town, flags: &[&str]) {
-    town.nodes[0].recover(&[&["--stolen"], flags].concat()).ok();
+    let answers = ["--stolen", "--put-back=false"];
+    town.nodes[0].recover(&[&answers, flags].concat()).ok();
     start(&mut town.nodes[..1]);
     town.nodes[0].publish_service("danach", "Danach");
     for node in &town.nodes {
@@ -178,12 +179,12 @@ fn recovered_from_before_the_fix(flags: &[&str]) -> Town {
 
 #[test]
 fn recall_outlasts_a_recovery_from_an_older_backup() {
-    let town = recovered_from_before_the_fix(&[]);
+    let town = recovered_from_before_the_fix(&["--drop", "leitfaden@1.1"]);
     for node in &town.nodes {
         assert_refused(&run_line(node, "download uelzen/leitfaden"), &["recalled"]);
     }
 
-    // Nobody has confirmed the fix, so it is not listed. But no recall names it.
+    // The fix is not listed, but no recall names it.
     release(&town.nodes[0], "1.1").ok();
     assert_eq!(saved_text(&town.nodes[0], GUIDE), "1.1");
 }
@@ -200,7 +201,7 @@ fn fix_that_a_recovery_keeps_alarms_nobody() {
 
 #[test]
 fn recovery_asks_about_each_release() {
-    for (answer, offered) in [("y", "1.1"), ("n", "1.0"), ("", "1.0")] {
+    for (answer, offered) in [("y", "1.1"), ("n", "1.0"), ("\nn", "1.0")] {
         let mut town = Town::started(2);
         release(&town.nodes[0], "1.0").ok();
         let backup = back_up(&town.nodes[0]);

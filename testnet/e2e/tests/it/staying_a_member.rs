@@ -156,12 +156,11 @@ fn recovery_from_a_backup_asks_about_later_vouches() {
     restore(&mut town.nodes[0], &backup);
 
     let uelzen = &town.nodes[0];
-    for flags in [&["--stolen"][..], &[]] {
-        assert_refused(
-            &uelzen.recover(flags),
-            &["vouch-03351", "vouch-07231", "--keep", "--drop"],
-        );
-    }
+    assert_refused(&uelzen.recover(&[]), &["vouch-03351", "--stolen=false"]);
+    assert_refused(
+        &uelzen.recover(&["--stolen"]),
+        &["vouch-03351", "vouch-07231", "--keep", "--drop"],
+    );
     assert_refused(
         &uelzen.recover(&["--stolen", "--keep", "vouch-03351"]),
         &["vouch-07231"],
@@ -321,6 +320,8 @@ fn backup_is_trusted_after_a_theft_despite_a_later_recovery() {
     town.nodes[1].wait_title("uelzen/spam", "Spam");
 
     restore(&mut town.nodes[0], &backup);
-    let preview = town.nodes[0].recover(&["--stolen", "--dry-run"]).ok();
+    let preview = town.nodes[0]
+        .recover(&["--stolen", "--revert=*", "--dry-run"])
+        .ok();
     assert_eq!(preview.json()["data"]["ignored"][0]["slug"], "spam");
 }

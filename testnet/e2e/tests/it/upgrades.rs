@@ -150,7 +150,7 @@ fn alarm_of_each_release_still_reverts_a_theft() {
         let node = fixture.home();
         assert!(node.title("uelzen/beute").is_some());
 
-        fixture.recover(&node, &["--stolen"]);
+        fixture.recover(&node, &["--stolen", "--put-back=false", "--offline"]);
         assert_eq!(node.title("uelzen/beute"), None);
         assert_has_entries(&node);
     }

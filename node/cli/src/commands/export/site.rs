@@ -204,9 +204,7 @@ fn unpack(archive: impl Read, staging: &Path) -> io::Result<Unpacked> {
         site.bytes += io::copy(&mut member, &mut file)?;
         site.paths.insert(path);
     }
-    Err(io::Error::other(
-        failure!("error-store_damaged-export").hint(msg!("hint-store_damaged-export")),
-    ))
+    Err(io::Error::other(failure!("error-node_not_running-stream")))
 }
 
 /// Moves `paths` from `staging` to `folder`, and deletes the other files of earlier exports.

@@ -1,10 +1,15 @@
 //! The endpoints that stream their request or response: files, bundles and fetch progress.
 
+use std::error::Error;
 use std::time::Duration;
 
-use axum::body::Body;
-use axum::http::{HeaderName, HeaderValue, StatusCode};
+use axum::body::{Body, HttpBody};
+use axum::extract::Request;
+use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
+use axum::middleware::Next;
 use futures::{StreamExt, stream};
+use http_body_util::{BodyStream, StreamBody};
+use hyper::body::Frame;
 use kreisnetz_api::endpoint::kind::{Operation, Stream};
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::{
@@ -24,7 +29,41 @@ use crate::service::Node;
 /// Name of the response header that describes an exported bundle's contents in JSON.
 pub const PLAN_HEADER: HeaderName = HeaderName::from_static("kreisnetz-plan");
 
+/// Name of the trailer with the error that has ended a response early, as JSON in hexadecimal.
+pub const FAILURE_TRAILER: HeaderName = HeaderName::from_static("kreisnetz-failure");
+
 const PROGRESS_INTERVAL: Duration = Duration::from_millis(500);
+
+/// Ends a failing stream with [`FAILURE_TRAILER`] if the client has asked for trailers. Any other client
+/// gets a broken connection, so that it cannot take a part for the whole.
+pub(super) async fn name_cause(request: Request, next: Next) -> Reply {
+    let headers = request.headers();
+    let takes_trailers = headers.get(header::TE).is_some_and(|te| te == "trailers");
+    let mut reply = next.run(request).await;
+    if !takes_trailers || reply.body().size_hint().exact().is_some() {
+        return reply;
+    }
+
+    reply
+        .headers_mut()
+        .insert(header::TRAILER, FAILURE_TRAILER.into());
+    reply.map(|body| {
+        let frames = BodyStream::new(body).map(|frame| {
+            frame.or_else(|error| trailers_for(&error).map(Frame::trailers).ok_or(error))
+        });
+        Body::new(StreamBody::new(frames))
+    })
+}
+
+fn trailers_for(error: &(dyn Error + 'static)) -> Option<HeaderMap> {
+    let mut causes = std::iter::successors(Some(error), |&error| error.source());
+    let failure = causes.find_map(|cause| cause.downcast_ref::<Failure>())?;
+    let json = hex::encode(serde_json::to_vec(failure).ok()?);
+    Some(HeaderMap::from_iter([(
+        FAILURE_TRAILER,
+        json.parse().ok()?,
+    )]))
+}
 
 impl Serve<Operation> for ManifestRequest {
     async fn serve(node: Node, call: Call) -> Result<Reply, Failure> {

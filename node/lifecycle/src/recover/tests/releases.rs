@@ -11,7 +11,7 @@ use kreisnetz_entries::tree::{Tree, TreeMap};
 
 use super::*;
 
-fn map<const N: usize>(fields: [(&str, Tree); N]) -> Tree {
+pub(super) fn map<const N: usize>(fields: [(&str, Tree); N]) -> Tree {
     Tree::Map(TreeMap::from_iter(fields))
 }
 
@@ -77,6 +77,51 @@ fn catalog(head: &Verified<Head>, names: &str) -> Catalog {
     }
 }
 
+fn select<'a>(
+    trusted: &'a Catalog,
+    newest: &'a Catalog,
+    input: &str,
+) -> Result<Selection<'a>, Failure> {
+    let patterns = |option| -> Vec<String> {
+        let words = input.split_whitespace();
+        let patterns = words.filter_map(|word| word.strip_prefix(option));
+        patterns.map(str::to_owned).collect()
+    };
+    let patterns = Patterns {
+        keep: patterns("keep="),
+        revert: patterns("revert="),
+        drop: patterns("drop="),
+    };
+    let mut asked = 0;
+    let answer = |change: &RecentChange, _| {
+        asked += 1;
+        let is_own = match input {
+            "yes" => Some(true),
+            "no" => Some(false),
+            "yes-all" | "no-all" if asked == 1 => Some(input == "yes-all"),
+            "no-for-releases" if change.slug != "plan" => Some(false),
+            "yes-for-releases" => Some(change.slug != "plan"),
+            "current yes-for-assets" if change.slug == "plan" => Some(true),
+            _ => None,
+        };
+        let is_for_all = is_own.is_some() && input.ends_with("-all");
+        Ok(Answer { is_own, is_for_all })
+    };
+    let age = if input.starts_with("current") {
+        BaseAge::Current
+    } else {
+        BaseAge::Earlier
+    };
+    Selection::new(
+        Some(trusted),
+        age,
+        &[trusted, newest],
+        &patterns,
+        |_| false,
+        answer,
+    )
+}
+
 /// Two heads, the older one first.
 struct Heads([Verified<Head>; 2]);
 
@@ -89,43 +134,20 @@ impl Heads {
 
     /// Checks the recovered catalog, and returns the slugs of the changes that stay unconfirmed.
     /// `input` has the user's patterns, or the answer to the questions. It begins with `current` unless
-    /// the trusted catalog is a backup.
+    /// the trusted catalog is a backup. `expected` is `?` if an answer is missing.
     #[track_caller]
     fn check(&self, [trusted, newest, input, expected]: [&str; 4]) -> Vec<String> {
         let case = format!("{trusted} | {newest} | {input}");
         let trusted = catalog(&self.0[0], trusted);
         let newest = catalog(&self.0[1], newest);
-        let patterns = |option| -> Vec<String> {
-            let words = input.split_whitespace();
-            let patterns = words.filter_map(|word| word.strip_prefix(option));
-            patterns.map(str::to_owned).collect()
-        };
-        let answer = |change: &RecentChange| match input {
-            "yes" => Some(true),
-            "no" => Some(false),
-            "no-for-releases" if change.slug != "plan" => Some(false),
-            "current yes-for-assets" if change.slug == "plan" => Some(true),
-            _ => None,
-        };
-        let age = if input.starts_with("current") {
-            BaseAge::Current
-        } else {
-            BaseAge::Earlier
-        };
+        let selection = select(&trusted, &newest, input);
+        if expected == "?" {
+            let code = selection.err().map(|failure| failure.code());
+            assert_eq!(code, Some(ErrorCode::MissingInput), "{case}");
+            return Vec::new();
+        }
 
-        let mut selection = Selection::new(
-            Some(&trusted),
-            age,
-            &[&trusted, &newest],
-            &patterns("drop="),
-            &patterns("keep="),
-            |_| false,
-            |change| Ok(answer(change)),
-        )
-        .unwrap();
-        selection
-            .ask_about_vouches(|change| Ok(answer(change)))
-            .unwrap();
+        let mut selection = selection.unwrap_or_else(|failure| panic!("{case}: {failure}"));
         let added = added_entries(&selection, None, false);
         selection.add(&added).unwrap();
 
@@ -146,23 +168,56 @@ fn check_all(cases: &[[&str; 4]]) {
 }
 
 #[test]
-fn unconfirmed_release_must_be_in_both_catalogs() {
+fn unconfirmed_withdrawal_stays() {
     check_all(&[
-        ["plan plan@1", "plan plan@1 plan@2", "", "plan plan@1"],
         ["plan plan@1", "plan -plan@1", "", "wordless -plan@1"],
         ["plan plan@1", "plan", "", "wordless"],
-        ["plan -plan@1", "plan plan@1", "", "plan -plan@1"],
-        ["plan plan@1", "-plan plan@1", "", "plan plan@1"],
-        ["plan plan@1", "plan2 plan@1 bus", "", "plan plan@1"],
+        ["plan plan@1", "-plan plan@1", "", "-plan plan@1"],
+        ["bus", "-bus", "", "-bus"],
+        ["bus", "-bus", "revert=bus", "bus"],
+        ["!bus", "", "", "!bus"],
+    ]);
+}
+
+#[test]
+fn new_or_changed_entry_has_no_default() {
+    check_all(&[
+        ["plan plan@1", "plan plan@1 plan@2", "", "?"],
+        ["plan -plan@1", "plan plan@1", "", "?"],
+        ["plan !plan@1", "plan plan@1", "", "?"],
+        ["plan", "plan2", "", "?"],
+        ["plan", "plan2 bus", "keep=plan", "?"],
+        ["plan", "plan2 bus", "keep=plan revert=*", "plan2"],
+        ["recall", "recall2", "", "?"],
+        ["cleared", "recall", "", "?"],
+    ]);
+}
+
+#[test]
+fn common_answer_spares_vouches_and_erasures() {
+    check_all(&[
+        ["", "amt bus vouch", "yes-all", "?"],
+        ["", "amt bus vouch", "no-all", "?"],
+        ["", "amt bus vouch", "revert=*", "?"],
+        ["bus vouch", "amt !bus -vouch", "yes-all", "amt !bus vouch"],
+        ["bus kita", "amt !bus -kita", "no-all", "!bus kita"],
+        ["bus kita", "amt !bus -kita", "revert=*", "!bus kita"],
+        [
+            "bus kita",
+            "amt !bus -kita",
+            "revert=* revert=bus",
+            "bus kita",
+        ],
     ]);
 }
 
 #[test]
 fn unconfirmed_erasure_stays() {
     check_all(&[
-        ["plan plan@1", "wordless !plan@1", "", "wordless !plan@1"],
+        ["plan plan@1", "plan !plan@1", "", "wordless !plan@1"],
+        ["plan plan@1", "wordless !plan@1", "", "?"],
         ["plan", "plan !plan@1", "", "plan !plan@1"],
-        ["plan !plan@1", "plan plan@1", "", "plan !plan@1"],
+        ["plan !plan@1", "plan plan@1", "no", "plan !plan@1"],
         ["plan plan@1", "!plan !plan@1", "", "!plan !plan@1"],
         ["bus", "!bus", "", "!bus"],
         ["", "!bus", "", "!bus"],
@@ -202,20 +257,20 @@ fn words_of_another_release_are_removed() {
         [
             "plan plan@1",
             "plan2 plan@1 plan@2",
-            "yes",
+            "yes-for-releases",
             "wordless plan@1 plan@2",
         ],
         [
             both,
             "plan2 plan@1 plan@2~",
-            "yes",
+            "yes-for-releases",
             "wordless plan@1 plan@2~",
         ],
-        [both, "plan2 plan@1 plan@2~", "", both],
+        [both, "plan2 plan@1 plan@2~", "no", both],
         [
             "plan plan@1",
             "plan2 plan@1 plan@2~",
-            "yes",
+            "yes-for-releases",
             "plan plan@1 plan@2~",
         ],
     ]);
@@ -230,8 +285,8 @@ fn unconfirmed_recall_stays_open() {
         ["recall", "-recall", "", "recall"],
         ["recall", "!recall", "", "recall"],
         ["recall", "cleared", "", "recall"],
-        ["recall", "recall2", "", "recall"],
-        ["cleared", "recall", "", "cleared"],
+        ["recall", "recall2", "current", "recall"],
+        ["cleared", "recall", "current", "cleared"],
     ]);
 }
 
@@ -249,8 +304,7 @@ fn answer_chooses_a_catalog() {
         ["recall", "cleared", "no", "recall"],
         // Only the all-clear is disowned.
         ["", "cleared", "no", "recall"],
-        // There is no question about other entries.
-        ["plan plan@1", "plan2 plan@1 bus", "yes", "plan plan@1"],
+        ["plan plan@1", "plan2 plan@1 bus", "yes", "plan2 plan@1 bus"],
     ]);
 }
 
@@ -259,9 +313,21 @@ fn kept_release_keeps_its_asset() {
     check_all(&[
         ["", "plan plan@1", "yes", "plan plan@1"],
         ["", "plan plan@1", "no", ""],
-        ["", "plan plan@1 plan@2", "keep=plan@2", "plan plan@2"],
+        [
+            "",
+            "plan plan@1 plan@2",
+            "keep=plan@2 revert=plan@1",
+            "plan plan@2",
+        ],
+        // The thief has changed an asset that the backup lacks.
+        ["", "plan plan@1", "yes-for-releases", "plan@1"],
         ["-plan", "plan2 plan@1", "yes", "plan2 plan@1"],
-        ["plan", "plan2 plan@1", "keep=plan@1", "wordless plan@1"],
+        [
+            "plan",
+            "plan2 plan@1",
+            "keep=plan@1 revert=*",
+            "wordless plan@1",
+        ],
         ["plan plan@1", "!plan !plan@1", "keep=plan@1", "plan plan@1"],
         [
             "plan plan@1",
@@ -280,7 +346,7 @@ fn patterns_answer_for_releases() {
     check_all(&[
         ["plan", both, "keep=plan@*", both],
         ["plan", both, "keep=* drop=plan@2", "wordless plan@1"],
-        ["plan", both, "keep=plan", "plan"],
+        ["plan", both, "keep=plan", "?"],
         ["plan", "-plan plan@1", "keep=*", "-plan plan@1"],
         ["plan plan@1", "plan -plan@1", "keep=*", "wordless -plan@1"],
         ["plan plan@1", "plan -plan@1", "keep=plan@*", "plan plan@1"],
@@ -307,15 +373,19 @@ fn patterns_answer_for_recalls() {
 fn preview_names_what_stays_unconfirmed() {
     let heads = Heads::new();
     let newest = "plan plan@1 recall";
-    assert_eq!(heads.check(["plan", newest, "", "plan recall"]), ["recall"]);
+    assert_eq!(
+        heads.check(["plan", newest, "drop=plan@1", "plan recall"]),
+        ["recall"]
+    );
     assert!(heads.check(["plan", newest, "yes", newest]).is_empty());
 }
 
 #[test]
-fn only_its_name_drops_a_trusted_vouch() {
+fn trusted_vouch_ends_only_by_an_answer_of_its_own() {
     check_all(&[
         ["vouch", "-vouch", "", "vouch"],
-        ["vouch", "!vouch", "yes", "vouch"],
+        ["vouch", "!vouch", "", "vouch"],
+        ["vouch", "-vouch", "yes", "-vouch"],
         ["vouch", "-vouch", "keep=*", "vouch"],
         ["vouch", "vouch", "drop=vouch*", "vouch"],
         ["vouch", "vouch", "drop=vouch", ""],

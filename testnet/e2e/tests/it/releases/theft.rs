@@ -36,7 +36,10 @@ fn robbed() -> Town {
 fn alarmed_machine_undoes_the_erasures_of_a_thief() {
     let mut town = robbed();
     let maker = &town.nodes[0];
-    let line = format!("recover --stolen --dry-run --sheet {}", maker.sheet());
+    let line = format!(
+        "recover --stolen --put-back=false --dry-run --sheet {}",
+        maker.sheet()
+    );
     let preview = run_line(maker, &line).ok();
 
     recover_from_theft(&mut town, &[]);
@@ -57,8 +60,9 @@ fn alarmed_machine_undoes_the_erasures_of_a_thief() {
 
 #[test]
 fn erasures_stay_on_a_machine_that_was_put_back() {
-    // The first answer says whether the machine was put back, and the second is for all changes.
-    for (answers, is_erased) in [("y\n? all", true), ("n\ny all", true), ("y\nn all", false)] {
+    // The first answer says whether the machine was put back. Then only a "no" for each undoes an erasure.
+    let each = "y\nn\nn\nn\nn\nn all";
+    for (answers, is_erased) in [("y\n? all", true), ("n\ny all", true), (each, false)] {
         let town = robbed();
         let maker = &town.nodes[0];
         let arguments = ["recover", "--stolen", "--sheet", &maker.sheet()];
@@ -141,7 +145,11 @@ fn recovery_from_a_backup_names_the_changed_offer() {
     settle(&town);
 
     restore(&mut town.nodes[0], &backup);
-    let offers = town.nodes[0].recover(&["--stolen"]).ok().json()["data"]["offers"].take();
+    let offers = town.nodes[0]
+        .recover(&["--stolen", "--revert=*"])
+        .ok()
+        .json()["data"]["offers"]
+        .take();
     assert_eq!(offers[0]["before"]["version"], "1.1");
     assert_eq!(offers[0]["after"]["version"], "1.0");
 }

@@ -99,7 +99,8 @@ impl Fixture {
     /// Returns a running node that has been restored from the backup.
     pub(super) fn restored(&self) -> Node {
         let mut node = self.node("restored");
-        node.run(&["backup", "restore", &self.path("backup.tar"), "--yes"])
+        let backup = self.path("backup.tar");
+        node.run(&["backup", "restore", &backup, "--accept-settings", "--yes"])
             .ok();
         self.recover(&node, &["--offline"]);
         node.listen();

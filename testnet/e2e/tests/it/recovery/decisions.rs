@@ -1,0 +1,183 @@
+//! With its defaults, `recover` keeps what the county has decided, or it stops.
+
+use serde_json::Value;
+
+use crate::charter::{data, run_line};
+use crate::compromised_keys::publish_asset;
+use crate::recall::warnings::settle;
+use crate::releases::{back_up, restore};
+use crate::software::assert_says;
+use crate::town::{Node, Town, service};
+
+fn open_slugs(failure: &Value) -> Vec<&str> {
+    let problems = failure["error"]["problems"].as_array().unwrap().iter();
+    problems
+        .map(|problem| problem["file"].as_str().unwrap())
+        .collect()
+}
+
+/// Returns a town whose first county has run `change` after its backup, and has then restored it.
+fn restored_after(change: impl FnOnce(&Node)) -> Town {
+    let mut town = Town::started(2);
+    town.nodes[0].publish_service("bus", "Erika Erfunden");
+    town.nodes[0].publish_service("kita", "Entwurf");
+    let backup = back_up(&town.nodes[0]);
+    change(&town.nodes[0]);
+    settle(&town);
+    restore(&mut town.nodes[0], &backup);
+    town
+}
+
+#[test]
+fn own_backup_is_no_answer() {
+    let mut town = Town::started(1);
+    let node = &mut town.nodes[0];
+    node.publish_service("bus", "Rufbus");
+    let backup = back_up(node);
+    restore(node, &backup);
+
+    for flags in [&[][..], &["--from", &backup], &["--put-back=false"]] {
+        let refused = node.recover(flags);
+        assert!(
+            refused.code != 0 && refused.stdout.contains("export bundle"),
+            "{refused:?}"
+        );
+    }
+    assert!(!node.home.join("keys").exists());
+    node.recover(&["--offline"]).ok();
+}
+
+#[test]
+fn machine_with_nobody_to_ask_states_that_it_was_not_put_back() {
+    let town = Town::founded(1);
+    let node = &town.nodes[0];
+    node.publish_service("bus", "Rufbus");
+
+    // This is how the manual tests a sheet.
+    node.recover(&["--dry-run"]).ok();
+    node.recover(&[]).fails(2, "missing_input");
+    assert_ne!(node.recover(&["--put-back"]).code, 0);
+    node.recover(&["--put-back=false"]).ok();
+}
+
+#[test]
+fn yes_does_not_say_that_the_key_is_safe() {
+    let town = restored_after(|thief| publish_asset(thief, "kuubu", "6.6"));
+    let node = &town.nodes[0];
+    let refused = node.recover(&[]).fails(2, "missing_input");
+    assert!(open_slugs(&refused).contains(&"kuubu"), "{refused}");
+
+    node.recover(&["--stolen", "--revert", "*"]).ok();
+    assert_eq!(node.title("uelzen/kuubu"), None);
+}
+
+#[test]
+fn entry_that_was_erased_and_published_again_has_no_default() {
+    let town = restored_after(|node| {
+        node.withdraw("bus", "personal-data");
+        node.write_draft("bus", &service("Das Amt"));
+        node.publish_draft("bus", &["--yes"]).ok();
+        node.withdraw("kita", "mistake");
+    });
+    let node = &town.nodes[0];
+    let refused = node.recover(&["--stolen"]).fails(2, "missing_input");
+    assert_eq!(open_slugs(&refused), ["bus"]);
+
+    node.recover(&["--stolen", "--keep", "bus"]).ok();
+    assert_eq!(node.title("uelzen/bus").unwrap(), "Das Amt");
+    assert_eq!(node.title("uelzen/kita"), None);
+}
+
+#[test]
+fn no_for_all_does_not_undo_an_erasure() {
+    let town = restored_after(|node| {
+        node.publish_service("anders", "Fälschung");
+        node.withdraw("bus", "personal-data");
+        node.withdraw("kita", "mistake");
+    });
+    let node = &town.nodes[0];
+    let arguments = ["recover", "--stolen", "--sheet", &node.sheet()];
+    // The second answer is for the erasure, and the third confirms.
+    node.converse(&arguments, "n all\n\ny\n").ok();
+    assert_eq!(node.title("uelzen/anders"), None);
+    assert_eq!(node.title("uelzen/bus"), None);
+    assert_eq!(node.title("uelzen/kita").unwrap(), "Entwurf");
+}
+
+#[test]
+fn snapshot_needs_both_answers_and_keeps_the_later_erasure() {
+    let mut town = Town::founded(2);
+    town.nodes[0].publish_service("bus", "Erika Erfunden");
+    let snapshot = town.nodes[0].snapshot();
+    crate::charter::start(&mut town.nodes);
+    town.nodes[0].withdraw("bus", "personal-data");
+    town.nodes[0].publish_service("lotse", "Lotse");
+    town.nodes[1].wait_title("uelzen/lotse", "Lotse");
+    let node = &mut town.nodes[0];
+    node.stop();
+    node.restore(&snapshot);
+
+    for flags in [&[][..], &["--put-back"], &["--stolen"], &["--stolen=false"]] {
+        node.recover(flags).fails(2, "missing_input");
+    }
+    node.recover(&["--stolen=false", "--put-back"]).ok();
+    assert_eq!(node.title("uelzen/bus"), None);
+    assert_eq!(node.title("uelzen/lotse").unwrap(), "Lotse");
+}
+
+#[test]
+fn snapshot_that_has_signed_more_than_the_network_keeps_both_erasures() {
+    let mut town = Town::founded(2);
+    for slug in ["bus", "kita"] {
+        town.nodes[0].publish_service(slug, "Erika Erfunden");
+    }
+    let snapshot = town.nodes[0].snapshot();
+    crate::charter::start(&mut town.nodes);
+    town.nodes[1].wait_title("uelzen/bus", "Erika Erfunden");
+    town.nodes[0].withdraw("bus", "personal-data");
+    crate::erasure::wait_error(&town.nodes[1], "uelzen/bus", "withdrawn");
+    for node in &mut town.nodes {
+        node.stop();
+    }
+
+    let node = &town.nodes[0];
+    node.restore(&snapshot);
+    node.withdraw("kita", "personal-data");
+    for title in ["Eins", "Zwei", "Drei"] {
+        node.publish_service("lotse", title);
+    }
+    crate::charter::start(&mut town.nodes[1..]);
+
+    let node = &town.nodes[0];
+    node.recover(&[]).fails(2, "missing_input");
+    node.recover(&["--stolen=false", "--put-back"]).ok();
+    assert_eq!(node.title("uelzen/bus"), None);
+    assert_eq!(node.title("uelzen/kita"), None);
+    assert_eq!(node.title("uelzen/lotse").unwrap(), "Drei");
+}
+
+#[test]
+fn leave_asks_the_same_questions() {
+    let mut town = Town::started(1);
+    town.join("03351", "celle");
+    let id = crate::bad_days::id(&town.nodes[1]);
+    crate::town::wait_for("the vouch", || {
+        run_line(&town.nodes[0], &format!("vouch {id}")).code == 0
+    });
+    town.nodes[1].publish_service("bus", "Erika Erfunden");
+    town.nodes[1].stop();
+    let snapshot = town.nodes[1].snapshot();
+    let [trustee, celle] = &town.nodes[..] else {
+        unreachable!()
+    };
+    celle.withdraw("bus", "personal-data");
+    crate::erasure::wait_error(trustee, "celle/bus", "withdrawn");
+    celle.restore(&snapshot);
+
+    let leave = format!("leave --sheet {}", celle.sheet());
+    let refused = run_line(celle, &leave);
+    assert_eq!(refused.code, 2);
+    assert_says(&refused, &["--stolen=false"]);
+    data(celle, &format!("{leave} --stolen=false --put-back"));
+    assert_eq!(trustee.title("celle/bus"), None);
+}
