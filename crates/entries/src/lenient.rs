@@ -235,6 +235,9 @@ mod tests {
             assert_eq!(cents(text), Some(350_000), "{text}");
         }
         assert_eq!(cents("3,5"), Some(350));
+        assert_eq!(cents("1,5 Mio. €"), Some(150_000_000));
+        assert_eq!(cents("15 T€"), Some(1_500_000));
+        assert_eq!(cents("1.500 TEUR"), Some(150_000_000));
         assert_eq!(cents("1.234.567,89"), Some(123_456_789));
         for text in [
             "",

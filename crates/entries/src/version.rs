@@ -111,7 +111,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_leading_numbers_are_compared() {
+    fn only_numbers_are_compared() {
         for (lower, higher) in [
             ("1.9", "1.10"),
             ("2.1", "v2.1.1"),
@@ -120,6 +120,9 @@ mod tests {
             ("3.8.2", "3-8-3"),
             ("2014_05_05c", "2014-09-29"),
             ("9", &"1".repeat(40)),
+            ("3.0.0-rc.2", "3.0.0-RC.10"),
+            ("2.25.00-muc45", "2.25-muc47"),
+            ("6.9.4-1", "6.9.4-2"),
         ] {
             assert!(is_lower(lower, higher), "{lower}");
             assert!(!is_lower(higher, lower), "{higher}");
@@ -128,7 +131,8 @@ mod tests {
             ("2.0.0-rc.1", "2.0.0-beta.4"),
             ("1.0", "1.0.0"),
             ("1.04", "1.4"),
-            ("6.9.4-1", "6.9.4-2"),
+            ("1.0-rc1", "1.0"),
+            ("1.0+1", "1.0+2"),
             ("git-1", "2"),
             ("r1", "r2"),
         ] {

@@ -275,6 +275,13 @@ mod tests {
             (OFFICIAL_WORK, Family::PublicDomain),
             ("CC-BY-NC-4.0", Family::NotOpen),
             ("CC-BY-NC-SA-4.0", Family::NotOpen),
+            ("CC-BY-ND-4.0", Family::NotOpen),
+            ("EPL-2.0", Family::Copyleft),
+            ("RPL-1.5", Family::Copyleft),
+            ("D-FSL-1.0", Family::Copyleft),
+            ("CC-BY-3.0-DE", Family::OpenData),
+            ("CC-BY-SA-3.0-DE", Family::OpenData),
+            ("CC-PDM-1.0", Family::PublicDomain),
         ] {
             assert_eq!(family(expression), expected, "{expression}");
         }

@@ -195,7 +195,27 @@ mod tests {
     }
 
     #[test]
-    fn only_another_release_ends_the_notes() {
+    fn heading_about_something_else_ends_the_notes() {
+        for heading in ["## Unreleased changes", "## Geplant", "# Ältere Versionen", "## Mitwirken"] {
+            let changelog = format!("## 2.0\n## 🐛 Bug Fixes\na\n{heading}\nb");
+            assert_eq!(notes(&changelog, "2.0").unwrap(), "## 🐛 Bug Fixes\na", "{heading}");
+        }
+    }
+
+    #[test]
+    fn heading_that_begins_with_the_version_comes_first() {
+        assert_eq!(notes("## Umstieg auf 2.0\na\n## Version 2.0\nb", "2.0").unwrap(), "b");
+    }
+
+    #[test]
+    fn comments_and_anchors_are_dropped() {
+        let changelog = "<!--\n## 2.0\nVorlage\n-->\n## 2.0\n<!-- intern\n\nbleibt -->\n- a<!-- b --> `<!-- c -->`\n\n\
+            <a name=\"1.0\"></a>\n## 1.0\nd";
+        assert_eq!(notes(changelog, "2.0").unwrap(), "- a `<!-- c -->`");
+    }
+
+    #[test]
+    fn heading_for_a_sort_of_change_ends_no_notes() {
         let own = "a\n## Breaking: PHP 8\n### Needs PHP 8.1\n### 1.1 Migration\nb";
         let changelog = format!("## [4.2.0]\n{own}\n## 4.2.0 beta 1\nc");
         assert_eq!(notes(&changelog, "4.2.0").unwrap(), own);

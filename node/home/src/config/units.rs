@@ -120,7 +120,7 @@ mod tests {
 
     #[test]
     fn parses_sizes() {
-        for (text, bytes) in [("0B", 0), ("2 GiB", 2 << 30), ("2GB", 2_000_000_000)] {
+        for (text, bytes) in [("0B", 0), ("2 GiB", 2 << 30), ("2GB", 2_000_000_000), ("2.000 MiB", 2000 << 20), ("1.5GiB", 3 << 29), ("0.125GiB", 1 << 27)] {
             assert_eq!(text.parse(), Ok(Size(bytes)));
         }
         for text in ["2", "2G", "2Mb", "-1B", "GiB", "", "99999999999TiB"] {

@@ -82,6 +82,7 @@ mod retention;
 mod services;
 mod sessions;
 mod settings;
+mod settings_as_typed;
 mod sheets;
 mod signing;
 mod site;

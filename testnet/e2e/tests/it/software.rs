@@ -2,6 +2,8 @@
 
 mod author;
 mod facts;
+mod meaning;
+mod notes;
 mod releases;
 mod untrusted;
 

@@ -97,21 +97,6 @@ fn missing_readme_is_not_offered() {
 }
 
 #[test]
-fn preview_names_a_licence_file_that_says_otherwise() {
-    let town = Town::founded(1);
-    let source = checkout(&town);
-    sh(
-        &source,
-        "echo GNU Lesser General Public License Version 3 >LICENSE; git add -A; git commit -qm LGPL",
-    );
-    let published = run(&town.nodes[0], &source, FIRST_RELEASE).ok();
-    assert_says(
-        &published,
-        &["licence MIT, but the licence file reads like LGPL-3.0"],
-    );
-}
-
-#[test]
 fn document_has_its_own_date_and_no_licence_by_default() {
     let town = Town::started(1);
     let node = &town.nodes[0];

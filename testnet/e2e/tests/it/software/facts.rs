@@ -2,17 +2,17 @@
 
 use super::*;
 
-const FIRST: &str = "publish . --title Deichwart --summary Deichschau --licence Apache-2.0 --yes";
-const NEXT: &str = "publish . --yes";
+pub(super) const FIRST: &str = "publish . --title Deichwart --summary Deichschau --licence Apache-2.0 --yes";
+pub(super) const NEXT: &str = "publish . --yes";
 
-struct Project {
-    town: Town,
+pub(super) struct Project {
+    pub(super) town: Town,
     source: PathBuf,
 }
 
 impl Project {
     /// Creates a checkout under the Apache licence, whose last commit is the work of `script`.
-    fn new(script: &str) -> Self {
+    pub(super) fn new(script: &str) -> Self {
         let town = Town::started(1);
         let source = checkout(&town);
         let picture = include_bytes!("../../../../../docs/pictures/solution-en.png");
@@ -24,29 +24,29 @@ impl Project {
         project
     }
 
-    fn commit(&self, script: &str) {
+    pub(super) fn commit(&self, script: &str) {
         self.sh(script);
         self.sh("git add -A; GIT_COMMITTER_DATE=2018-03-04T00:30:00+0100 git commit -qm neu");
     }
 
-    fn sh(&self, script: &str) {
+    pub(super) fn sh(&self, script: &str) {
         sh(&self.source, script);
     }
 
-    fn run(&self, line: &str) -> CommandOutput {
+    pub(super) fn run(&self, line: &str) -> CommandOutput {
         run(&self.town.nodes[0], &self.source, line)
     }
 
-    fn converse(&self, folder: &str, answers: &str) -> CommandOutput {
+    pub(super) fn converse(&self, folder: &str, answers: &str) -> CommandOutput {
         let path = self.source.join(folder);
         self.town.nodes[0].converse(&["publish", path.to_str().unwrap()], answers)
     }
 
-    fn field(&self, name: &str) -> Value {
+    pub(super) fn field(&self, name: &str) -> Value {
         show(&self.town.nodes[0], REF)["body"][name].take()
     }
 
-    fn text(&self) -> String {
+    pub(super) fn text(&self) -> String {
         self.town.nodes[0].text_of("deichwart")
     }
 }
@@ -209,7 +209,7 @@ fn notes_come_from_the_changelog_or_else_the_tag() {
         ("2.2", "Mit &lt;script>."),
     ] {
         project.commit(&format!("touch {version}"));
-        project.sh(&format!(r"printf 'F\374r alle.' | git tag -F - v{version}"));
+        project.sh(&format!(r"printf 'Für alle.' | git tag -F - v{version}"));
         project.run(FIRST).ok();
         let text = project.text();
         assert!(

@@ -1,0 +1,67 @@
+//! Where the notes of a release come from.
+
+use super::facts::{FIRST, NEXT, Project};
+use super::*;
+
+fn notes(project: &Project) -> String {
+    let notes = project.field("release_notes");
+    notes["de"].as_str().unwrap_or_default().to_owned()
+}
+
+/// Returns a project that has two commits and a merge after its first release.
+fn with_history() -> Project {
+    let project = Project::new("");
+    project.run(FIRST).ok();
+    project.sh("git checkout -qb zweig; touch a; git add -A; git commit -qm 'Zeigt List<Deich>'
+        git checkout -q -; touch b; git add -A; git commit -qm Druckt -m Intern
+        git merge -q --no-edit zweig; git tag v2.0");
+    project
+}
+
+#[test]
+fn file_overrules_the_changelog() {
+    let project = Project::new(r"printf '## 2.0\nAlt.' >CHANGELOG.md; printf '\357\273\277Für alle.\r\n' >../neu.txt");
+    project.sh("git tag v2.0");
+    project.run(&format!("{FIRST} --notes ../neu.txt")).ok();
+    assert_eq!(notes(&project), "Für alle.");
+
+    for (script, cause) in [(r"printf 'F\374r'", "UTF-8"), ("seq 2000", "2,000")] {
+        project.sh(&format!("{script} >../neu.txt"));
+        let refused = project.run(&format!("{FIRST} --notes ../neu.txt"));
+        assert_refused(&refused, &["neu.txt", cause]);
+    }
+}
+
+#[test]
+fn script_has_to_ask_for_the_subjects_of_commits() {
+    let project = with_history();
+    assert!(!project.run("publish . -n").ok().stdout.contains("Druckt"));
+
+    project.sh("git clone -q --depth 1 file://$PWD ../flach");
+    let shallow = "publish ../flach --title Deichwart --notes-from-commits --yes";
+    assert_refused(&project.run(shallow), &["shallow"]);
+
+    project.run(&format!("{NEXT} --notes-from-commits")).ok();
+    let mut lines: Vec<String> = notes(&project).lines().map(str::to_owned).collect();
+    lines.sort();
+    assert_eq!(lines, ["- Druckt", "- Zeigt List&lt;Deich>"]);
+}
+
+#[test]
+fn terminal_offers_the_subjects_of_commits() {
+    let project = with_history();
+    assert_says(&project.converse("", "\ny\ny\n").ok(), &["- Druckt"]);
+    assert!(notes(&project).contains("Druckt"));
+}
+
+#[test]
+fn linked_changelog_is_read_and_a_missing_section_is_named() {
+    let project = Project::new(r"mkdir server; printf '## 2.0\nKarten.' >server/CHANGES.md; ln -s server/CHANGES.md CHANGELOG.md");
+    project.sh("git tag v2.0");
+    project.run(FIRST).ok();
+    assert_eq!(notes(&project), "Karten.");
+
+    project.commit("touch a");
+    project.sh("git tag v2.1");
+    assert_says(&project.run(NEXT).ok(), &["CHANGELOG.md", "no section for version 2.1"]);
+}
