@@ -310,7 +310,28 @@ pub fn find(text: &str) -> Result<&'static County, CountyError> {
     } else {
         full
     };
+    if named.is_empty() {
+        return expect_one(by_designation(&wanted), &wanted);
+    }
     expect_one(named, &wanted)
+}
+
+/// Returns what `kreis-kassel` or `stadt-kassel` means, whatever its official designation is.
+fn by_designation(wanted: &str) -> Vec<&'static County> {
+    let (county_type, name) = match wanted.split_once('-') {
+        Some(("kreis" | "landkreis" | "lk", name)) => (CountyType::County, name),
+        Some(("stadt", name)) => (CountyType::City, name),
+        _ => return Vec::new(),
+    };
+    let has_name = |county: &County| {
+        [county.name(), short_name(county.name())]
+            .map(slugify)
+            .contains(&name.to_owned())
+    };
+    let counties = all().iter();
+    counties
+        .filter(|county| county.county_type() == county_type && has_name(county))
+        .collect()
 }
 
 /// Looks up a county like [`find`], but rejects ambiguous short names such as `Oldenburg`. Use this
@@ -459,6 +480,14 @@ mod tests {
     use std::collections::BTreeSet;
 
     use super::*;
+
+    #[test]
+    fn designation_tells_a_county_from_its_city() {
+        let type_of = |name| find_strict(name).ok().map(County::county_type);
+        assert_eq!(type_of("Kreis Kassel"), Some(CountyType::County));
+        assert_eq!(type_of("LK Osnabrück"), Some(CountyType::County));
+        assert_eq!(type_of("Stadt Kassel"), Some(CountyType::City));
+    }
 
     #[test]
     fn slugs_are_unique() {

@@ -179,6 +179,11 @@ impl Draft {
         term.is_some_and(|term| term.value == AssetType::Software.value())
     }
 
+    /// Returns the licence in its canonical spelling, if the draft has a valid one.
+    pub fn licence(&self) -> Option<String> {
+        schema::licence::canonical(self.source.text("licence")?).ok()
+    }
+
     /// Returns the references to other entries, each with its key path.
     pub fn references(&self) -> Vec<(Path, Reference)> {
         let mut found = Vec::new();

@@ -1,8 +1,8 @@
-//! Decodes user-edited text files in common encodings.
+//! Turns the bytes of a text file into text: UTF-8, unless a byte order mark says UTF-16.
 
-use encoding_rs::{Encoding, WINDOWS_1252};
+use encoding_rs::UTF_8;
 
-/// The file is binary, or mixes UTF-8 with another encoding.
+/// The file is in another encoding, or no text.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 #[error("line {line}: not UTF-8")]
 pub struct DecodeError {
@@ -10,52 +10,24 @@ pub struct DecodeError {
     pub line: usize,
 }
 
-/// Decodes text in UTF-8, UTF-16 or Windows-1252. UTF-16 requires a byte order mark, which is
-/// removed.
+/// Decodes a text of which every character counts.
 ///
 /// # Errors
 ///
 /// [`DecodeError`] with the line number.
 pub fn decode(bytes: &[u8]) -> Result<String, DecodeError> {
-    let (encoding, bom_len) = Encoding::for_bom(bytes).unwrap_or((encoding_rs::UTF_8, 0));
-    let body = &bytes[bom_len..];
-    if let Some(text) = encoding.decode_without_bom_handling_and_without_replacement(body) {
-        return match text.find('\0') {
-            Some(at) => Err(DecodeError {
-                line: line_of(text[..at].as_bytes()),
-            }),
-            None => Ok(text.into_owned()),
-        };
+    let (text, _, has_errors) = UTF_8.decode(bytes);
+    match text.split_once(char::REPLACEMENT_CHARACTER) {
+        Some((before, _)) if has_errors => Err(DecodeError {
+            line: before.matches('\n').count() + 1,
+        }),
+        _ => Ok(text.into_owned()),
     }
-
-    let Err(error) = std::str::from_utf8(body) else {
-        return Err(DecodeError { line: 1 });
-    };
-    let line = line_of(&body[..error.valid_up_to()]);
-    if bom_len > 0 || body.contains(&0) || has_utf8_letters(body) {
-        return Err(DecodeError { line });
-    }
-
-    let (text, _) = WINDOWS_1252.decode_without_bom_handling(body);
-    Ok(text.into_owned())
 }
 
-/// Like [`decode`], but one damaged character does not cost the whole text.
+/// Like [`decode`], with U+FFFD in place of each bad byte.
 pub fn decode_lossy(bytes: &[u8]) -> String {
-    decode(bytes).unwrap_or_else(|_| String::from_utf8_lossy(bytes).into_owned())
-}
-
-/// Whether `bytes` contains a Latin letter or a punctuation mark in UTF-8. Other valid sequences
-/// arise by chance, such as `ß“` in Windows-1252.
-fn has_utf8_letters(bytes: &[u8]) -> bool {
-    let is_common = |c| matches!(c, '\u{a0}'..='\u{ff}' | '\u{2000}'..='\u{20ff}');
-    bytes
-        .utf8_chunks()
-        .any(|chunk| chunk.valid().contains(is_common))
-}
-
-fn line_of(before: &[u8]) -> usize {
-    before.iter().filter(|byte| **byte == b'\n').count() + 1
+    UTF_8.decode(bytes).0.into_owned()
 }
 
 #[cfg(test)]
@@ -64,48 +36,24 @@ mod tests {
     use super::*;
 
     #[test]
-    fn decodes_common_editor_encodings() {
+    fn follows_a_byte_order_mark() {
         let text = "title = \"Bürgerbüro – für 5 €\"\r\n";
-        let utf16 =
-            |order: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(order).collect::<Vec<u8>>();
-        for (editor, bytes) in [
-            ("UTF-8", text.as_bytes().to_vec()),
-            (
-                "UTF-8 with a mark",
-                [b"\xef\xbb\xbf", text.as_bytes()].concat(),
-            ),
-            (
-                "Unicode",
-                [b"\xff\xfe".to_vec(), utf16(u16::to_le_bytes)].concat(),
-            ),
-            (
-                "Unicode big endian",
-                [b"\xfe\xff".to_vec(), utf16(u16::to_be_bytes)].concat(),
-            ),
-            (
-                "ANSI",
-                b"title = \"B\xfcrgerb\xfcro \x96 f\xfcr 5 \x80\"\r\n".to_vec(),
-            ),
-        ] {
-            assert_eq!(decode(&bytes).as_deref(), Ok(text), "{editor}");
+        let marked = format!("\u{feff}{text}");
+        let utf16 = |order: fn(u16) -> [u8; 2]| marked.encode_utf16().flat_map(order).collect();
+        let files: [Vec<u8>; 4] = [
+            text.into(),
+            marked.as_str().into(),
+            utf16(u16::to_le_bytes),
+            utf16(u16::to_be_bytes),
+        ];
+        for bytes in files {
+            assert_eq!(decode(&bytes).unwrap(), text);
         }
     }
 
     #[test]
-    fn rejects_mixed_encodings_and_binary() {
-        assert_eq!(
-            decode("a = \"ü\"\n# \u{fc}".as_bytes())
-                .unwrap()
-                .lines()
-                .count(),
-            2
-        );
-        assert_eq!(
-            decode(b"a = \"\xc3\xbc\"\n# \xfc\n"),
-            Err(DecodeError { line: 2 })
-        );
-        assert_eq!(decode(b"\x7fELF\n\0\xff"), Err(DecodeError { line: 2 }));
-        assert_eq!(decode(b"a\0"), Err(DecodeError { line: 1 }));
-        assert_eq!(decode(b"\xff\xfea"), Err(DecodeError { line: 1 }));
+    fn guesses_no_other_encoding() {
+        assert_eq!(decode(b"a\n# f\xfcr\n"), Err(DecodeError { line: 2 }));
+        assert_eq!(decode_lossy(b"f\x9fr"), "f\u{fffd}r");
     }
 }

@@ -21,6 +21,15 @@ const MONTHS: [[&str; 2]; 12] = [
     ["november", "november"],
     ["dezember", "december"],
 ];
+/// The words by which budgets abbreviate amounts, as in `15 T€`.
+const MULTIPLES: [(&str, u64); 6] = [
+    ("t", 1_000),
+    ("tsd", 1_000),
+    ("tausend", 1_000),
+    ("mio", 1_000_000),
+    ("million", 1_000_000),
+    ("millionen", 1_000_000),
+];
 /// Spaces that group digits: ordinary, no-break and narrow no-break.
 const SPACES: [char; 3] = [' ', '\u{a0}', '\u{202f}'];
 
@@ -74,7 +83,7 @@ pub fn integer(text: &str) -> Option<u64> {
     text.replace(separator, "").parse().ok()
 }
 
-/// Parses a euro amount such as `3500.5` or `3.500,00 €` and returns it in cents.
+/// Parses a euro amount such as `3500.5`, `3.500,00 €` or `1,5 Mio. €` and returns it in cents.
 ///
 /// `1.500` is 1500 euros, and `1,500` is rejected as ambiguous. The maximum is ten billion euros.
 pub fn cents(text: &str) -> Option<u64> {
@@ -84,6 +93,15 @@ pub fn cents(text: &str) -> Option<u64> {
         .find_map(|unit| text.strip_suffix(unit).or_else(|| text.strip_prefix(unit)))
         .unwrap_or(&text)
         .trim();
+    let (number, factor) = MULTIPLES
+        .iter()
+        .find_map(|(word, factor)| {
+            Some((
+                number.trim_end_matches('.').strip_suffix(word)?.trim_end(),
+                *factor,
+            ))
+        })
+        .unwrap_or((number, 1));
     let number = [",-", ",--", ",–"]
         .iter()
         .find_map(|dash| number.strip_suffix(dash))
@@ -93,7 +111,39 @@ pub fn cents(text: &str) -> Option<u64> {
     if is_ambiguous {
         return None;
     }
-    scalar::cents(&normalise_number(number)?)
+    let cents = scalar::cents(&normalise_number(number)?)?.checked_mul(factor)?;
+    // This checks the maximum.
+    scalar::cents(&format!("{}.{:02}", cents / 100, cents % 100))
+}
+
+/// Removes the words after an amount that its field says anyway: that it is gross, and perhaps yearly.
+pub fn without_basis(text: &str, is_yearly: bool) -> &str {
+    const GROSS: [&str; 5] = ["brutto", "(brutto)", "gross", "inkl. mwst.", "inkl. ust."];
+    const YEARLY: [&str; 9] = [
+        "/jahr",
+        "/ jahr",
+        "pro jahr",
+        "im jahr",
+        "jährlich",
+        "p.a.",
+        "p. a.",
+        "/year",
+        "a year",
+    ];
+
+    let words = GROSS.iter().chain(if is_yearly {
+        &YEARLY[..]
+    } else {
+        &["einmalig"]
+    });
+    let mut rest = text.trim();
+    while let Some(shorter) = words.clone().find_map(|word| {
+        let (start, end) = rest.split_at_checked(rest.len().checked_sub(word.len())?)?;
+        (end.to_lowercase() == *word).then_some(start)
+    }) {
+        rest = shorter.trim_end().trim_end_matches(',');
+    }
+    rest
 }
 
 /// Removes digit grouping and converts the decimal separator to a point.
@@ -218,6 +268,15 @@ mod tests {
         ] {
             assert_eq!(date(text), None, "{text}");
         }
+    }
+
+    #[test]
+    fn amount_may_repeat_only_what_its_field_says() {
+        let read = |text, is_yearly| cents(without_basis(text, is_yearly));
+        assert_eq!(read("1.500 €/Jahr, brutto", true), Some(150_000));
+        assert_eq!(read("1.500,00 € brutto", false), Some(150_000));
+        assert_eq!(read("1.500 €/Jahr", false), None);
+        assert_eq!(read("1.500 € netto", true), None);
     }
 
     #[test]

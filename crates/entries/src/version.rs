@@ -41,10 +41,24 @@ impl FromStr for Version {
     }
 }
 
-/// Compares the leading numbers of two versions. Returns `false` if one has none.
+/// Compares the leading numbers of two versions, and then those in their suffixes if nothing else
+/// differs. Returns `false` if one has no leading number.
 pub fn is_lower(version: &str, than: &str) -> bool {
-    let keys = Parts::of(version).key().zip(Parts::of(than).key());
-    keys.is_some_and(|(version, than)| version < than)
+    let [version, than] = [version, than].map(Parts::of);
+    match version.key().zip(than.key()) {
+        Some((one, other)) if one != other => one < other,
+        Some(_) => {
+            let [(words, numbers), (other_words, others)] = [version, than].map(Parts::into_suffix);
+            words == other_words && numbers < others
+        }
+        None => false,
+    }
+}
+
+/// Returns a value that sorts like the number `digits`, which may be too large for any integer type.
+fn magnitude(digits: &str) -> (usize, &str) {
+    let significant = digits.trim_start_matches('0');
+    (significant.len(), significant)
 }
 
 /// Whether `version` names an untagged commit, or has a suffix such as `-rc1`, `b2` or `-SNAPSHOT`.
@@ -93,16 +107,30 @@ impl<'a> Parts<'a> {
         Self { numbers, suffix }
     }
 
-    /// Returns a value that sorts like the numbers, which may be too large for any integer type.
+    /// Returns a value that sorts like the leading numbers.
     fn key(&self) -> Option<Vec<(usize, &'a str)>> {
         if self.numbers.is_empty() {
             return None;
         }
-        let significant = self.numbers.iter().map(|n| n.trim_start_matches('0'));
-        let mut key: Vec<_> = significant.map(|digits| (digits.len(), digits)).collect();
+        let mut key: Vec<_> = self.numbers.iter().copied().map(magnitude).collect();
         // 1.0 is no lower than 1.0.0.
         while key.pop_if(|(length, _)| *length == 0).is_some() {}
         Some(key)
+    }
+
+    /// Returns the suffix with `0` in place of each number, and those numbers.
+    fn into_suffix(self) -> (String, Vec<(usize, &'a str)>) {
+        let mut words = String::new();
+        for c in self.suffix.chars() {
+            if !c.is_ascii_digit() {
+                words.extend(c.to_lowercase());
+            } else if !words.ends_with('0') {
+                words.push('0');
+            }
+        }
+        let runs = self.suffix.split(|c: char| !c.is_ascii_digit());
+        let numbers = runs.filter(|digits| !digits.is_empty()).map(magnitude);
+        (words, numbers.collect())
     }
 }
 

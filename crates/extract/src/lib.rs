@@ -76,6 +76,8 @@ pub enum Obstacle {
     NoText,
     Password,
     Damaged,
+    /// A text file is not UTF-8.
+    Encoding,
     /// No parser knows the format, such as `.doc` or `.xlsb`.
     Format,
     /// Reading took too much time or memory.

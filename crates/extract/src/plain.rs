@@ -1,13 +1,13 @@
 //! Markdown and plain text.
 
-use kreisnetz_entries::encoding::decode;
+use kreisnetz_entries::encoding::{decode, decode_lossy};
 use kreisnetz_entries::markdown;
 use pulldown_cmark::{Event, Tag, TagEnd};
 
 use crate::{Hidden, Obstacle, Text};
 
 pub(crate) fn lines(bytes: &[u8]) -> Result<Text, Obstacle> {
-    let body = decode(bytes).map_err(|_| Obstacle::Damaged)?;
+    let body = decode(bytes).map_err(|_| Obstacle::Encoding)?;
     Ok(Text {
         body,
         ..Text::default()
@@ -15,7 +15,7 @@ pub(crate) fn lines(bytes: &[u8]) -> Result<Text, Obstacle> {
 }
 
 pub(crate) fn markdown(bytes: &[u8]) -> Result<Text, Obstacle> {
-    let source = lines(bytes)?.body;
+    let source = decode_lossy(bytes);
     let document = markdown::read(&source);
 
     let mut text = Text {
@@ -27,6 +27,12 @@ pub(crate) fn markdown(bytes: &[u8]) -> Result<Text, Obstacle> {
     }
     if document.has_hidden_text {
         text.reading.hidden.insert(Hidden::Text);
+    }
+    // Comments can be found in any encoding, but the words would be wrong.
+    if let Err(obstacle) = lines(bytes) {
+        text.title = None;
+        text.reading.obstacle = Some(obstacle);
+        return Ok(text);
     }
 
     let mut heading_start = 0;

@@ -117,7 +117,12 @@ impl fmt::Debug for RecoveryKey {
 }
 
 fn is_separator(character: char) -> bool {
-    character.is_whitespace() || character == '-'
+    // Word turns a hyphen into a dash.
+    character.is_whitespace()
+        || matches!(
+            character,
+            '-' | ',' | ';' | '\u{2010}'..='\u{2015}' | '\u{2212}'
+        )
 }
 
 /// Decodes each Base32 character of `text` to a value in `0..32`. Yields `None` for an invalid
@@ -183,6 +188,14 @@ mod tests {
             for text in [text.to_string(), text.replace(' ', ""), sloppy.replace(' ', "-")] {
                 let parsed: RecoveryKey = text.parse().unwrap();
                 prop_assert_eq!(parsed.root_key().public(), key.root_key().public());
+            }
+        }
+
+        #[test]
+        fn groups_may_have_commas_or_dashes_between_them(key in key()) {
+            for separator in [", ", " – "] {
+                let groups: Vec<String> = edited(&key, 0, |_| {}).split(is_separator).filter(|group| !group.is_empty()).map(str::to_owned).collect();
+                prop_assert_eq!(error(&groups.join(separator)), None);
             }
         }
 

@@ -5,7 +5,7 @@ use std::fmt;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// A sort of content that is probably private. Secrets are none of these, so that no form can allow them.
+/// A sort of content that is probably not meant to be published. Secrets are none of these, so that no form can allow them.
 #[derive(
     Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Ord, PartialEq, PartialOrd, Serialize,
 )]
@@ -27,10 +27,12 @@ pub enum FindingKind {
     Dotfile,
     /// What a `.gitignore` names, in a folder that git does not track.
     Ignored,
+    /// A licence file that contradicts the licence of the entry.
+    Licence,
 }
 
 impl FindingKind {
-    pub const ALL: [Self; 9] = [
+    pub const ALL: [Self; 10] = [
         Self::Changes,
         Self::Comments,
         Self::Hidden,
@@ -40,6 +42,7 @@ impl FindingKind {
         Self::Spreadsheet,
         Self::Dotfile,
         Self::Ignored,
+        Self::Licence,
     ];
 
     /// Returns the word for this in `--allow` and in JSON.
@@ -54,6 +57,7 @@ impl FindingKind {
             Self::Spreadsheet => "spreadsheet",
             Self::Dotfile => "dotfile",
             Self::Ignored => "ignored",
+            Self::Licence => "licence",
         }
     }
 }
@@ -71,4 +75,12 @@ impl fmt::Display for Finding {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(formatter, "{}:{}", self.kind.name(), self.path)
     }
+}
+
+/// The licence that the files of an entry seem to grant.
+#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+pub struct LicenceFile {
+    pub path: String,
+    /// An SPDX expression.
+    pub licence: String,
 }

@@ -41,7 +41,7 @@ pub use entry::{
     Admission, AdoptionCounts, DISPUTED_INFIX, Entry, File, FileCounts, Freshness, Mirror, Product,
     Publisher, PublisherKind,
 };
-pub use finding::{Finding, FindingKind};
+pub use finding::{Finding, FindingKind, LicenceFile};
 pub use problem::{Problem, ProblemKind, ProblemLevel};
 pub use request::*;
 pub use response::acknowledge::*;

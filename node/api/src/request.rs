@@ -527,6 +527,8 @@ pub struct DraftText {
     pub commit: Option<String>,
     /// What only the folder that the files were copied from shows: its dot files and ignored files.
     pub findings: BTreeSet<crate::Finding>,
+    /// What the licence file reads like. Another licence in `text` is a finding.
+    pub licence_file: Option<crate::LicenceFile>,
     /// The findings that may be published. That of a folder covers the files in it.
     pub allow: BTreeSet<crate::Finding>,
     /// The files and folders that may be published although they look like secrets.
@@ -792,7 +794,11 @@ pub struct ReachRequest {}
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
-pub struct HandoverRequest {}
+pub struct HandoverRequest {
+    /// The number of members that should have each file. The response leaves out the assets that had
+    /// as many before.
+    pub holders: Option<u64>,
+}
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]

@@ -6,13 +6,14 @@
 
 use std::collections::BTreeSet;
 use std::io::{self, Read};
+use std::os::unix::fs::MetadataExt;
 use std::path::Path;
 
 use self::inspection::{Candidate, Inspection};
 use self::public::PublicFiles;
 use self::remarks::{Remark, enumerate};
 use file_format::FileFormat;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{DraftText, Problem, ProblemLevel};
 use kreisnetz_entries::draft::Draft;
@@ -30,6 +31,7 @@ pub(crate) mod datasets;
 pub(crate) mod git;
 mod inspection;
 mod leftovers;
+pub(crate) mod licences;
 mod metadata;
 pub(crate) mod names;
 mod passwords;
@@ -52,6 +54,21 @@ pub fn copy(mut source: impl Read, target: &Path) -> Result<(), Failure> {
     let copied =
         std::fs::File::create(target).and_then(|mut file| io::copy(&mut source, &mut file));
     copied.map(drop).map_err(|error| io_failure(target, &error))
+}
+
+/// Copies `source` to `name` in `folder`. Fails if it is still being written, as by a build.
+fn copy_file(source: &std::fs::File, name: &str, folder: &Path) -> Result<(), Failure> {
+    let state = || match source.metadata() {
+        Ok(found) => Ok((found.len(), found.mtime(), found.mtime_nsec())),
+        Err(error) => Err(io_failure(Path::new(name), &error)),
+    };
+    let before = state()?;
+    copy(source, &folder.join(name))?;
+    if state()? != before {
+        return Err(failure!("error-import_invalid-changing", file = name)
+            .hint(msg!("hint-import_invalid-changing")));
+    }
+    Ok(())
 }
 
 /// Returns `problem` with the file and the position of `key` in `draft`.
@@ -261,5 +278,29 @@ fn report_metadata(path: &Path, name: &str, format: FileFormat, report: &mut imp
             report(warning(msg!("problem-file_metadata", path = name, detail)));
         }
         None => report(warning(msg!("problem-file_unchecked", path = name))),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::io::Write;
+    use std::os::fd::OwnedFd;
+
+    use super::*;
+
+    #[test]
+    fn file_that_changes_while_it_is_copied_is_refused() {
+        // Unlike a regular file, a pipe keeps the copy waiting until it has been changed.
+        let (reader, mut writer) = io::pipe().unwrap();
+        let source = std::fs::File::from(OwnedFd::from(reader));
+        let folder = tempfile::tempdir().unwrap();
+        let failure = std::thread::scope(|scope| {
+            let copying = scope.spawn(|| copy_file(&source, "app.zip", folder.path()));
+            writer.write_all(&vec![0; 4 << 20]).unwrap();
+            source.set_modified(std::time::UNIX_EPOCH).unwrap();
+            drop(writer);
+            copying.join().unwrap().unwrap_err()
+        });
+        assert_eq!(failure.code(), ErrorCode::ImportInvalid);
     }
 }

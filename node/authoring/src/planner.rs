@@ -34,6 +34,8 @@ mod uses;
 
 /// Maximum length of a generated slug, excluding any numeric suffix.
 const STEM_MAX: usize = 56;
+/// Length up to which the slug of a new entry takes the words of its title.
+const SHORT_STEM_MAX: usize = 48;
 /// The reason for a withdrawal after which the slug may be used again.
 pub(crate) const MISTAKE: &str = "mistake";
 /// The fields that are never left out because of a problem.
@@ -152,6 +154,13 @@ impl<'a> Planner<'a> {
             }
             None => Vec::new(),
         };
+        let files = [&current[..], &self.supplied[..]];
+        problems.extend(files::licences::contradiction(
+            draft,
+            input,
+            before.as_ref(),
+            files,
+        ));
         self.has_whole_folder = input.verbatim.contains(WHOLE_FOLDER);
         self.pictures = draft
             .files()
@@ -718,7 +727,7 @@ fn is_outdated(input: &DraftText, published: &Entry, entry: &Entry) -> bool {
 
 /// Returns the slug for `name`, and then the same with `-2`, `-3` and so on.
 fn numbered_slugs(name: &str) -> impl Iterator<Item = Slug> + use<> {
-    let stem = stem(name);
+    let stem = short_stem(name);
     let first = std::iter::once(stem.clone());
     let numbered = (2..=u16::MAX).map(move |number| format!("{stem}-{number}"));
     first.chain(numbered).map_while(|slug| slug.parse().ok())
@@ -733,6 +742,18 @@ pub(crate) fn stem(name: &str) -> String {
     }
     stem.truncate(STEM_MAX);
     stem.trim_end_matches('-').to_owned()
+}
+
+/// Like [`stem`], but ends with a word. The slug is public for good.
+pub(crate) fn short_stem(name: &str) -> String {
+    let mut stem = stem(name);
+    if let Some(end) = stem
+        .get(..=SHORT_STEM_MAX)
+        .and_then(|start| start.rfind('-'))
+    {
+        stem.truncate(end);
+    }
+    stem
 }
 
 pub(crate) fn has_errors(problems: &[Problem]) -> bool {

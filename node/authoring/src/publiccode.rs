@@ -3,6 +3,7 @@
 //! A value that an entry cannot have is named and skipped. Keys for which an entry has no field are
 //! ignored. Contacts are never imported, and no URL is fetched.
 
+mod folder;
 mod reader;
 #[cfg(test)]
 mod tests;
@@ -17,11 +18,11 @@ use kreisnetz_api::{DraftText, Problem};
 use kreisnetz_blobs::open_beneath;
 use kreisnetz_entries::contact::find_emails;
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::vocabulary::AssetType;
 use kreisnetz_entries::{Slug, lenient};
 use toml::{Table, toml};
 
+use self::folder::{Folder, FormatOf};
 use self::reader::Reader;
 use self::yaml::{Document, Node};
 
@@ -41,19 +42,6 @@ const LANGUAGES: [&str; 2] = ["de", "en"];
 /// Maximum length of a language tag (RFC 5646, section 4.4.1).
 const TAG_BYTES_MAX: usize = 35;
 
-/// Image formats that browsers can display.
-const FORMATS: [FileFormat; 6] = [
-    FileFormat::Av1ImageFileFormat,
-    FileFormat::GraphicsInterchangeFormat,
-    FileFormat::JointPhotographicExpertsGroup,
-    FileFormat::PortableNetworkGraphics,
-    FileFormat::ScalableVectorGraphics,
-    FileFormat::Webp,
-];
-
-/// Returns the format of the file at a path, if there is such a file.
-type FormatOf<'a> = &'a dyn Fn(&str) -> Option<FileFormat>;
-
 /// What a `publiccode.yml` states.
 #[derive(Debug)]
 pub struct Publiccode {
@@ -61,8 +49,9 @@ pub struct Publiccode {
     pub fields: Table,
     /// What was skipped or shortened, in the order of the file.
     pub problems: Vec<Problem>,
+    /// Its `name`. A `localisedName` takes its place in the title.
+    pub(crate) name: Option<String>,
     file: String,
-    slug: Option<Slug>,
 }
 
 impl Publiccode {
@@ -97,12 +86,20 @@ impl Publiccode {
             .fields
             .get("title")
             .and_then(|title| title.get("de")?.as_str());
-        let slug = name.and_then(Slug::from_name);
+        let name = name.map(str::to_owned);
+        let repository = root
+            .get("url")
+            .and_then(|url| url.text())
+            .unwrap_or_default();
+        let folder = Folder {
+            repository,
+            format_of,
+        };
 
         links(&mut reader, &root, "landingURL", "homepage");
         links(&mut reader, &root, "roadmap", "roadmap");
-        pictures(&mut reader, &root, "logo", "logo", format_of);
-        descriptions(&mut reader, &root, format_of);
+        pictures(&mut reader, &root, "logo", "logo", &folder);
+        descriptions(&mut reader, &root, &folder);
         state(&mut reader, &root);
         maintainers(&mut reader, &root);
         requirements(&mut reader, &root);
@@ -116,8 +113,8 @@ impl Publiccode {
         Ok(Self {
             fields: reader.fields,
             problems: reader.problems,
+            name,
             file: file.to_owned(),
-            slug,
         })
     }
 
@@ -130,7 +127,11 @@ impl Publiccode {
             .map(|(key, value)| format!("{key} = {value}\n"));
         DraftText {
             path: self.file.clone(),
-            slug: self.slug.as_ref().map(Slug::to_string),
+            slug: self
+                .name
+                .as_deref()
+                .and_then(Slug::from_name)
+                .map(|slug| slug.to_string()),
             text: lines.collect(),
             is_partial: true,
             is_generated: true,
@@ -160,7 +161,7 @@ pub(crate) fn keeps_published(published: &Table, key: &str) -> bool {
     key == "requirements" && published.contains_key(key)
 }
 
-fn descriptions<'a>(reader: &mut Reader<'a>, root: &Node<'a>, format_of: FormatOf<'_>) {
+fn descriptions<'a>(reader: &mut Reader<'a>, root: &Node<'a>, folder: &Folder<'_>) {
     let Some(all) = root.get("description") else {
         return;
     };
@@ -173,6 +174,7 @@ fn descriptions<'a>(reader: &mut Reader<'a>, root: &Node<'a>, format_of: FormatO
     }
 
     for (language, section) in &sections {
+        reader.copy(section, "localisedName", &format!("title.{language}"));
         reader.copy(section, "shortDescription", &format!("summary.{language}"));
         reader.copy(
             section,
@@ -183,7 +185,7 @@ fn descriptions<'a>(reader: &mut Reader<'a>, root: &Node<'a>, format_of: FormatO
         links(reader, section, "documentation", "documentation");
         links(reader, section, "apiDocumentation", "api");
         links(reader, section, "videos", "video");
-        pictures(reader, section, "screenshots", "screenshot", format_of);
+        pictures(reader, section, "screenshots", "screenshot", folder);
     }
 
     // Nothing says which feature translates which, so only one language is read.
@@ -226,13 +228,10 @@ fn pictures<'a>(
     section: &Node<'a>,
     key: &str,
     role: &str,
-    format_of: FormatOf<'_>,
+    folder: &Folder<'_>,
 ) {
     for item in reader.items(section, key) {
-        let path = item
-            .text()
-            .and_then(|text| SafePath::parse_lenient(text).ok());
-        let Some(path) = path.filter(|path| is_picture(format_of, path.as_str())) else {
+        let Some(path) = item.text().and_then(|text| folder.picture(text)) else {
             reader.warn(&item, msg!("problem-publiccode_picture"));
             continue;
         };
@@ -251,12 +250,6 @@ fn pictures<'a>(
             reader.put(&item, "files", toml! { path = path role = role }.into());
         }
     }
-}
-
-/// Whether `path` is a visible picture. A publiccode.yml could name any file as its logo.
-fn is_picture(format_of: FormatOf<'_>, path: &str) -> bool {
-    !path.split('/').any(|part| part.starts_with('.'))
-        && format_of(path).is_some_and(|format| FORMATS.contains(&format))
 }
 
 fn state<'a>(reader: &mut Reader<'a>, root: &Node<'a>) {

@@ -7,7 +7,10 @@
 pub mod document;
 mod evidence;
 pub mod fields;
+mod notes;
+mod predecessor;
 mod release;
+mod statements;
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -18,29 +21,31 @@ use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{DraftText, File, Problem, ProblemLevel};
 use kreisnetz_blobs::open_beneath;
 use kreisnetz_entries::draft::{DRAFT_BYTES_MAX, is_excluded};
-use kreisnetz_entries::encoding::decode_lossy;
+use kreisnetz_entries::encoding::{decode, decode_lossy};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::FileMode;
 use kreisnetz_entries::markdown::is_markdown;
 use kreisnetz_entries::path::{PICTURE_COPIES, SafePath, WHOLE_FOLDER};
+use kreisnetz_entries::readme;
 use kreisnetz_entries::vocabulary::{AssetType, PACKAGE_ROLE};
-use kreisnetz_entries::{readme, text};
 use kreisnetz_home::{Home, io_failure, read_file};
 use kreisnetz_identity::Digest;
 use toml::{Table, Value, toml};
 
+pub use self::notes::notes_of_file;
+pub use self::predecessor::Predecessor;
+
 use self::fields::{
-    english_summary, fields_of, is_fit, is_main, is_software, path_of, report_unfit, role_of,
-    take_list, text_of,
+    english_text, fields_of, is_main, is_software, path_of, report_unfit, role_of, take_list,
+    text_of,
 };
 use crate::files::datasets::is_spreadsheet;
 use crate::files::git::{self, Checkout};
-use crate::files::is_cleanable;
 use crate::files::names::{SPREADSHEETS, has_extension, is_licence, is_publiccode};
-use crate::files::remarks::Remarks;
+use crate::files::remarks::{Remark, Remarks};
 use crate::files::staging::stage_only;
 use crate::files::tree::Tree;
-use crate::planner::stem;
+use crate::files::{is_cleanable, licences};
 use crate::publiccode::Publiccode;
 
 const DOCUMENTS: &[&str] = &[
@@ -50,8 +55,6 @@ const DOCUMENTS: &[&str] = &[
 const PACKAGES: &[&str] = &[
     "zip", "tar", "gz", "tgz", "xz", "bz2", "zst", "deb", "rpm", "jar", "war",
 ];
-/// Maximum length of `release_notes`.
-const NOTES_CHARS_MAX: usize = 2000;
 /// Number of bytes at the start of a picture by which its format is recognised.
 const FORMAT_BYTES: u64 = 64 << 10;
 /// Maximum size of a file that is compared with the published one.
@@ -89,25 +92,28 @@ pub struct Evidence {
     pub heading: Option<String>,
     /// A summary that is not German, as a help for writing one.
     pub foreign_summary: Option<String>,
-    /// The name by which an earlier release is found. It need not be fit for a title.
+    /// The name that suggests an earlier release. It need not be fit for a title.
     name: String,
+    /// The names in its `publiccode.yml`.
+    stated_names: Vec<String>,
 }
 
 /// The files of the last release.
 #[derive(Debug, Default)]
 pub struct Published {
     pub files: Vec<File>,
-    /// The texts of its licence files by their paths, as far as they could be read.
-    pub licences: BTreeMap<String, String>,
+    /// The texts of its licence files and its `publiccode.yml` by their paths, as far as they could be read.
+    pub texts: BTreeMap<String, String>,
 }
 
 impl Published {
-    /// Returns those of `files` that [`Self::licences`] is about.
-    pub fn licence_files(files: &[File]) -> impl Iterator<Item = &File> {
-        let small = files
-            .iter()
-            .filter(|file| file.size_bytes <= DRAFT_BYTES_MAX as u64);
-        small.filter(|file| is_licence(file.path.as_untrusted()))
+    /// Returns those of `files` that [`Self::texts`] is about.
+    pub fn text_files(files: &[File]) -> impl Iterator<Item = &File> {
+        files.iter().filter(|file| {
+            let path = file.path.as_untrusted();
+            let is_wanted = is_licence(path) || is_publiccode(&path.to_lowercase());
+            is_wanted && file.size_bytes <= DRAFT_BYTES_MAX as u64
+        })
     }
 }
 
@@ -292,18 +298,8 @@ impl Share {
             .min_by_key(|name| (name.len(), *name))
     }
 
-    /// Returns the names and texts of the licence files: the folder's own, or else its repository's.
     fn licence_texts(&self) -> Vec<(String, String)> {
-        let own: Vec<_> = self
-            .files()
-            .filter(|path| is_licence(path))
-            .map(|name| (name.to_owned(), self.read(name).unwrap_or_default()))
-            .collect();
-        match &self.checkout {
-            // Without the texts, no licence is suggested, and the author is asked.
-            Some(checkout) if own.is_empty() => checkout.texts_at_top(is_licence).unwrap_or(own),
-            _ => own,
-        }
+        self.tree.iter().flat_map(Tree::licence_texts).collect()
     }
 
     pub fn has_licence_text(&self) -> bool {
@@ -374,22 +370,38 @@ impl Share {
 
     /// Whether the licence files are those of `published`, except for the years of their copyright.
     fn differs_only_in_years(&self, published: &Published) -> bool {
-        let terms = |text: Option<&String>| text.map(|text| evidence::without_years(text));
+        let terms = |text: Option<&String>| text.map(|text| licences::without_years(text));
         let own = self.exported_files().filter(|path| is_licence(path));
         let ours: BTreeMap<_, _> = own
-            .map(|path| (path, terms(self.read(path).as_ref())))
+            .map(|path| {
+                (
+                    path,
+                    terms(self.bytes(path).as_deref().map(decode_lossy).as_ref()),
+                )
+            })
             .collect();
         let paths = published.files.iter().map(|file| file.path.as_untrusted());
         let theirs: BTreeMap<_, _> = paths
             .filter(|path| is_licence(path))
-            .map(|path| (path, terms(published.licences.get(path))))
+            .map(|path| (path, terms(published.texts.get(path))))
             .collect();
         ours == theirs && ours.values().all(Option::is_some)
     }
 
-    fn read(&self, name: &str) -> Option<String> {
-        let bytes = self.tree.as_ref()?.read(name, DRAFT_BYTES_MAX as u64)?;
-        Some(decode_lossy(&bytes))
+    fn bytes(&self, name: &str) -> Option<Vec<u8>> {
+        let tree = self.tree.as_ref()?;
+        tree.read(&tree.follow(name)?, COMPARED_BYTES_MAX)
+    }
+
+    /// Returns the text of a README or a changelog, or says that it is not UTF-8.
+    fn read(&self, name: &str, problems: &mut Vec<Problem>) -> Option<String> {
+        let text = decode(&self.bytes(name)?).ok();
+        let remark = Remark::DocumentEncoding.message(name);
+        let problem = Problem::new(ProblemLevel::Warning, &self.label, remark);
+        if text.is_none() && !problems.contains(&problem) {
+            problems.push(problem);
+        }
+        text
     }
 
     fn format_of(&self, path: &str) -> Option<FileFormat> {
@@ -418,9 +430,13 @@ impl Share {
     }
 
     /// Reads the document, or the `publiccode.yml`, README and licence of a folder.
-    pub fn evidence(&self, problems: &mut Vec<Problem>) -> Evidence {
+    ///
+    /// # Errors
+    ///
+    /// `import_invalid` if the `publiccode.yml` cannot be parsed.
+    pub fn evidence(&self, problems: &mut Vec<Problem>) -> Result<Evidence, Failure> {
         let mut found = if self.looks_like_software() {
-            self.software_evidence(problems)
+            self.software_evidence(problems)?
         } else {
             self.document_evidence()
         };
@@ -431,7 +447,7 @@ impl Share {
             let title = asset_type.unwrap_or(AssetType::Document).label("de");
             found.guessed.insert("title".into(), title.into());
         }
-        found
+        Ok(found)
     }
 
     fn document_evidence(&self) -> Evidence {
@@ -458,17 +474,17 @@ impl Share {
         found
     }
 
-    fn software_evidence(&self, problems: &mut Vec<Problem>) -> Evidence {
-        let mut stated = self.read_publiccode(problems);
-        let mut proposed: Table = ["title", "summary", "repository"]
-            .into_iter()
-            .filter_map(|key| stated.remove_entry(key))
-            .collect();
+    fn software_evidence(&self, problems: &mut Vec<Problem>) -> Result<Evidence, Failure> {
+        let (mut stated, original_name) = self.read_publiccode(problems)?;
+        let proposed = statements::take_answers(&mut stated);
+        let title = text_of(&proposed, "title").map(str::to_owned);
+        let stated_names = title.into_iter().chain(original_name).collect();
 
-        let markdown = self.readme().filter(|name| is_markdown(name));
-        let readme = markdown.and_then(|name| self.read(name));
+        let readme = self
+            .readme()
+            .and_then(|name| self.read(name, problems).filter(|_| is_markdown(name)));
         let (heading, sentence) = evidence::title_and_summary(&readme.unwrap_or_default());
-        let (stem, _) = evidence::split_version(self.stem());
+        let (stem, _) = release::split_name(self.stem());
         let name = text_of(&proposed, "title")
             .map(str::to_owned)
             .or(heading)
@@ -479,7 +495,7 @@ impl Share {
             other => (None, other),
         };
         let summary = text_of(&proposed, "summary").map(str::to_owned).or(german);
-        let english = english_summary(&proposed).map(str::to_owned);
+        let english = english_text(&proposed, "summary").map(str::to_owned);
         let foreign_summary = english.or(foreign).filter(|_| summary.is_none());
 
         let origin = self.checkout.as_ref().and_then(Checkout::origin);
@@ -488,7 +504,10 @@ impl Share {
             ("type", Some(AssetType::Software.value().to_owned())),
             ("title", evidence::title(&name)),
             ("summary", summary),
-            ("licence", evidence::licence_of_files(&self.licence_texts())),
+            (
+                "licence",
+                licences::of_files(&self.licence_texts()).map(|file| file.licence),
+            ),
             (
                 "repository",
                 origin.as_deref().and_then(evidence::web_address),
@@ -496,109 +515,35 @@ impl Share {
         ] {
             evidence::suggest(&mut guessed, key, value);
         }
-        // The file may name a git remote, possibly with credentials, where the entry needs a web
-        // address.
-        if let Some(address) = text_of(&proposed, "repository").and_then(evidence::web_address) {
-            proposed.insert("repository".into(), address.into());
-        }
-        Evidence {
+        Ok(Evidence {
             stated,
             proposed,
             guessed,
             heading: None,
             foreign_summary,
             name,
-        }
+            stated_names,
+        })
     }
 
-    fn read_publiccode(&self, problems: &mut Vec<Problem>) -> Table {
+    /// Returns the fields of the `publiccode.yml`, and its `name`.
+    fn read_publiccode(
+        &self,
+        problems: &mut Vec<Problem>,
+    ) -> Result<(Table, Option<String>), Failure> {
         let Some(name) = self.top_file(is_publiccode) else {
-            return Table::new();
+            return Ok(Default::default());
         };
-        let text = self.read(name).unwrap_or_default();
-        let Ok(mut read) =
-            Publiccode::read_with(name, text.as_bytes(), &|path| self.format_of(path))
-        else {
-            problems.push(Problem::new(
-                ProblemLevel::Warning,
-                name,
-                msg!("problem-publiccode_unused"),
-            ));
-            return Table::new();
+        let Some(bytes) = self.bytes(name) else {
+            return Ok(Default::default());
         };
+        let mut read = Publiccode::read_with(name, &bytes, &|path| self.format_of(path))?;
         // The author is asked for a summary that the file cannot give.
         let is_asked = |key: &String| key.ends_with(".shortDescription");
         read.problems
             .retain(|problem| !problem.key.as_ref().is_some_and(is_asked));
         problems.extend(read.problems);
-        // Authors forget to update version and date, and the file itself names no type of asset.
-        for key in ["version", "released", "type"] {
-            read.fields.remove(key);
-        }
-        read.fields
-    }
-
-    /// Returns the one of our `assets` that this is probably a new version of. A `title` that the author
-    /// gave decides alone.
-    pub fn predecessor<'a>(
-        &self,
-        assets: &'a [DraftText],
-        found: &Evidence,
-        title: Option<&str>,
-    ) -> Option<&'a DraftText> {
-        let only = |is_match: &dyn Fn(&DraftText, &Table) -> bool| {
-            let mut matches = assets
-                .iter()
-                .filter(|asset| is_match(asset, &fields_of(asset)));
-            let first = matches.next()?;
-            matches.next().is_none().then_some(first)
-        };
-        let named = |name: &str| {
-            only(&|asset, fields| {
-                let present = text_of(fields, "title").unwrap_or_default();
-                // The slug keeps the first title, even if the author has changed the title since.
-                let had_name = asset.slug == Some(stem(name)) && stem(present) != stem(name);
-                let has_name = had_name || present.to_lowercase() == name.trim().to_lowercase();
-                let may_be_any_sort = title.is_some() && !has_extension(&self.name, DOCUMENTS);
-                // A concept does not replace the program of the same name.
-                let is_same_sort = is_software(fields) == is_software(&found.guessed)
-                    || self.is_main_file_of(fields)
-                    || may_be_any_sort;
-                has_name && is_same_sort
-            })
-        };
-        if let Some(title) = title {
-            return named(title);
-        }
-
-        let checkout = self.checkout.as_ref();
-        let is_top = self.is_top();
-        let repository =
-            text_of(&found.guessed, "repository").or(text_of(&found.proposed, "repository"));
-        let has_repository =
-            |fields: &Table| repository.is_some() && text_of(fields, "repository") == repository;
-
-        let by_main_file =
-            || only(&|_, fields| self.is_main_file_of(fields) && !is_software(fields));
-        let by_name = || named(&found.name);
-        // A shallow clone lacks the commit of the last release, but it knows its repository.
-        let by_repository =
-            || only(&|asset, fields| is_top && asset.commit.is_some() && has_repository(fields));
-        if let Some(asset) = by_main_file().or_else(by_name).or_else(by_repository) {
-            // Many repositories keep the README of their template, so unrelated ones share a name.
-            let is_unrelated = match (checkout, &asset.commit) {
-                (Some(checkout), Some(commit)) => checkout.is_unrelated_to(commit),
-                _ => false,
-            };
-            if !is_unrelated {
-                return Some(asset);
-            }
-        }
-
-        only(&|asset, _| match (checkout, &asset.commit) {
-            (Some(checkout), Some(commit)) => is_top && checkout.has_commit(commit),
-            _ => false,
-        })
+        Ok((statements::for_entry(read.fields), read.name))
     }
 
     fn is_main_file_of(&self, fields: &Table) -> bool {
@@ -630,16 +575,31 @@ impl Share {
         tags.collect()
     }
 
-    /// Returns the versions that the commit or the name gives. Among several, the author has to choose.
-    /// An author who `can_be_asked` is also offered what other tags suggest.
-    pub fn versions(&self, earlier: Option<&DraftText>, can_be_asked: bool) -> Vec<String> {
+    /// Returns what the name of a package suggests, if it has a version in it but does not clearly end in one.
+    pub fn unclear_versions(&self) -> Option<[&str; 2]> {
+        let (_, Some(rest)) = release::split_name(self.stem()) else {
+            return None;
+        };
+        let is_unclear = self.checkout.is_none() && !release::is_plain_version(rest);
+        let numbers = rest
+            .split(|c: char| !c.is_ascii_digit() && c != '.')
+            .next()?;
+        is_unclear.then_some([numbers.trim_end_matches('.'), rest])
+    }
+
+    /// Returns the versions that the commit gives, or the name of software. Among several, the author has to
+    /// choose. An author who `can_be_asked` is also offered what other tags suggest.
+    pub fn versions(
+        &self,
+        fields: &Table,
+        earlier: Option<&DraftText>,
+        can_be_asked: bool,
+    ) -> Vec<String> {
         let Some(checkout) = &self.checkout else {
-            return match evidence::split_version(self.stem()) {
-                (_, Some(version)) if self.looks_like_software() && is_fit("version", version) => {
-                    vec![version.to_owned()]
-                }
-                _ => Vec::new(),
-            };
+            let (_, rest) = release::split_name(self.stem());
+            let version =
+                rest.filter(|rest| is_software(fields) && release::is_plain_version(rest));
+            return version.into_iter().map(str::to_owned).collect();
         };
 
         let mut versions = Vec::new();
@@ -681,45 +641,6 @@ impl Share {
         if let Some(date) = self.checkout.as_ref().and_then(Checkout::date) {
             fields.insert("released".into(), date.to_string().into());
         }
-    }
-
-    /// Returns the notes for `version` from a changelog, or else from its tag.
-    fn notes(&self, version: &str, problems: &mut Vec<Problem>) -> Option<String> {
-        let mut sources = Vec::new();
-        for name in self.top_files(release::is_changelog) {
-            let notes = self
-                .read(name)
-                .and_then(|text| release::notes(&text, version));
-            sources.push((name.to_owned(), notes));
-        }
-        if let Some(checkout) = &self.checkout {
-            let version_tags = self.version_tags(checkout);
-            for tag in &checkout.tags {
-                let tag_version = match version_tags.iter().find(|(name, _)| name == tag) {
-                    Some((_, named)) => Some(named.as_str()),
-                    // Any other tag may be about another part of the repository, so it is a last
-                    // resort.
-                    None if version_tags.is_empty() => release::version_at_end(tag),
-                    None => None,
-                };
-                if tag_version.is_some_and(|named| named == version || tag == version) {
-                    let message = checkout.tag_message(tag);
-                    sources.push((tag.clone(), message));
-                }
-            }
-        }
-
-        for (source, notes) in sources {
-            let notes = text::clean_paragraphs(&notes.unwrap_or_default());
-            let notes = text::escape_markup(&notes, NOTES_CHARS_MAX);
-            if is_fit("release_notes", &notes) {
-                return Some(notes);
-            }
-            if !notes.is_empty() {
-                report_unfit(&source, "release_notes", &notes, problems);
-            }
-        }
-        None
     }
 
     /// Returns the draft with `fields` and these files that replaces `earlier`.
@@ -796,7 +717,8 @@ impl Share {
             .any(|file| has(file, "role", "screenshot") || has(file, "role", "logo"));
 
         if !has_chosen && let Some(name) = self.readme() {
-            let paths = evidence::pictures(name, &self.read(name).unwrap_or_default());
+            let paths =
+                evidence::pictures(name, &decode_lossy(&self.bytes(name).unwrap_or_default()));
             let shown = paths
                 .into_iter()
                 .filter(|path| self.format_of(path).is_some_and(is_cleanable));

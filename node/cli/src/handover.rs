@@ -1,6 +1,6 @@
 //! Publishing without a server: compare with a peer, sign, then stay until others hold the change.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
@@ -142,9 +142,31 @@ pub(crate) fn is_temporary(session: &Session<'_>, node: &Node) -> bool {
     node.is_embedded() || EmbeddedMark::is_set(&Home::new(session.home()))
 }
 
+/// What `publish --wait` asks for.
+#[derive(Clone, Default)]
+pub(crate) struct Goal {
+    /// The number of members that must have the files of the `assets`.
+    pub(crate) holders: u64,
+    pub(crate) assets: BTreeSet<String>,
+}
+
+impl Goal {
+    /// Returns how many more members have to get `asset`. Every asset needs one.
+    fn lacking(&self, asset: &HandoverAsset) -> u64 {
+        let is_named = self.assets.contains(&asset.slug);
+        let wanted = if is_named { self.holders } else { 1 };
+        wanted.saturating_sub(asset.held_by.len() as u64)
+    }
+
+    fn is_reached(&self, data: &HandoverData) -> bool {
+        !data.held_by.is_empty() && data.assets.iter().all(|asset| self.lacking(asset) == 0)
+    }
+}
+
 /// The result of copying our catalog and its files to peers.
 pub(crate) struct Handover {
     data: HandoverData,
+    goal: Goal,
     /// The reason why copying stopped early, if it did.
     failure: Option<Message>,
 }
@@ -153,14 +175,28 @@ pub(crate) struct Handover {
 ///
 /// Returns `None` if there is nothing to copy or a permanent node is running.
 pub(crate) async fn run(session: &mut Session<'_>, node: &Node) -> Option<Handover> {
+    run_until(session, node, Goal::default()).await
+}
+
+/// Like [`run`], but also waits for a permanent node if `goal` names assets.
+pub(crate) async fn run_until(
+    session: &mut Session<'_>,
+    node: &Node,
+    goal: Goal,
+) -> Option<Handover> {
     let is_reader = Home::new(session.home()).is_reader();
-    if is_reader || session.global.dry_run || !is_temporary(session, node) {
+    let is_needed = is_temporary(session, node) || !goal.assets.is_empty();
+    if is_reader || session.global.dry_run || !is_needed {
         return None;
     }
     let mut data = HandoverData::default();
-    let failure = wait(session, node, &mut data).await.err();
+    let failure = wait(session, node, &goal, &mut data).await.err();
     let failure = failure.map(|failure| failure.message().clone());
-    (data.seq > 0 || failure.is_some()).then_some(Handover { data, failure })
+    (data.seq > 0 || failure.is_some()).then_some(Handover {
+        data,
+        goal,
+        failure,
+    })
 }
 
 /// How far copying has got. A greater value means progress.
@@ -185,6 +221,7 @@ impl Copied {
 async fn wait(
     session: &mut Session<'_>,
     node: &Node,
+    goal: &Goal,
     data: &mut HandoverData,
 ) -> Result<(), Failure> {
     let stall_timeout = match session.timeout_flag() {
@@ -193,24 +230,31 @@ async fn wait(
         None => STALL_TIMEOUT,
     };
 
+    let request = HandoverRequest {
+        holders: Some(goal.holders).filter(|holders| *holders > 1),
+    };
+    let is_temporary = is_temporary(session, node);
     let started = Instant::now();
     let mut pause = PAUSE_MIN;
     let mut best = Copied::default();
     let mut advanced_at = started;
     let mut bar: Option<Progress> = None;
     let result = loop {
-        *data = match node.call(&HandoverRequest {}).await {
+        *data = match node.call(&request).await {
             Ok(response) => response.data,
             Err(failure) => break Err(failure),
         };
+        // A permanent node passes the other assets on later.
+        data.assets
+            .retain(|asset| is_temporary || goal.assets.contains(&asset.slug));
 
         let copied = Copied::of(data);
         if copied > best {
             best = copied;
             advanced_at = Instant::now();
         }
-        let is_idle = advanced_at.elapsed() >= patience(data, stall_timeout);
-        if is_idle || started.elapsed() >= DURATION_MAX {
+        let is_idle = advanced_at.elapsed() >= patience(data, goal, stall_timeout);
+        if is_idle || (started.elapsed() >= DURATION_MAX && goal.assets.is_empty()) {
             break Ok(());
         }
 
@@ -226,7 +270,7 @@ async fn wait(
     };
 
     if let Some(bar) = bar {
-        bar.finish(&mut session.output, is_complete(data));
+        bar.finish(&mut session.output, goal.is_reached(data));
     }
     result
 }
@@ -238,21 +282,21 @@ fn total_bytes(data: &HandoverData) -> Option<u64> {
 }
 
 /// Returns how long to wait for further progress.
-fn patience(data: &HandoverData, stall_timeout: Duration) -> Duration {
+fn patience(data: &HandoverData, goal: &Goal, stall_timeout: Duration) -> Duration {
+    // A keeper may still take the files.
+    let is_awaited = |asset: &HandoverAsset| {
+        let has_answer = !asset.without_room.is_empty() || !asset.held_by.is_empty();
+        goal.lacking(asset) > 0 && (asset.waiting > 0 || !has_answer)
+    };
     if data.seq == 0 || !data.is_member || data.connected == 0 {
         Duration::ZERO
     } else if data.held_by.is_empty() || data.assets.iter().any(is_awaited) {
         stall_timeout
-    } else if !is_complete(data) || data.assets.iter().any(|asset| asset.waiting > 0) {
+    } else if !goal.is_reached(data) || data.assets.iter().any(|asset| asset.waiting > 0) {
         STRAGGLER_TIMEOUT.min(stall_timeout)
     } else {
         Duration::ZERO
     }
-}
-
-/// Whether nobody has the files yet, but a keeper may still take them.
-fn is_awaited(asset: &HandoverAsset) -> bool {
-    asset.held_by.is_empty() && (asset.waiting > 0 || asset.without_room.is_empty())
 }
 
 /// Names the keepers that have refused files of which there is no other copy.
@@ -266,10 +310,6 @@ fn no_room_warning(data: &HandoverData) -> Option<Warning> {
     Warning::no_room(refusals)
 }
 
-fn is_complete(data: &HandoverData) -> bool {
-    !data.held_by.is_empty() && data.assets.iter().all(|asset| !asset.held_by.is_empty())
-}
-
 impl Handover {
     /// Returns the sequence number of the head that was offered to peers.
     pub(crate) const fn seq(&self) -> u64 {
@@ -278,7 +318,7 @@ impl Handover {
 
     /// Whether peers have stored our latest catalog and all its files.
     pub(crate) fn is_complete(&self) -> bool {
-        is_complete(&self.data)
+        self.goal.is_reached(&self.data)
     }
 
     /// Adds a warning to a JSON response if peers lack some of our data.
@@ -290,7 +330,10 @@ impl Handover {
 
     /// Adds the peers that received a copy to `published`.
     pub(crate) fn update(&self, published: &mut PublishData) {
-        published.held_by.clone_from(&self.data.held_by);
+        // `--wait` may have heard from more of them.
+        if self.data.held_by.len() >= published.held_by.len() {
+            published.held_by.clone_from(&self.data.held_by);
+        }
         for change in &mut published.changes {
             let slug = change.reference.slug().asset();
             let mut assets = self.data.assets.iter();
@@ -351,9 +394,20 @@ impl Handover {
         } else if let Some(warning) = no_room_warning(data) {
             return Some(warning);
         } else {
-            let lacking = data.assets.iter().filter(|asset| asset.held_by.is_empty());
-            let lacking: Vec<_> = lacking.map(|asset| asset.slug.as_str()).collect();
-            msg!("warning-files_not_handed_over", where = lacking.join(", "))
+            let lacking = data
+                .assets
+                .iter()
+                .filter(|asset| self.goal.lacking(asset) > 0);
+            let has_no_copy = lacking.clone().any(|asset| asset.held_by.is_empty());
+            let slugs = lacking
+                .map(|asset| asset.slug.as_str())
+                .collect::<Vec<_>>()
+                .join(", ");
+            if has_no_copy {
+                msg!("warning-files_not_handed_over", where = slugs)
+            } else {
+                msg!("warning-too_few_copies", where = slugs, count = self.goal.holders)
+            }
         };
         Some(Warning::new(message))
     }

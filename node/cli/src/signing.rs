@@ -14,7 +14,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::connect::Node;
-use crate::handover::{self, Handover};
+use crate::handover::{self, Goal, Handover};
 use crate::render::layout::{marked_line, message_line, next_hint, undo};
 use crate::render::preview;
 use crate::render::screen::{Mark, Screen};
@@ -122,6 +122,11 @@ pub(crate) trait Dialogue<R: SigningRequest> {
         node.call(&request).await
     }
 
+    /// Returns the files for whose copies the command waits.
+    fn goal(&self, _: &R::Data) -> Goal {
+        Goal::default()
+    }
+
     fn render(&self, data: &R::Data, outcome: &Outcome, screen: &Screen) -> String;
 }
 
@@ -179,7 +184,7 @@ pub(crate) async fn preview_and_sign<R: SigningRequest, D: Dialogue<R>>(
 
     let mut outcome = Outcome {
         was_previewed: session.needs_confirmation(),
-        handover: handover::run(session, &node).await,
+        handover: handover::run_until(session, &node, dialogue.goal(&response.data)).await,
         is_incomplete: response
             .warnings
             .iter()

@@ -37,12 +37,14 @@ const REVIEW_INTERVAL: Duration = Duration::from_hours(1);
 const PAUSE_MIN: Duration = Duration::from_millis(250);
 const PAUSE_MAX: Duration = Duration::from_mins(2);
 
-/// Our own assets for which no keeper has recently given a proof.
+/// Our own assets for which too few keepers have recently given a proof.
 #[derive(Debug)]
 pub struct Uploads {
     assets: Vec<Upload>,
     /// The ids of all our file sets.
     published: BTreeSet<Digest>,
+    /// The number of keepers that should have each set.
+    wanted: usize,
 }
 
 #[derive(Debug)]
@@ -51,7 +53,8 @@ struct Upload {
     /// The file and the group to ask for. `None` if all files are empty.
     piece: Option<(Blob, Range<u64>)>,
     asked_at: Option<Instant>,
-    sent_bytes: u64,
+    /// How much each keeper has.
+    sent_bytes: BTreeMap<PublisherId, u64>,
     holders: BTreeSet<PublisherId>,
     without_room: BTreeSet<PublisherId>,
 }
@@ -89,15 +92,22 @@ impl Upload {
     fn record(&mut self, keeper: PublisherId, held: &Held) {
         self.without_room.remove(&keeper);
         match held {
-            Held::Bytes(bytes) => self.sent_bytes = self.sent_bytes.max(*bytes),
+            Held::Bytes(bytes) => drop(self.sent_bytes.insert(keeper, *bytes)),
             Held::Proven => {
-                self.sent_bytes = self.asset.summary.bytes;
+                self.sent_bytes.insert(keeper, self.asset.summary.bytes);
                 self.holders.insert(keeper);
             }
             Held::NoRoom => {
                 self.without_room.insert(keeper);
             }
         }
+    }
+
+    /// Returns how many bytes the `wanted` keepers that are furthest have on average.
+    fn progress(&self, wanted: usize) -> u64 {
+        let mut sent: Vec<u64> = self.sent_bytes.values().copied().collect();
+        sent.sort_unstable();
+        sent.iter().rev().take(wanted).sum::<u64>() / wanted as u64
     }
 
     /// Asks a keeper about the asset. Returns `None` if the stream fails.
@@ -150,7 +160,7 @@ pub(super) async fn run(assets: Assets) {
 impl Assets {
     /// Repeats [`Self::hand_over`] until each set has a holder, from which the other keepers fetch it.
     async fn visit_keepers(&self) -> Result<(), Failure> {
-        let mut uploads = self.uploads().await?;
+        let mut uploads = self.uploads(1).await?;
         let mut pause = PAUSE_MIN;
         while !uploads.assets.is_empty() {
             while self.connected_nodes().await.is_empty() {
@@ -169,11 +179,13 @@ impl Assets {
         Ok(())
     }
 
-    pub async fn uploads(&self) -> Result<Uploads, Failure> {
-        self.run_blocking(Self::read_uploads).await
+    /// Returns the sets that fewer than `wanted` keepers are known to have. `wanted` is at least 1.
+    pub async fn uploads(&self, wanted: usize) -> Result<Uploads, Failure> {
+        self.run_blocking(move |assets| assets.read_uploads(wanted))
+            .await
     }
 
-    fn read_uploads(&self) -> Result<Uploads, Failure> {
+    fn read_uploads(&self, wanted: usize) -> Result<Uploads, Failure> {
         let own = self.store_view.snapshot().own_id();
         let all = self
             .assets_of(&own)
@@ -188,7 +200,7 @@ impl Assets {
         let now = self.clock.now().as_seconds();
         let visits = visits::read(&self.store_view.db);
         let is_proven = |visit: &Visit| {
-            !visit.holders.is_empty() && now.abs_diff(visit.at.as_seconds()) < PROOF_SECONDS
+            visit.holders.len() >= wanted && now.abs_diff(visit.at.as_seconds()) < PROOF_SECONDS
         };
 
         let mut assets = Vec::new();
@@ -204,13 +216,17 @@ impl Assets {
                     asset,
                     piece: random_group(&manifest, random),
                     asked_at: None,
-                    sent_bytes: 0,
+                    sent_bytes: BTreeMap::new(),
                     holders: BTreeSet::new(),
                     without_room: BTreeSet::new(),
                 });
             }
         }
-        Ok(Uploads { assets, published })
+        Ok(Uploads {
+            assets,
+            published,
+            wanted,
+        })
     }
 
     /// Connects to the keepers, and asks the connected ones how far they are. Returns the progress
@@ -256,7 +272,7 @@ impl Assets {
             HandoverAsset {
                 slug: upload.asset.entry_key.slug.to_string(),
                 total_bytes: upload.asset.summary.bytes,
-                sent_bytes: upload.sent_bytes,
+                sent_bytes: upload.progress(uploads.wanted),
                 held_by: self.describe_holders(&upload.holders),
                 without_room: self.describe_holders(&upload.without_room),
                 waiting: waiting.len() as u64,

@@ -44,7 +44,7 @@ pub use key::write_key;
 pub use key::{peer_id, read_key};
 pub use lock::{EmbeddedMark, HomeLock, LockFile};
 pub use owner::SYSTEM_HOME;
-pub use read::{is_absent, open_file, read_file, read_prefix, read_text};
+pub use read::{is_absent, open_file, read_file, read_login, read_prefix, read_text};
 pub use scratch::Scratch;
 pub use store::{open_reader, own_identity};
 pub use write::{DASH, create_folder, io_failure, replace, require_absent, sync_parent, write_new};

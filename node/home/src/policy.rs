@@ -96,7 +96,7 @@ pub fn key_of(data: &TrustData) -> String {
 /// `permission_denied`, `disk_full`, or an error from [`read`], in which case nothing is written.
 pub fn decide(path: &Path, key: &str, decision: Decision) -> Result<Policy, Failure> {
     let (policy, text) = plan(path, key, decision)?;
-    crate::replace(path, 0o600, text.as_bytes())?;
+    crate::replace(&crate::write::behind_link(path), 0o600, text.as_bytes())?;
     Ok(policy)
 }
 

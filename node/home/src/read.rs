@@ -9,7 +9,7 @@ use std::path::Path;
 
 use rustix::fs::{FileType, Mode, OFlags, fstat, open};
 
-use kreisnetz_entries::encoding::decode;
+use kreisnetz_entries::encoding::{decode, decode_lossy};
 
 /// Reason for refusing to read a file.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
@@ -60,15 +60,22 @@ pub fn read_file(path: &Path, limit: u64) -> io::Result<Vec<u8>> {
     }
 }
 
-/// Reads an entire regular file as text.
+/// Like [`read_file`], as text. A bad byte becomes U+FFFD, so that it does no harm in a comment.
+pub fn read_text(path: &Path, limit: u64) -> io::Result<String> {
+    Ok(decode_lossy(&read_file(path, limit)?))
+}
+
+/// Returns the first line of a password file that is neither empty nor a comment.
 ///
 /// # Errors
 ///
-/// Same as [`read_file`], plus [`io::ErrorKind::InvalidData`] with the line number if decoding
-/// fails.
-pub fn read_text(path: &Path, limit: u64) -> io::Result<String> {
-    decode(&read_file(path, limit)?)
-        .map_err(|error| io::Error::new(io::ErrorKind::InvalidData, error))
+/// Same as [`read_file`], plus [`io::ErrorKind::InvalidData`] if the file is not UTF-8.
+pub fn read_login(path: &Path, limit: u64) -> io::Result<String> {
+    let text = decode(&read_file(path, limit)?)
+        .map_err(|error| io::Error::new(io::ErrorKind::InvalidData, error))?;
+    let mut lines = text.lines().map(str::trim_start);
+    let login = lines.find(|line| !line.is_empty() && !line.starts_with('#'));
+    Ok(login.unwrap_or_default().to_owned())
 }
 
 /// Reads up to `bytes` bytes from the start of a regular file.
@@ -95,11 +102,17 @@ mod tests {
         assert_eq!(read_text(&path, 7).unwrap(), "Grüße");
         assert_eq!(rejection(read_text(&path, 6)), FileRejection::TooLong(6));
         assert_eq!(read_prefix(&path, 2).unwrap(), b"Gr");
-        std::fs::write(&path, [0]).unwrap();
-        assert_eq!(
-            read_text(&path, 7).unwrap_err().kind(),
-            io::ErrorKind::InvalidData
-        );
+    }
+
+    #[test]
+    fn login_may_follow_a_comment() {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("proxy.txt");
+        std::fs::write(&path, "# Zugang: Proxy\r\n\r\nkreis:geheim \r\n").unwrap();
+        assert_eq!(read_login(&path, 99).unwrap(), "kreis:geheim ");
+        std::fs::write(&path, b"kreis:gr\xfcn").unwrap();
+        let error = read_login(&path, 99).unwrap_err();
+        assert_eq!(error.kind(), io::ErrorKind::InvalidData);
     }
 
     #[test]

@@ -83,6 +83,12 @@ pub fn replace(path: &Path, mode: u32, bytes: &[u8]) -> Result<(), Failure> {
     sync_parent(path)
 }
 
+/// Returns the file to [`replace`] in place of `path`. Administrators link settings to a folder that they
+/// keep in git.
+pub(crate) fn behind_link(path: &Path) -> std::path::PathBuf {
+    path.canonicalize().unwrap_or_else(|_| path.to_owned())
+}
+
 /// Syncs the parent directory of `path` to disk.
 pub fn sync_parent(path: &Path) -> Result<(), Failure> {
     let Some(folder) = path.parent() else {

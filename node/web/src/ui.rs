@@ -259,13 +259,13 @@ impl<'a> Ui<'a> {
 
     /// Explains in plain language what the entry's licence permits.
     pub(crate) fn licence_meaning(&self, entry: &Entry) -> Option<String> {
-        let family = licence::family(entry.licence.as_ref()?.as_untrusted());
-        let meaning = match family {
-            licence::Family::Permissive => msg!("web-licence-permissive"),
-            licence::Family::Copyleft => msg!("web-licence-copyleft"),
-            licence::Family::PublicDomain => msg!("web-licence-public-domain"),
-            licence::Family::OpenData => msg!("web-licence-open-data"),
-            licence::Family::NotOpen => msg!("web-licence-not-open"),
+        let meaning = match licence::terms(entry.licence.as_ref()?.as_untrusted()) {
+            licence::Terms::Nothing => msg!("web-licence-public-domain"),
+            licence::Terms::Notice => msg!("web-licence-permissive"),
+            licence::Terms::Attribution => msg!("web-licence-open-data"),
+            licence::Terms::ShareAlike => msg!("web-licence-copyleft"),
+            licence::Terms::Unknown => msg!("web-licence-unknown"),
+            licence::Terms::NotOpen => msg!("web-licence-not-open"),
         };
         Some(self.say(meaning))
     }

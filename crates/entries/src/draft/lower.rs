@@ -123,8 +123,9 @@ impl<'r> Lowering<'r> {
             (Shape::Uint { min, max }, RawValue::Integer(number)) => {
                 self.number(path, *number, *min, *max)
             }
-            (Shape::Uint { .. }, RawValue::Text(text) | RawValue::Float(text)) => {
-                match lenient::integer(text) {
+            (Shape::Uint { max, .. }, RawValue::Text(text) | RawValue::Float(text)) => {
+                let share = text.strip_suffix('%').filter(|_| *max == 100);
+                match lenient::integer(share.unwrap_or(text)) {
                     Some(number) => Converted::Tree(Tree::Uint(number)),
                     None => self.wrong_type(path, shape, raw),
                 }
@@ -193,7 +194,8 @@ impl<'r> Lowering<'r> {
 
         // An unquoted `3.500` is ambiguous: 3.5 in TOML, but 3500 in German notation.
         let is_ambiguous = matches!(raw, RawValue::Float(_)) && lenient::integer(&digits).is_some();
-        match lenient::cents(&digits) {
+        let is_yearly = path.to_string().ends_with("yearly");
+        match lenient::cents(lenient::without_basis(&digits, is_yearly)) {
             Some(cents) if !is_ambiguous => Converted::Tree(Tree::Uint(cents)),
             _ => self.fail(path, slug::BAD_EURO, [("actual", digits)]),
         }

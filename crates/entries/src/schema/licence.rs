@@ -17,10 +17,36 @@ pub const OFFICIAL_WORK: &str = "LicenseRef-amtliches-Werk";
 /// Accepted synonyms of [`OFFICIAL_WORK`], as slugs. They may go on with the paragraph.
 const OFFICIAL_WORK_NAMES: [&str; 2] = ["amtliches-werk", "official-work"];
 
+/// The licences whose texts we know to ask for nothing.
+const UNCONDITIONAL: &str =
+    "0BSD CC-PDDC CC-PDM-1.0 CC0-1.0 DL-DE-ZERO-2.0 MIT-0 PDDL-1.0 Unlicense";
+/// The licences that ask for little more than to keep their notice.
+const WITH_NOTICE: &str = "Apache-2.0 BSD-2-Clause BSD-3-Clause BSL-1.0 ISC MIT PostgreSQL Zlib";
+/// How the ids of licences begin that ask to name the source.
+const WITH_ATTRIBUTION: &str = "CC-BY- DL-DE-BY- ODC-By-";
+/// The same for those under which changes have to be passed on. The list of the `spdx` crate has gaps.
+const SHARE_ALIKE: &str = "\
+    APSL- CAL- CC-BY-SA- CDDL- CECILL-1 CECILL-2 CECILL-C CERN-OHL-S CERN-OHL-W CPAL- CPL- D-FSL- EPL- EUPL- \
+    GFDL- IPL- LiLiQ-R MPL- MS-RL NPL- NPOSL- ODbL- OFL- OSL- QPL- RPL- RPSL- SPL- Sleepycat";
+
+/// What a licence asks of those who use or change a work, from least to most.
+#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
+pub enum Terms {
+    Nothing,
+    /// To keep the notice of the licence.
+    Notice,
+    Attribution,
+    /// To pass changes on under the same licence.
+    ShareAlike,
+    /// The licence is free, but on none of our lists.
+    Unknown,
+    NotOpen,
+}
+
 /// A coarse licence category, used as a search facet.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Family {
-    /// Free, with no conditions on derived works.
+    /// Free, and not known to bind derived works.
     Permissive,
     /// Free, and derived works must remain free.
     Copyleft,
@@ -152,19 +178,25 @@ pub fn has_custom_licence(expression: &str) -> bool {
 /// `AND` yields the stricter family, and `OR` the more permissive one. An invalid expression yields
 /// [`Family::NotOpen`].
 pub fn family(expression: &str) -> Family {
-    let Ok(expression) = Expression::parse_mode(expression, MODE) else {
-        return Family::NotOpen;
-    };
-    let mut families: Vec<Family> = expression
-        .requirements()
-        .map(|part| family_of(&part.req))
-        .collect();
-    families.sort_by_key(|family| strictness(*family));
-    let open = |limit: u8| expression.evaluate(|req| strictness(family_of(req)) <= limit);
-    families
-        .into_iter()
-        .find(|family| open(strictness(*family)))
-        .unwrap_or(Family::NotOpen)
+    let strictness = |req: &spdx::LicenseReq| strictness(family_of(req));
+    mildest(expression, strictness, family_of).unwrap_or(Family::NotOpen)
+}
+
+/// Returns the least that the users of a work under `expression` have to do.
+pub fn terms(expression: &str) -> Terms {
+    mildest(expression, terms_of, terms_of).unwrap_or(Terms::NotOpen)
+}
+
+/// Returns the `value` of the licence with the lowest `rank` that is enough to satisfy `expression`.
+fn mildest<R: Ord, T>(
+    expression: &str,
+    rank: impl Fn(&spdx::LicenseReq) -> R,
+    value: impl Fn(&spdx::LicenseReq) -> T,
+) -> Option<T> {
+    let expression = Expression::parse_mode(expression, MODE).ok()?;
+    let licences = expression.requirements().map(|part| &part.req);
+    let enough = licences.filter(|limit| expression.evaluate(|req| rank(req) <= rank(limit)));
+    enough.min_by_key(|req| rank(req)).map(value)
 }
 
 /// Whether this version of the program knows every licence in `expression`.
@@ -183,30 +215,45 @@ const fn strictness(family: Family) -> u8 {
 }
 
 fn family_of(req: &spdx::LicenseReq) -> Family {
+    let name = req.license.id().map_or("", |id| id.name);
+    let is_for_data = ["CC-BY-", "DL-DE-", "ODbL-", "ODC-"]
+        .iter()
+        .any(|start| name.starts_with(start));
+    match terms_of(req) {
+        Terms::NotOpen => Family::NotOpen,
+        Terms::Nothing => Family::PublicDomain,
+        _ if is_for_data => Family::OpenData,
+        Terms::ShareAlike => Family::Copyleft,
+        Terms::Notice | Terms::Attribution | Terms::Unknown => Family::Permissive,
+    }
+}
+
+fn terms_of(req: &spdx::LicenseReq) -> Terms {
     let Some(id) = req.license.id() else {
         let is_official = req.license.to_string() == OFFICIAL_WORK;
         return if is_official {
-            Family::PublicDomain
+            Terms::Nothing
         } else {
-            Family::NotOpen
+            Terms::NotOpen
         };
     };
-    let open_data = [
-        "CC-BY-4.0",
-        "CC-BY-3.0",
-        "CC-BY-SA-4.0",
-        "DL-DE-BY-2.0",
-        "ODbL-1.0",
-        "ODC-By-1.0",
-    ];
-    match id.name {
-        "CC0-1.0" | "Unlicense" | "DL-DE-ZERO-2.0" | "PDDL-1.0" | "0BSD" => Family::PublicDomain,
-        name if open_data.contains(&name) => Family::OpenData,
-        // SPDX counts the non-commercial share-alike licences as copyleft, but they are not free.
-        name if name.contains("-NC-") => Family::NotOpen,
-        _ if id.is_copyleft() || id.name.starts_with("EUPL-") => Family::Copyleft,
-        _ if id.is_osi_approved() || id.is_fsf_free_libre() => Family::Permissive,
-        _ => Family::NotOpen,
+    let begins = |starts: &str| starts.split(' ').any(|start| id.name.starts_with(start));
+    let is_one_of = |names: &str| names.split(' ').any(|name| id.name == name);
+    // SPDX counts the non-commercial share-alike licences as copyleft, but they are not free.
+    if id.name.contains("-NC-") || id.name.contains("-ND-") {
+        Terms::NotOpen
+    } else if is_one_of(UNCONDITIONAL) {
+        Terms::Nothing
+    } else if is_one_of(WITH_NOTICE) {
+        Terms::Notice
+    } else if id.is_copyleft() || begins(SHARE_ALIKE) {
+        Terms::ShareAlike
+    } else if begins(WITH_ATTRIBUTION) {
+        Terms::Attribution
+    } else if id.is_osi_approved() || id.is_fsf_free_libre() {
+        Terms::Unknown
+    } else {
+        Terms::NotOpen
     }
 }
 
@@ -284,6 +331,18 @@ mod tests {
             ("CC-PDM-1.0", Family::PublicDomain),
         ] {
             assert_eq!(family(expression), expected, "{expression}");
+        }
+    }
+
+    #[test]
+    fn claims_only_terms_that_are_known() {
+        for (expression, expected) in [
+            ("CC-BY-SA-4.0", Terms::ShareAlike),
+            ("ODbL-1.0 OR MIT", Terms::Notice),
+            ("CC0-1.0 AND CC-BY-3.0-DE", Terms::Attribution),
+            ("Artistic-2.0", Terms::Unknown),
+        ] {
+            assert_eq!(terms(expression), expected, "{expression}");
         }
     }
 

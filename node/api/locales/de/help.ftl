@@ -307,6 +307,7 @@ help-command-publish =
 
       --title, --summary, --type, --task, --licence, --version, --date,
       --requirements       die Antworten
+      --notes DATEI        Versionshinweise; aus Commits: --notes-from-commits
       --searchable=nein    den Text eines Dokuments nicht durchsuchbar machen
       --replace KURZNAME   der Eintrag, dessen neue Version das ist
       --allow ART:PFAD     vermutlich Vertrauliches zulassen, etwa Kommentare
@@ -315,7 +316,7 @@ help-command-publish =
                            Versionen und Vorabversionen)
       --allow-repeat       auch vergebene Versionen und zurückgezogene Dateien
       --starter            auch die 264 mitgelieferten Lösungen veröffentlichen
-      --wait N             warten, bis N andere Knoten den Stand haben
+      --wait N             warten, bis N Mitglieder Stand und Dateien haben
       --from KREIS         die Einträge Ihrer früheren Identität übernehmen;
                            PFAD wählt dann Einträge aus
 

@@ -58,6 +58,7 @@ hint-disk_full-not_saved = wählen Sie einen Ort mit Schreibrecht und genug Plat
 hint-draft_invalid = korrigieren Sie die Angaben und wiederholen Sie den Befehl
 
 hint-draft_invalid-findings = entfernen Sie Vertrauliches; falls alles öffentlich werden darf, ergänzen Sie: { $flags }
+hint-draft_invalid-licence = berichtigen Sie die Lizenz oder die Lizenzdatei; falls beide stimmen, ergänzen Sie: { $flags }
 hint-draft_invalid-repeat = falls das gewollt ist, ergänzen Sie: --allow-repeat
 hint-draft_invalid-secrets = entfernen und ändern Sie echte Zugangsdaten; für jede unbedenkliche Datei oder ihren Ordner: --allow-secret PFAD
 hint-encoding_invalid = aus anderer Quelle noch einmal holen
@@ -108,6 +109,7 @@ hint-import_invalid-bundle =
     eine publiccode.yml einlesen: { $kreisnetz } veroeffentlichen DATEI
 hint-import_invalid-bundle_charter = ein Mitglied um ein neues Bündel oder eine Einladung bitten
 hint-import_invalid-bundle_version = auf beiden Rechnern dieselbe Programmversion installieren und das Bündel neu erstellen
+hint-import_invalid-changing = warten Sie, bis die Datei vollständig ist, und wiederholen Sie den Befehl
 hint-import_invalid-charter = ein Mitglied erstellt sie mit: kreisnetz satzung zeigen -o DATEI
 hint-import_invalid-charter_incomplete = nicht unterzeichnen, sondern einen neuen Vorschlag anfordern
 hint-import_invalid-charter_irregular = nicht unterzeichnen; kreisnetz aktualisieren oder einen neuen Vorschlag anfordern
@@ -126,6 +128,7 @@ hint-import_invalid-invitation_page = geben Sie die Startseite des öffentlichen
 hint-import_invalid-login = die Datei mit dem Browser herunterladen, dann: { $kreisnetz } import DATEI
 hint-import_invalid-mistyped = mit dem Blatt vergleichen; jede Gruppe hat fünf Zeichen
 hint-import_invalid-no_commit = veröffentlicht wird nur, was eingecheckt ist: git commit
+hint-import_invalid-no_history = holen Sie den Verlauf mit git fetch --unshallow oder geben Sie die Hinweise mit --notes DATEI an
 hint-import_invalid-no_publiccode = prüfen Sie, ob es die richtige Datei ist
 hint-import_invalid-no_sheet = die von { $kreisnetz } init geschriebene Datei angeben oder --sheet weglassen und den Schlüssel eintippen
 hint-import_invalid-not_a_file = aus Pipes, Geräten und Ordnern wird nicht gelesen; speichern Sie den Inhalt als Datei
@@ -172,6 +175,7 @@ hint-missing_input-network =
     für den Beitritt bei einem Mitglied eine Einladung anfordern, dann: { $kreisnetz } init EINLADUNG
     stattdessen mit einer Satzungsdatei: { $kreisnetz } init --network DATEI
     ein neues Netz gründen: { $kreisnetz } init --found
+hint-missing_input-predecessor = ergänzen Sie für eine neue Version --replace { $slug }, für einen neuen Eintrag --title mit einem eigenen Titel
 hint-missing_input-put_back =
     ergänzen Sie --put-back, wenn ein Snapshot oder eine Kopie eingespielt wurde, sonst --put-back=false
     am Terminal werden Sie ohne --yes gefragt
@@ -335,8 +339,6 @@ hint-store_damaged =
     ohne Sicherung: kreisnetz hilfe backup
 hint-store_damaged-lost = die Datei wiederherstellen und den Knoten neu starten; ist sie verloren: { $kreisnetz } backup restore --replace DATEI
 hint-store_damaged-missing = die Datei zurücklegen; falls sie verloren ist: { $kreisnetz } recover
-hint-store_damaged-why = den Datenträger und das Protokoll des Knotens prüfen und es erneut versuchen; bleibt der Fehler: { $kreisnetz } backup restore --replace DATEI
-
 hint-store_incompatible = die zuletzt hier eingesetzte Programmversion installieren oder den Datenordner verschieben und neu beginnen; die Daten sind unverändert
 hint-terminated = noch einmal ausführen; Erledigtes bleibt erhalten
 

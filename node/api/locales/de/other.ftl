@@ -157,6 +157,8 @@ course-running = in { $stage } seit { $day }
 course-since = { $stage } seit { $day }
 document-again = Noch einmal die Fragen zu { $name }. Mit der Eingabetaste bleibt die Antwort bestehen.
 
+document-commits = Diese Version hat keine Versionshinweise. Seit der letzten Version gab es diese Commits:
+document-commits-take = Diese Liste als Versionshinweise veröffentlichen? [j/N]
 document-date = Datum des Dokuments, etwa 31.01.2026 (mit der Eingabetaste überspringen):
 document-date-again = Datum des Dokuments, oder - für keines [{ $default }]:
 document-description = Beschreibung, oder - für keine [wie oben]:
@@ -192,6 +194,7 @@ document-type = Worum handelt es sich?
 document-type-line = Worum handelt es sich? [{ $default }]:
 document-version = Version [{ $default }]:
 document-versions = Um welche Version handelt es sich bei diesem Commit? Wählen Sie eine aus oder geben Sie eine eigene ein.
+document-versions-name = Um welche Version handelt es sich? Wählen Sie eine aus oder geben Sie eine eigene ein.
 document-words = Die Suchwörter von { $slug }:
 
 download-done = { $title } in { $to } gespeichert: { $count ->

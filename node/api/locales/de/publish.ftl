@@ -38,6 +38,8 @@ publish-held =
     }: { $names }
 publish-incomplete-go-on = Andere erhielten eine unvollständige Kopie. Veröffentlichen Sie besser ein Archiv, das alles enthält. Trotzdem fortfahren? [j/n]
 publish-latest-instead = Stattdessen als aktuelle Version anbieten? [j/N]
+publish-licence = Andere Kreise würden zwei verschiedene Lizenzen vorfinden:
+publish-licence-go-on = Ist die Lizenz des Eintrags dennoch richtig? [j/n]
 publish-mirrors = { $count } Einträge aus öffentlichen Listen, jeweils mit ihrer Quelle
 publish-new-entry = { $count ->
         [one] Es entsteht ein neuer Eintrag.

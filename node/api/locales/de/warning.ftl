@@ -101,6 +101,7 @@ warning-site_legal = Der Website fehlt der Link zum Impressum oder zur Datenschu
 warning-sync_left_out = Diese Version von kreisnetz kann nicht alle Kataloge oder nicht die neueste Satzung lesen; bitte eine neuere Version installieren
 warning-sync_undelivered = Diese Kataloge fehlen oder sind veraltet, weil kein Knoten sie geliefert hat: { $where }
 warning-sync_withheld = Sie haben Dateien eines Herausgebers gespeichert, dessen Katalog nicht eingetroffen ist; von einem Rückruf würden Sie nichts erfahren. Verbinden Sie sich mit der Einladung eines anderen Mitglieds
+warning-too_few_copies = Weniger als { $count } andere Mitglieder haben die Dateien von { $where }
 warning-undo_publication = Rückgängig gemacht wird die letzte Änderung an: { $where }
 warning-undo_recalled = Eine wiederhergestellte Version von { $where } ist zurückgerufen; der Rückruf gilt weiter
 warning-unknown_kind = { $where }: eine Art, die diese Version nicht kennt

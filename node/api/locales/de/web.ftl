@@ -326,12 +326,13 @@ web-kind-asset = Software oder Unterlage
 web-kinds-other = Sonstiges
 web-language = Deutsch
 
-web-licence-copyleft = frei nutzbar; Änderungen dürfen nur unter derselben Lizenz weitergegeben werden
+web-licence-copyleft = frei nutzbar mit Nennung der Urheber; Änderungen dürfen nur unter derselben Lizenz weitergegeben werden
 web-licence-not-open = Bedingungen beim Herausgeber erfragen
 web-licence-open-data = frei nutzbar; die Quelle ist anzugeben
-web-licence-permissive = frei nutzbar und veränderbar
+web-licence-permissive = frei nutzbar und veränderbar; der Lizenzhinweis muss erhalten bleiben
 web-licence-public-domain = frei, ohne Bedingungen
 
+web-licence-unknown = freie Lizenz; die Bedingungen stehen im Lizenztext
 web-licences = Quellen und Lizenzen von Schrift, Karte und Wörterbuch
 web-like-button = Anzeigen
 web-like-label = Kreis oder kreisfreie Stadt

@@ -298,6 +298,7 @@ help-command-publish =
 
       --title, --summary, --type, --task, --licence, --version, --date,
       --requirements       the answers
+      --notes FILE         the release notes; --notes-from-commits lists commits
       --searchable=no      do not publish the words of a document for the search
       --replace SLUG       the entry that this is a new version of
       --allow KIND:PATH    publish what is probably private, such as comments
@@ -306,7 +307,7 @@ help-command-publish =
                            lower or a pre-release)
       --allow-repeat       accept a used version, or files that you took back
       --starter            also publish the built-in list of 264 solutions
-      --wait N             wait until N other nodes have the new catalog
+      --wait N             wait until N other members have it, with its files
       --from COUNTY        take the entries of your county's previous identity;
                            PATH then selects slugs
 

@@ -58,6 +58,7 @@ hint-disk_full-not_saved = choose a place where you may write and that has room:
 hint-draft_invalid = correct them and run the command again
 
 hint-draft_invalid-findings = remove what is private; if all of it may become public, add: { $flags }
+hint-draft_invalid-licence = correct the licence or its file; if both are right, add: { $flags }
 hint-draft_invalid-repeat = if that is intended, add: --allow-repeat
 hint-draft_invalid-secrets = remove real secrets, and change them; for each harmless file or folder, add: --allow-secret PATH
 hint-encoding_invalid = fetch it again from another source
@@ -108,6 +109,7 @@ hint-import_invalid-bundle =
     to import a publiccode.yml: { $kreisnetz } publish FILE
 hint-import_invalid-bundle_charter = ask a member for a new bundle or an invitation
 hint-import_invalid-bundle_version = install the same version of kreisnetz on both machines, and export the bundle again
+hint-import_invalid-changing = wait until the file is complete, and run the command again
 hint-import_invalid-charter = a member writes one with: kreisnetz charter show -o FILE
 hint-import_invalid-charter_incomplete = do not sign it; ask for a new proposal
 hint-import_invalid-charter_irregular = do not sign it; update kreisnetz or ask for a new proposal
@@ -126,6 +128,7 @@ hint-import_invalid-invitation_page = give the address of the public catalog's s
 hint-import_invalid-login = fetch the file with a browser, then: { $kreisnetz } import FILE
 hint-import_invalid-mistyped = compare it with the sheet; each group has five characters
 hint-import_invalid-no_commit = only what is committed is published: git commit
+hint-import_invalid-no_history = get the history with git fetch --unshallow, or give the notes with --notes FILE
 hint-import_invalid-no_publiccode = check that it is the right file
 hint-import_invalid-no_sheet = name the file that { $kreisnetz } init wrote, or leave out --sheet and type the key in
 hint-import_invalid-not_a_file = pipes, devices and folders are not read; save the content as a file
@@ -172,6 +175,7 @@ hint-missing_input-network =
     to join one, ask a member for an invitation and run: { $kreisnetz } init INVITATION
     with a charter file instead: { $kreisnetz } init --network FILE
     to found a new network: { $kreisnetz } init --found
+hint-missing_input-predecessor = for a new version, add --replace { $slug }; for a new entry, add --title with a title of its own
 hint-missing_input-put_back =
     add --put-back after a snapshot or a copy was restored, and otherwise --put-back=false
     at a terminal and without --yes, you are asked
@@ -335,8 +339,6 @@ hint-store_damaged =
     without a backup: kreisnetz help backup
 hint-store_damaged-lost = put the file back and restart the node; if it is lost: { $kreisnetz } backup restore --replace FILE
 hint-store_damaged-missing = put the file back; if it is lost: { $kreisnetz } recover
-hint-store_damaged-why = check the disk and the node's log, then try again; if it persists: { $kreisnetz } backup restore --replace FILE
-
 hint-store_incompatible = install the version that last ran here, or move the data folder away to start afresh; no data was changed
 hint-terminated = run it again; completed work is kept
 

@@ -135,6 +135,8 @@ course-running = in { $stage } since { $day }
 course-since = { $stage } since { $day }
 document-again = The questions about { $name } again. Enter keeps each answer.
 
+document-commits = This release has no notes. These are the commits since the last one:
+document-commits-take = Publish this list as the release notes? [y/N]
 document-date = Date of the document, such as 31.01.2026, or press Enter for none:
 document-date-again = Date of the document, or - for none [{ $default }]:
 document-description = Description, or - for none [as above]:
@@ -170,6 +172,7 @@ document-type = What is it?
 document-type-line = What is it? [{ $default }]:
 document-version = Version [{ $default }]:
 document-versions = Which version is this commit? Choose one, or type your own.
+document-versions-name = Which version is this? Choose one, or type your own.
 document-words = The words of { $slug }:
 
 download-done = Saved { $title } to { $to }: { $count ->

@@ -38,6 +38,8 @@ publish-held =
     } the catalog: { $names }
 publish-incomplete-go-on = Others would get an incomplete copy. It is better to publish an archive that has everything. Go on anyway? [y/n]
 publish-latest-instead = Make it the latest instead? [y/N]
+publish-licence = Other counties would find two different licences:
+publish-licence-go-on = Is the licence of the entry right all the same? [y/n]
 publish-mirrors = { $count } entries from public lists, each with its source
 publish-new-entry = { $count ->
         [one] This makes a new entry.

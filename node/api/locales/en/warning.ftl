@@ -101,6 +101,7 @@ warning-site_legal = The site links no legal notice or no privacy statement. Bef
 warning-sync_left_out = this version of kreisnetz cannot read all catalogs or the newest charter; install a newer version
 warning-sync_undelivered = these catalogs are missing or outdated, because nobody delivered them: { $where }
 warning-sync_withheld = you have saved files of a publisher whose catalog has not arrived, so you would not hear of their recall. Connect with another member's invitation
+warning-too_few_copies = fewer than { $count } other members have the files of { $where }
 warning-undo_publication = This reverts the last change to: { $where }
 warning-undo_recalled = a restored version of { $where } has been recalled, and the recall stays in force
 warning-unknown_kind = { $where }: a kind that this version does not know

@@ -330,12 +330,13 @@ web-kind-asset = Solution to reuse
 web-kinds-other = Other
 web-language = English
 
-web-licence-copyleft = free to use; changes are passed on under the same licence
+web-licence-copyleft = free to use, naming its authors; changes are passed on under the same licence
 web-licence-not-open = ask the publisher for the terms
 web-licence-open-data = free to use, with attribution
-web-licence-permissive = free to use and to change
+web-licence-permissive = free to use and to change; keep the notice of the licence
 web-licence-public-domain = free, without conditions
 
+web-licence-unknown = a free licence; its text has the conditions
 web-licences = Sources and licences of font, map and thesaurus
 web-like-button = Show
 web-like-label = County or independent city

@@ -17,6 +17,7 @@ use jiff::civil::Date;
 use jiff::fmt::strtime;
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
+use kreisnetz_entries::encoding::decode_lossy;
 use kreisnetz_home::{Home, io_failure};
 use unicode_normalization::UnicodeNormalization;
 
@@ -88,16 +89,6 @@ fn is_bare(folder: &Path) -> bool {
 
 pub(crate) fn is_repository(folder: &Path) -> bool {
     is_top(folder) || is_bare(folder)
-}
-
-/// Reads UTF-8, and takes other bytes for Latin-1. Git stores a text as it was typed.
-fn decode_leniently(bytes: &[u8]) -> String {
-    let mut text = String::new();
-    for chunk in bytes.utf8_chunks() {
-        text += chunk.valid();
-        text.extend(chunk.invalid().iter().copied().map(char::from));
-    }
-    text
 }
 
 impl Checkout {
@@ -193,7 +184,7 @@ impl Checkout {
     ) -> Result<Vec<(String, String)>, Failure> {
         let mut texts = Vec::new();
         for object in self.list("--full-tree")? {
-            let name = decode_leniently(&object.path);
+            let name = decode_lossy(&object.path);
             let is_small_file = object.is_regular_file() && object.size <= TEXT_BYTES_MAX;
             if is_small_file && is_wanted(&name) {
                 let text = self.text(&["cat-file", "blob", &object.id])?;
@@ -251,8 +242,8 @@ impl Checkout {
             .filter(|[_, _, value]| !matches!(*value, b"unspecified" | b"unset"));
         let attributes = given.map(|[path, name, value]| Attribute {
             path: path.to_vec(),
-            name: decode_leniently(name),
-            value: decode_leniently(value),
+            name: decode_lossy(name),
+            value: decode_lossy(value),
         });
         Ok(attributes.collect())
     }
@@ -318,11 +309,40 @@ impl Checkout {
             "for-each-ref",
             "--format=%(refname:lstrip=2)",
             "--sort=-version:refname",
-            "--points-at",
-            &self.commit,
             "refs/tags",
         ])?;
-        Ok(tags.lines().map(str::to_owned).collect())
+        if tags.is_empty() {
+            return Ok(Vec::new());
+        }
+
+        // Before version 2.45, `--points-at` does not follow a tag of a tag.
+        let targets = self.text(&["show-ref", "--tags", "--dereference"])?;
+        let prefix = format!("{} refs/tags/", self.commit);
+        let own: BTreeSet<&str> = targets
+            .lines()
+            .filter_map(|line| Some(line.strip_prefix(&prefix)?.trim_end_matches("^{}")))
+            .collect();
+        let tags = tags.lines().filter(|tag| own.contains(tag));
+        Ok(tags.map(str::to_owned).collect())
+    }
+
+    /// Returns the subjects of the commits after `earlier` that change the folder, without merges. The
+    /// newest comes first.
+    pub(crate) fn subjects_since(&self, earlier: &str) -> Result<Vec<String>, Failure> {
+        let range = format!("^{earlier}");
+        let listing = self.text(&[
+            "rev-list",
+            "--no-merges",
+            "--full-history",
+            "--encoding=UTF-8",
+            "--format=>%s",
+            &self.commit,
+            &range,
+            "--",
+            ".",
+        ])?;
+        let subjects = listing.lines().filter_map(|line| line.strip_prefix('>'));
+        Ok(subjects.map(str::to_owned).collect())
     }
 
     /// Returns the day of the commit, in its committer's time zone.
@@ -360,10 +380,12 @@ impl Checkout {
 
     /// Whether the history is complete, and does not have `commit`.
     pub(crate) fn is_unrelated_to(&self, commit: &str) -> bool {
-        !self.has_commit(commit)
-            && self
-                .text(&["rev-parse", "--is-shallow-repository"])
-                .is_ok_and(|answer| answer == "false")
+        !self.has_commit(commit) && !self.is_shallow()
+    }
+
+    pub(crate) fn is_shallow(&self) -> bool {
+        let answer = self.text(&["rev-parse", "--is-shallow-repository"]);
+        !answer.is_ok_and(|answer| answer == "false")
     }
 
     /// Returns a small file of the folder as it is committed.
@@ -408,7 +430,7 @@ impl Checkout {
     }
 
     fn text(&self, arguments: &[&str]) -> Result<String, Failure> {
-        Ok(decode_leniently(&self.run(arguments)?).trim().to_owned())
+        Ok(decode_lossy(&self.run(arguments)?).trim().to_owned())
     }
 
     fn run(&self, arguments: &[&str]) -> Result<Vec<u8>, Failure> {

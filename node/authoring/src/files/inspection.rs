@@ -254,6 +254,7 @@ fn observe_document(name: &str, reading: &Reading) -> Vec<Observation> {
     let unchecked = match reading.obstacle {
         Some(Obstacle::Password) => Some(Remark::DocumentPassword),
         Some(Obstacle::Damaged) => Some(Remark::DocumentDamaged),
+        Some(Obstacle::Encoding) => Some(Remark::DocumentEncoding),
         Some(Obstacle::Format) => Some(Remark::DocumentFormat),
         Some(Obstacle::Limit) => Some(Remark::DocumentLimit),
         // These only cost words for the search.

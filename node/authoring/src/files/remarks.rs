@@ -17,6 +17,7 @@ pub(crate) enum Remark {
     DocumentChanges,
     DocumentComments,
     DocumentDamaged,
+    DocumentEncoding,
     DocumentFields,
     DocumentFormat,
     DocumentHiddenText,
@@ -35,6 +36,7 @@ pub(crate) enum Remark {
     FilesContacts,
     FilesDatabase,
     FilesDespiteGit,
+    FilesEmpty,
     FilesEnvironment,
     FilesExportIgnored,
     FilesExportKept,
@@ -74,7 +76,7 @@ impl Remark {
         })
     }
 
-    pub(super) fn message(self, names: &str) -> Message {
+    pub(crate) fn message(self, names: &str) -> Message {
         match self {
             Self::DocumentAttachments => msg!("problem-document_attachments", names),
             Self::DocumentCache => msg!("problem-document_cache", names),
@@ -82,6 +84,7 @@ impl Remark {
             Self::DocumentChanges => msg!("problem-document_changes", names),
             Self::DocumentComments => msg!("problem-document_comments", names),
             Self::DocumentDamaged => msg!("problem-document_damaged", names),
+            Self::DocumentEncoding => msg!("problem-document_encoding", names),
             Self::DocumentFields => msg!("problem-document_fields", names),
             Self::DocumentFormat => msg!("problem-document_format", names),
             Self::DocumentHiddenText => msg!("problem-document_hidden_text", names),
@@ -100,6 +103,7 @@ impl Remark {
             Self::FilesContacts => msg!("problem-files_contacts", names),
             Self::FilesDatabase => msg!("problem-files_database", names),
             Self::FilesDespiteGit => msg!("problem-files_despite_git", names),
+            Self::FilesEmpty => msg!("problem-files_empty", names),
             Self::FilesEnvironment => msg!("problem-files_environment", names),
             Self::FilesExportIgnored => msg!("problem-files_export_ignored", names),
             Self::FilesExportKept => msg!("problem-files_export_kept", names),

@@ -1,7 +1,7 @@
 //! Copies the files that a draft lists into the home, reading them with the user's rights.
 
 use std::os::unix::fs::PermissionsExt;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::msg;
@@ -16,7 +16,7 @@ use toml_edit::DocumentMut;
 use super::git::{Checkout, is_repository};
 use super::remarks::{Remark, Remarks};
 use super::tree::Tree;
-use super::{INSPECTED_BYTES_MAX, copy, leftovers, located};
+use super::{INSPECTED_BYTES_MAX, copy, copy_file, leftovers, licences, located};
 use crate::draft_text;
 
 /// Copies the files that the draft `text` lists to `target`, and records their modes in it. They are
@@ -151,6 +151,13 @@ impl<'a> Staging<'a> {
             return self.add_documents(file, folder);
         }
         let checkout = Checkout::open(self.home, &path)?;
+        if checkout.is_none() {
+            for empty in self.home.as_user(&path, || empty_folders(&path)) {
+                let inside = empty.strip_prefix(folder).unwrap_or(&empty);
+                self.remarks
+                    .warn(Remark::FilesEmpty, inside.to_string_lossy());
+            }
+        }
         if checkout.is_none() && !is_whole && (!self.draft.is_software() || file.is_picture) {
             return self.add_documents(file, folder);
         }
@@ -180,6 +187,9 @@ impl<'a> Staging<'a> {
                 .extend(leftovers::find(self.home, &path, &prefix, names)?);
         }
         tree.copy_to(self.target, &mut self.remarks)?;
+        if file.is_main {
+            self.text.licence_file = licences::of_files(&tree.licence_texts());
+        }
 
         self.text.verbatim.insert(name.to_owned());
         for file in tree.files() {
@@ -256,7 +266,7 @@ impl<'a> Staging<'a> {
             }
             match self.home.as_user(folder, || open_beneath(folder, &name)) {
                 Ok(source) => {
-                    copy(&source, &self.target.join(&name))?;
+                    copy_file(&source, &name, self.target)?;
                     // On a Windows share, every document is executable.
                     let is_executable = source
                         .metadata()
@@ -340,6 +350,21 @@ fn cleaned_picture(bytes: Vec<u8>) -> Option<Vec<u8>> {
         return kreisnetz_pictures::fit(kreisnetz_pictures::without_metadata(bytes)?);
     }
     (bytes.len() as u64 <= IMAGE_BYTES_MAX).then_some(bytes)
+}
+
+/// Returns the empty folders at or below `folder`, outside repositories. Copying reports what is unreadable.
+fn empty_folders(folder: &Path) -> Vec<PathBuf> {
+    let entries = std::fs::read_dir(folder).into_iter().flatten();
+    let entries: Vec<_> = entries.flatten().collect();
+    if entries.is_empty() {
+        return vec![folder.to_owned()];
+    }
+    let folders = entries.iter().filter(|entry| {
+        entry.file_type().is_ok_and(|kind| kind.is_dir()) && !is_repository(&entry.path())
+    });
+    folders
+        .flat_map(|entry| empty_folders(&entry.path()))
+        .collect()
 }
 
 /// Returns the sorted paths below `parent` that are not listed, except hidden ones.

@@ -11,21 +11,26 @@ use kreisnetz_api::ProblemLevel;
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_blobs::open_beneath;
+use kreisnetz_entries::encoding::decode_lossy;
 use kreisnetz_entries::manifest::{
     FILES_MAX, FileMode, Hazard, Manifest, ManifestError, ManifestFile, hazards,
 };
 use kreisnetz_entries::path::SafePath;
+use kreisnetz_entries::readme;
 use kreisnetz_home::{Home, io_failure, open_file, read_prefix};
 use unicode_normalization::UnicodeNormalization;
 
 use super::attributes::Attributes;
-use super::copy;
-use super::git::{Checkout, Object, is_repository};
-use super::names::{is_licence_text, is_publiccode};
+use super::git::{Checkout, Object, TEXT_BYTES_MAX, is_repository};
+use super::names::{is_licence, is_licence_text, is_publiccode};
 use super::remarks::{Remark, Remarks, enumerate};
+use super::{copy, copy_file};
 
 /// The prefix of a Git LFS pointer file.
 pub(super) const LFS_POINTER: &[u8] = b"version https://git-lfs.github.com/spec/";
+
+/// Maximum number of links that are followed one after the other.
+const LINKS_MAX: usize = 8;
 
 /// The files of a folder, listed but not yet read.
 #[derive(Debug)]
@@ -125,6 +130,40 @@ impl Tree {
             }
         }
         Some(bytes)
+    }
+
+    /// Returns the path of the file that `path` is, or that it links to within the tree.
+    pub(crate) fn follow(&self, path: &str) -> Option<String> {
+        let mut path = path.to_owned();
+        for _ in 0..LINKS_MAX {
+            let mut files = self.readable_files();
+            match files.find(|file| file.path().as_str() == path)?.mode() {
+                FileMode::Link(target) => path = readme::resolve(&path, target)?,
+                _ => return Some(path),
+            }
+        }
+        None
+    }
+
+    /// Returns the paths and texts of the licence files: the folder's own, or else its repository's.
+    pub(crate) fn licence_texts(&self) -> Vec<(String, String)> {
+        let read = |file: &ManifestFile| {
+            let path = file.path().as_str();
+            let bytes = self
+                .follow(path)
+                .and_then(|path| self.read(&path, TEXT_BYTES_MAX));
+            (path.to_owned(), decode_lossy(&bytes.unwrap_or_default()))
+        };
+        let files = self.readable_files();
+        let own: Vec<_> = files
+            .filter(|file| is_licence(self.name_of(file)))
+            .map(read)
+            .collect();
+        match &self.checkout {
+            // Without the texts, no licence is suggested, and the author is asked.
+            Some(checkout) if own.is_empty() => checkout.texts_at_top(is_licence).unwrap_or(own),
+            _ => own,
+        }
     }
 
     /// Returns the path of `file` in the folder.
@@ -322,7 +361,7 @@ impl Tree {
             match (file.mode(), content) {
                 (FileMode::Link(link), _) => copy(link.as_bytes(), &target.join(path))?,
                 (_, Content::Blob { id }) => blobs.push((id.as_str(), path)),
-                (_, Content::Disk) => copy(self.open(file)?, &target.join(path))?,
+                (_, Content::Disk) => copy_file(&self.open(file)?, path, target)?,
             }
         }
         let Some(checkout) = &self.checkout else {

@@ -37,7 +37,7 @@ fn reads_a_complete_file() {
     let expected = r#"
         kind = "asset"
         type = "software"
-        title.de = "Deichschau"
+        title.de = "Digitale Deichschau"
         summary = { de = "Erfasst Schäden an Deichen.", en = "Records damage to dykes." }
         description.de = "Mit Foto und Standort.\n\nAuch ohne Netz."
         features = [{ de = "Karte" }]
@@ -193,7 +193,7 @@ fn names_an_unreadable_file() {
         (&b"name: a\n url: b"[..], "line 2"),
         (b"", "not a publiccode.yml"),
         (b"- name", "not a publiccode.yml"),
-        (b"name: \0", "UTF-8"),
+        (b"name: \xfc", "UTF-8"),
     ] {
         let message = Language::English.say(try_read(bytes).unwrap_err().message());
         assert!(

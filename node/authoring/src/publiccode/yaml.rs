@@ -55,7 +55,6 @@ impl Document {
                     .hint(msg!("hint-too_large-file")),
             );
         }
-        // The standard requires UTF-8, but an editor may have used another encoding.
         let source = decode(bytes).map_err(|error| {
             invalid(msg!("error-import_invalid-not_text", file = name, line = %error.line))
                 .hint(msg!("hint-import_invalid-not_text"))

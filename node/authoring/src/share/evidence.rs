@@ -23,36 +23,6 @@ const GERMAN_WORDS: &str = "der die das den dem des ein eine einer einen und ode
     im bei auf aus ist sind wird werden sich nicht";
 const ENGLISH_WORDS: &str = "the a and or for with of to on from is are this that it you your";
 
-/// Phrases that identify a licence, in lower case and without punctuation.
-const LICENCES: [(&str, &str); 14] = [
-    ("european union public licence v 1 2", "EUPL-1.2"),
-    ("lizenz für die europäische union v 1 2", "EUPL-1.2"),
-    ("european union public licence v 1 1", "EUPL-1.1"),
-    (
-        "gnu affero general public license version 3",
-        "AGPL-3.0-only",
-    ),
-    (
-        "gnu lesser general public license version 3",
-        "LGPL-3.0-only",
-    ),
-    (
-        "gnu lesser general public license version 2 1",
-        "LGPL-2.1-only",
-    ),
-    ("gnu general public license version 3", "GPL-3.0-only"),
-    ("gnu general public license version 2", "GPL-2.0-only"),
-    ("apache license version 2 0", "Apache-2.0"),
-    ("cc0 1 0 universal", "CC0-1.0"),
-    ("mozilla public license version 2 0", "MPL-2.0"),
-    (
-        "permission is hereby granted free of charge to any person obtaining a copy of this software",
-        "MIT",
-    ),
-    ("bsd 3 clause license", "BSD-3-Clause"),
-    ("bsd 2 clause license", "BSD-2-Clause"),
-];
-
 /// Sets the field `key`, unless `value` is invalid.
 pub(super) fn suggest(fields: &mut Table, key: &str, value: Option<String>) {
     if let Some(value) = value.filter(|value| is_fit(key, value)) {
@@ -107,43 +77,6 @@ pub(super) fn pictures(name: &str, source: &str) -> Vec<String> {
     paths
 }
 
-/// Returns the licence that `files`, as names and texts, seem to grant.
-pub(super) fn licence_of_files(files: &[(String, String)]) -> Option<String> {
-    let named: Option<Vec<String>> = files.iter().map(|(_, text)| licence(text)).collect();
-    let mut named = named?;
-    named.sort();
-    named.dedup();
-    // By convention, `LICENSE-MIT` beside `LICENSE-APACHE` offers a choice. Beside a plain `LICENSE`,
-    // another file more likely covers a part.
-    let is_choice = files
-        .iter()
-        .all(|(name, _)| name.to_lowercase().starts_with("license-"));
-    if is_choice || named.len() == 1 {
-        Some(named.join(" OR "))
-    } else {
-        None
-    }
-}
-
-/// Returns the licence that `text` names first. Many name compatible ones further down.
-fn licence(text: &str) -> Option<String> {
-    let words: Vec<&str> = text
-        .split(|c: char| !c.is_alphanumeric())
-        .filter(|word| !word.is_empty())
-        .take(150)
-        .collect();
-    let opening = words.join(" ").to_lowercase();
-    let found = LICENCES
-        .iter()
-        .filter_map(|(phrase, id)| Some((opening.find(phrase)?, id)));
-    let (at, id) = found.min()?;
-    // After such words, a licence is often that of a bundled library.
-    let is_reserved = ["rechte vorbehalten", "rights reserved"]
-        .iter()
-        .any(|words| opening[..at].contains(words));
-    (!is_reserved).then(|| (*id).to_owned())
-}
-
 /// Returns the heading that a README opens with, and the first sentence of its introduction.
 pub(super) fn title_and_summary(source: &str) -> (Option<String>, Option<String>) {
     let mut title = None;
@@ -187,23 +120,6 @@ fn first_sentence(paragraph: &str) -> &str {
     stops.find(is_end).map_or(paragraph, |at| &paragraph[..=at])
 }
 
-/// Returns a licence text without the years and the punctuation in its copyright notices.
-pub(super) fn without_years(text: &str) -> String {
-    let is_year = |word: &str| word.len() == 4 && word.bytes().all(|byte| byte.is_ascii_digit());
-    let lines = text.lines().map(|line| {
-        let lower = line.to_lowercase();
-        let is_notice = ["copyright", "©", "(c)"]
-            .iter()
-            .any(|mark| lower.contains(mark));
-        if !is_notice {
-            return line.to_owned();
-        }
-        let words = line.split(|c: char| !c.is_alphanumeric());
-        words.filter(|word| !is_year(word)).collect()
-    });
-    lines.collect::<Vec<_>>().join("\n")
-}
-
 /// Rules out a slogan, and a field such as `Contributors: …`.
 fn is_prose(paragraph: &str) -> bool {
     let words: Vec<&str> = paragraph.split_whitespace().collect();
@@ -217,24 +133,12 @@ fn line(key: &str, text: &str) -> Option<String> {
 
 pub(super) fn without_extension(name: &str) -> &str {
     match name.rsplit_once('.') {
-        Some((stem, _)) if !stem.is_empty() => stem.trim_end_matches(".tar"),
+        // The end of `app-1.2` is no extension.
+        Some((stem, end)) if !stem.is_empty() && end.parse::<u64>().is_err() => {
+            stem.trim_end_matches(".tar")
+        }
         _ => name,
     }
-}
-
-/// Splits `rufbus-1.2.0` into the name and the version.
-pub(super) fn split_version(stem: &str) -> (&str, Option<&str>) {
-    for (at, _) in stem.match_indices(['-', '_']) {
-        let version = stem[at + 1..].trim_start_matches('v');
-        if version
-            .split_once('.')
-            .is_some_and(|(major, _)| major.parse::<u32>().is_ok())
-            && !version.contains(' ')
-        {
-            return (&stem[..at], Some(version));
-        }
-    }
-    (stem, None)
 }
 
 /// Derives a title such as "Konzept Rufbus" from `konzept_Rufbus`.
@@ -250,15 +154,6 @@ pub(super) fn title_of_name(stem: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn recognises_our_own_licence() {
-        assert_eq!(
-            licence(include_str!("../../../../LICENSE")).as_deref(),
-            Some("EUPL-1.2")
-        );
-        assert_eq!(licence("Alle Rechte vorbehalten."), None);
-    }
 
     #[test]
     fn readme_is_read_past_its_badges() {
@@ -282,19 +177,6 @@ mod tests {
         }
         let long = format!("Erfasst ggf. {}am Deich.", "Schäden und ".repeat(15));
         assert_eq!(title_and_summary(&long).1, None);
-    }
-
-    #[test]
-    fn only_years_of_a_copyright_are_ignored() {
-        let is_same = |text: &str| {
-            let [old, new] = ["2025", "2025-2026"].map(|years| text.replace("YEARS", years));
-            without_years(&old) == without_years(&new)
-        };
-        assert!(is_same("**Copyright © YEARS** Kreis"));
-        assert!(is_same("Deichapp, Copyright (C) YEARS Kreis"));
-        assert!(is_same("SPDX-FileCopyrightText: YEARS Kreis"));
-        assert!(!is_same("Free of charge in YEARS"));
-        assert_ne!(without_years("(c) 10 users"), without_years("(c) 5 users"));
     }
 
     #[test]

@@ -2,16 +2,11 @@
 
 use kreisnetz_api::{DraftText, Problem};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::path::PICTURE_COPIES;
 use kreisnetz_entries::schema::{self, Issue};
 use kreisnetz_entries::vocabulary::{AssetType, MAIN_ROLES};
 use toml::{Table, Value};
 
 use crate::planner::left_out;
-use crate::publiccode::keeps_published;
-
-/// The fields that only a `publiccode.yml` fills, so they end when it no longer has them.
-const PUBLICCODE_FIELDS: [&str; 2] = ["features", "maintenance"];
 
 /// Returns what speaks against `text` as the value of the field `key`.
 pub fn objections(key: &str, text: &str) -> Vec<Issue> {
@@ -50,40 +45,6 @@ pub fn set_text(fields: &mut Table, key: &str, language: &str, text: &str) {
     fields.insert(key.into(), texts.into());
 }
 
-/// Copies what a `publiccode.yml` has `stated` to `fields`. The licence has rules of its own.
-pub fn apply_stated(fields: &mut Table, stated: &Table) {
-    if stated.is_empty() {
-        return;
-    }
-    fields.retain(|key, _| !PUBLICCODE_FIELDS.contains(&key) || stated.contains_key(key));
-
-    for (key, value) in stated {
-        match (key.as_str(), value) {
-            ("licence", _) => {}
-            _ if keeps_published(fields, key) => {}
-            // An English text can only accompany a German one. The README is shown in its place.
-            ("description", _) if value.get("de").is_none() && text_of(fields, key).is_none() => {}
-            ("description", Value::Table(texts)) => {
-                for (language, text) in texts {
-                    set_text(fields, key, language, text.as_str().unwrap_or_default());
-                }
-            }
-            ("features", Value::Array(features))
-                if fields.contains_key(key)
-                    && features.iter().all(|text| text.get("de").is_none()) => {}
-            ("files", Value::Array(pictures)) => {
-                let mut files = take_list(fields, key);
-                files.retain(|file| {
-                    !path_of(file).starts_with(PICTURE_COPIES) && !pictures.contains(file)
-                });
-                files.extend(pictures.iter().cloned());
-                fields.insert(key.clone(), files.into());
-            }
-            _ => drop(fields.insert(key.clone(), value.clone())),
-        }
-    }
-}
-
 /// Returns the fields of a published entry, as suggestions. The node has written the text, so it parses.
 pub fn fields_of(draft: &DraftText) -> Table {
     draft.text.parse().unwrap_or_default()
@@ -95,8 +56,8 @@ pub fn text_of<'a>(fields: &'a Table, key: &str) -> Option<&'a str> {
     value.get("de").or(value.get(0)).unwrap_or(value).as_str()
 }
 
-pub fn english_summary(fields: &Table) -> Option<&str> {
-    fields.get("summary")?.get("en")?.as_str()
+pub fn english_text<'a>(fields: &'a Table, key: &str) -> Option<&'a str> {
+    fields.get(key)?.get("en")?.as_str()
 }
 
 pub fn is_software(fields: &Table) -> bool {

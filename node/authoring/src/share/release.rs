@@ -1,8 +1,11 @@
-//! Finds the version in a tag, and the notes for a version in a changelog.
+//! Finds the version in a tag or a name, and the notes for a version in a changelog.
 
 use std::ops::Range;
+use std::sync::LazyLock;
 
 use pulldown_cmark::{Event, HeadingLevel, Parser, Tag, TagEnd};
+
+use regex::Regex;
 
 use super::fields::is_fit;
 
@@ -16,6 +19,45 @@ const CHANGELOG_NAMES: [&str; 8] = [
     "änderungen",
     "aenderungen",
 ];
+
+/// The first words of headings that sort the changes of one release. Some changelogs give them the level
+/// of the release's own heading.
+const CHANGE_WORDS: &str = "\
+    added breaking bug bugfixes bugs changed changes chores code dependencies deprecated deprecations docs \
+    documentation enhancements features fixed fixes highlights improvements migration miscellaneous new \
+    other performance refactoring removed reverts security upgrade upgrading what \
+    änderungen behoben behobene entfernt fehlerbehebungen geändert hinzugefügt korrekturen neu neue \
+    neuerungen sicherheit sonstiges verbesserungen";
+
+static DOTTED_NUMBER: LazyLock<Regex> =
+    LazyLock::new(|| pattern(r"(?:[-_ ][vV]?)?([0-9]+\.[0-9].*)"));
+static PLAIN_VERSION: LazyLock<Regex> = LazyLock::new(|| {
+    pattern(r"^([0-9]+(?:\.[0-9]+)+)(?i:[-._]?(?:alpha|beta|rc)(?:[-.]?[0-9]+)?)?$")
+});
+/// What a forge does not show: a comment, or an empty anchor.
+static INVISIBLE: LazyLock<Regex> =
+    LazyLock::new(|| pattern(r"^(?:(?s:<!--.*?(?:-->|$))|<a (?:name|id)=[^>]*>\s*(?:</a>)?)"));
+
+fn pattern(source: &str) -> Regex {
+    Regex::new(source).expect("the tests use each pattern")
+}
+
+/// Splits `rufbus-1.2-linux` before its first dotted number.
+pub(super) fn split_name(stem: &str) -> (&str, Option<&str>) {
+    match DOTTED_NUMBER.captures(stem) {
+        Some(found) => (
+            &stem[..stem.len() - found[0].len()],
+            found.get(1).map(|rest| rest.as_str()),
+        ),
+        None => (stem, None),
+    }
+}
+
+/// Whether the `rest` of a name is certainly a version: numbers that are no date, perhaps with `rc1`.
+pub(super) fn is_plain_version(rest: &str) -> bool {
+    let found = PLAIN_VERSION.captures(rest);
+    found.is_some_and(|found| !is_date(&found[1])) && is_fit("version", rest)
+}
 
 /// Returns the `1.2` of `v1.2`, and for the folder `app` also that of `app/1.2`, `app@1.2` or `app-v1.2`.
 pub(super) fn version_of_tag<'a>(tag: &'a str, folder: &str) -> Option<&'a str> {
@@ -76,12 +118,23 @@ impl Heading {
         let is_version =
             |word| bare_version(word).is_some_and(|other| has_parts(other) || !has_parts(version));
         if self.level <= own {
-            return self.words().any(is_version);
+            let first = self.words().find(|word| word.contains(char::is_alphabetic));
+            let first = first.unwrap_or_default().to_lowercase();
+            let sorts_changes = CHANGE_WORDS.split(' ').any(|word| word == first);
+            return !sorts_changes || self.words().any(is_version);
         }
 
         // Generators give a patch release a smaller heading, which has only its version and its date.
         let mut words = self.words().filter(|word| *word != "-");
         words.next().is_some_and(is_version) && words.all(is_version)
+    }
+
+    fn begins_with(&self, version: &str) -> bool {
+        let is_label = |word: &&str| ["version", "release"].contains(&word.to_lowercase().as_str());
+        self.words()
+            .find(|word| !is_label(word))
+            .and_then(bare_version)
+            == Some(version)
     }
 
     /// Returns the version that the heading announces. A date may stand on either side of it.
@@ -108,10 +161,13 @@ impl Heading {
     }
 }
 
-/// Whether `word` looks like `2026-12-14`, `14.12.2026`, `14.12.26` or `12.2026`.
+/// Whether `word` looks like `2026-12-14`, `14.12.2026`, `14.12.26`, `12.2026` or `2026.12`.
 fn is_date(word: &str) -> bool {
     let lengths: Vec<usize> = word.split(['.', '-']).map(str::len).collect();
-    matches!(lengths[..], [4, _, _] | [_, _, 4] | [2, 2, 2] | [_, 4])
+    matches!(
+        lengths[..],
+        [4, _, _] | [_, _, 4] | [2, 2, 2] | [_, 4] | [4, 2]
+    )
 }
 
 fn headings(text: &str) -> Vec<Heading> {
@@ -132,12 +188,39 @@ fn headings(text: &str) -> Vec<Heading> {
     headings
 }
 
+/// Returns Markdown without its HTML comments and anchors. Code keeps them.
+pub(super) fn without_comments(text: &str) -> String {
+    let mut kept = String::new();
+    let mut copied = 0;
+    for (event, range) in Parser::new(text).into_offset_iter() {
+        if !matches!(event, Event::Html(_) | Event::InlineHtml(_)) {
+            continue;
+        }
+        for (at, _) in text[range.clone()].match_indices('<') {
+            let start = range.start + at;
+            if start >= copied
+                && let Some(found) = INVISIBLE.find(&text[start..])
+            {
+                kept += &text[copied..start];
+                copied = start + found.end();
+            }
+        }
+    }
+    kept + &text[copied..]
+}
+
 /// Returns the section of `changelog` for exactly this `version`.
 pub(super) fn notes(changelog: &str, version: &str) -> Option<String> {
     let version = bare_version(version)?;
-    let mut headings = headings(changelog).into_iter();
-    let own = headings.find(|heading| heading.version() == Some(version))?;
-    let next = headings.find(|heading| heading.ends_section(own.level, version));
+    let changelog = without_comments(changelog);
+    let headings = headings(&changelog);
+    let (index, own) = headings
+        .iter()
+        .enumerate()
+        .filter(|(_, heading)| heading.version() == Some(version))
+        .min_by_key(|(_, heading)| !heading.begins_with(version))?;
+    let mut following = headings.iter().skip(index + 1);
+    let next = following.find(|heading| heading.ends_section(own.level, version));
     let end = next.map_or(changelog.len(), |next| next.range.start);
 
     // The link targets of all versions follow the oldest section.
@@ -196,15 +279,27 @@ mod tests {
 
     #[test]
     fn heading_about_something_else_ends_the_notes() {
-        for heading in ["## Unreleased changes", "## Geplant", "# Ältere Versionen", "## Mitwirken"] {
+        for heading in [
+            "## Unreleased changes",
+            "## Geplant",
+            "# Ältere Versionen",
+            "## Mitwirken",
+        ] {
             let changelog = format!("## 2.0\n## 🐛 Bug Fixes\na\n{heading}\nb");
-            assert_eq!(notes(&changelog, "2.0").unwrap(), "## 🐛 Bug Fixes\na", "{heading}");
+            assert_eq!(
+                notes(&changelog, "2.0").unwrap(),
+                "## 🐛 Bug Fixes\na",
+                "{heading}"
+            );
         }
     }
 
     #[test]
     fn heading_that_begins_with_the_version_comes_first() {
-        assert_eq!(notes("## Umstieg auf 2.0\na\n## Version 2.0\nb", "2.0").unwrap(), "b");
+        assert_eq!(
+            notes("## Umstieg auf 2.0\na\n## Version 2.0\nb", "2.0").unwrap(),
+            "b"
+        );
     }
 
     #[test]

@@ -91,7 +91,7 @@ fn run(session: &mut Session<'_>, args: ConfigArgs) -> Result<u8, Failure> {
         Some(ConfigAction::Set { key, value, system }) => set(session, &key, &value, system)?,
         Some(ConfigAction::Unset { key, system }) => unset(session, &key, system)?,
         Some(ConfigAction::Check { file: None }) => {
-            loaded.require_no_password()?;
+            loaded.require_no_doubts(None)?;
             check(session, loaded)?;
         }
         Some(ConfigAction::Check { file: Some(file) }) => {
@@ -119,6 +119,7 @@ fn set(session: &mut Session<'_>, name: &str, value: &str, system: bool) -> Resu
         .set(name, value, system, session.global.dry_run)
         .map_err(|failure| blame_the_value(failure, name))?;
 
+    let value = LoadedConfig::spelled(key, value);
     let before = shell_quote(&first_value(&loaded.describe(Some(key))));
     let text = if session.global.dry_run {
         session.say(msg!("config-would-set", key = name, value, before))

@@ -10,8 +10,9 @@ use kreisnetz_api::{
 };
 use kreisnetz_api::{ApplyCharter, CharterChange, CharterData, CharterOperation};
 use kreisnetz_catalog::Chain;
+use kreisnetz_entries::encoding::decode_lossy;
 use kreisnetz_home::config::{LoadedConfig, load};
-use kreisnetz_home::{Home, charter_file};
+use kreisnetz_home::{Home, charter_file, read_file};
 use kreisnetz_lifecycle::connect::{
     Network, NewHome, Origin, ascii_url, base_url, is_invitation, moved_to, parse_invitation,
 };
@@ -27,6 +28,9 @@ use crate::invocation::{Invocation, block_on};
 use crate::render::layout::{marked_line, message_line, next_hint};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
+
+/// Maximum size of a file in which an invitation is looked for.
+const MAIL_BYTES_MAX: u64 = 256 << 10;
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "connect", alias = "verbinden")]
@@ -50,7 +54,15 @@ impl Input {
             require_no_login(text)?;
             Ok(Self::Page(base_url(&ascii_url(text)).to_owned()))
         } else if home.as_user(text.as_ref(), || Path::new(text).exists()) {
-            Ok(Self::Bundle(text.into()))
+            // A saved mail may hold an invitation. Reading the bundle reports what is unreadable.
+            let bytes = home.as_user(text.as_ref(), || read_file(text.as_ref(), MAIL_BYTES_MAX));
+            match bytes.map(|bytes| decode_lossy(&bytes)) {
+                Ok(mail) if is_invitation(&mail) && !mail.contains('\0') => {
+                    parse_invitation(&mail)?;
+                    Ok(Self::Invitation(mail))
+                }
+                _ => Ok(Self::Bundle(text.into())),
+            }
         } else if is_invitation(text) {
             parse_invitation(text)?;
             Ok(Self::Invitation(text.to_owned()))

@@ -15,7 +15,7 @@ use self::input::Input;
 use self::questions::{Answers, Description};
 use crate::args::{parse_bool, parse_number};
 use crate::connect::Node;
-use crate::handover::{self};
+use crate::handover::{self, Goal};
 use crate::output::OutputFormat;
 use crate::progress::waiting;
 use crate::prompts::{Choice, yes_or_no};
@@ -27,6 +27,7 @@ use crate::signing::{Dialogue, Outcome, confirm_changes, sign};
 
 mod consent;
 pub(super) mod input;
+mod latest;
 mod questions;
 
 /// The answers by which the author goes back to the questions.
@@ -414,6 +415,25 @@ impl Dialogue<PublishRequest> for Publication<'_> {
             }
         }
         Ok(response)
+    }
+
+    fn goal(&self, data: &PublishData) -> Goal {
+        let Some(holders @ 1..) = self.args.and_then(|args| args.wait) else {
+            return Goal::default();
+        };
+        // A repeated run changes nothing, and still has to wait.
+        let named = self
+            .input
+            .request
+            .drafts
+            .iter()
+            .filter_map(|draft| draft.slug.clone());
+        let changed = data
+            .changes
+            .iter()
+            .map(|change| change.reference.slug().asset().to_string());
+        let assets = named.chain(changed).collect();
+        Goal { holders, assets }
     }
 
     fn render(&self, data: &PublishData, outcome: &Outcome, screen: &Screen) -> String {

@@ -12,7 +12,7 @@ use kreisnetz_api::{
     ApiResponse, CatalogSource, LeafChange, RecentChange, RecoverData, RecoveredEntry,
 };
 use kreisnetz_catalog::is_erasure;
-use kreisnetz_entries::encoding::decode;
+use kreisnetz_entries::encoding::decode_lossy;
 use kreisnetz_home::{DASH, io_failure, read_prefix};
 use kreisnetz_identity::RecoveryKey;
 use kreisnetz_lifecycle::recover::{self, Answer, Operator, Patterns, Question, RecoverRequest};
@@ -149,8 +149,7 @@ pub(super) fn read_sheet(session: &mut Session<'_>, path: &Path) -> Result<Recov
 }
 
 fn parse_sheet(path: &Path, bytes: &[u8]) -> Result<(Zeroizing<String>, RecoverySheet), Failure> {
-    let text = decode(bytes).map_err(|error| io_failure(path, &std::io::Error::other(error)))?;
-    let text = Zeroizing::new(text);
+    let text = Zeroizing::new(decode_lossy(bytes));
     let sheet = RecoverySheet::parse(&path.display().to_string(), &text)?;
     Ok((text, sheet))
 }

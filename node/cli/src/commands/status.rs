@@ -115,7 +115,7 @@ async fn run(session: &mut Session<'_>, args: StatusArgs) -> Result<u8, Failure>
         let file = origin.file.as_deref().unwrap_or_default();
         response = response.warn(msg!("warning-setting_hidden", where = format!("{key} ({file})")));
     }
-    if let Some(problem) = session.loaded.exposed_password() {
+    for problem in session.loaded.doubts() {
         response = response.warn(problem.message);
     }
 

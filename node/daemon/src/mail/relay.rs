@@ -255,16 +255,14 @@ fn read_certificate(path: &Path) -> Result<CertificateDer<'static>, MailError> {
 }
 
 fn read_login(path: &Path) -> Result<Credentials, MailError> {
-    let text = read_text(path, PASSWORD_BYTES_MAX).map_err(|error| {
+    let line = kreisnetz_home::read_login(path, PASSWORD_BYTES_MAX).map_err(|error| {
         MailError::new(
             MailCause::PasswordFile,
             format!("{} ({error})", path.display()),
         )
     })?;
-    let (name, password) = text
-        .lines()
-        .next()
-        .and_then(|line| line.split_once(':'))
+    let (name, password) = line
+        .split_once(':')
         .ok_or_else(|| MailError::new(MailCause::PasswordFile, path.display()))?;
     Ok(Credentials::new(name.to_owned(), password.to_owned()))
 }

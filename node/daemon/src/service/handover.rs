@@ -26,6 +26,8 @@ const COMPARE_GRACE: Duration = Duration::from_millis(300);
 #[derive(Debug)]
 pub(super) struct Handover {
     rank: Rank,
+    /// The number of members that should have each file.
+    wanted: usize,
     holders: BTreeSet<PublisherId>,
     uploads: Uploads,
 }
@@ -41,12 +43,14 @@ impl Handler for HandoverRequest {
             _ => return Ok(node.respond(HandoverData::default())),
         };
 
+        let wanted = usize::try_from(self.holders.unwrap_or(1).max(1)).unwrap_or(usize::MAX);
         let handover = match &mut *state {
-            Some(handover) if handover.rank == head.rank() => handover,
+            Some(handover) if (handover.rank, handover.wanted) == (head.rank(), wanted) => handover,
             outdated => outdated.insert(Handover {
                 rank: head.rank(),
+                wanted,
                 holders: BTreeSet::new(),
-                uploads: node.assets.uploads().await?,
+                uploads: node.assets.uploads(wanted).await?,
             }),
         };
         if handover.holders.is_empty() {

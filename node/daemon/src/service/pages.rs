@@ -158,7 +158,10 @@ fn text_file(reference: String, path: String, file: File) -> kreisnetz_web::Text
     let mut file = file.take(kreisnetz_web::TextFile::BYTES_MAX + 1);
     let is_complete = file.read_to_end(&mut bytes).is_ok() && file.limit() > 0;
     let text = if is_complete {
-        kreisnetz_entries::encoding::decode(&bytes).ok()
+        // A page would show nothing of a binary file but its bytes.
+        kreisnetz_entries::encoding::decode(&bytes)
+            .ok()
+            .filter(|text| !text.contains('\0'))
     } else {
         None
     };

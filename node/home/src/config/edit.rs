@@ -15,6 +15,7 @@ use super::layer::{Layers, nearest};
 use super::load::{LoadedConfig, finish, load_lenient};
 use super::login;
 use super::settings::{SECTIONS, keys};
+use crate::write::behind_link;
 use crate::{PLAIN_MODE, SECRET_MODE, create_folder, io_failure, read_text, replace};
 
 /// Mode of `/etc/kreisnetz`: world-readable.
@@ -56,9 +57,7 @@ impl LoadedConfig {
             .retain(|problem| problem.key.as_deref() == Some(name));
         let changed = finish(layers, self.sources.clone())?;
         changed.require_valid()?;
-        if key.has_password(&key.parse(text)) {
-            changed.require_no_password()?;
-        }
+        changed.require_no_doubts(Some(name))?;
         self.save(&after, system, dry_run)
     }
 
@@ -73,6 +72,14 @@ impl LoadedConfig {
         after
             .map(|text| self.save(&text, system, dry_run))
             .transpose()
+    }
+
+    /// Returns `text` as [`Self::set`] stores it for `key`. A text stands without its quotes.
+    pub fn spelled(key: &Key, text: &str) -> String {
+        let value = key.masked(&key.parse(text));
+        value
+            .as_str()
+            .map_or_else(|| value.to_string(), str::to_owned)
     }
 
     /// Returns the value that the file itself has for `key`, whatever overrides it. An address comes
@@ -227,7 +234,7 @@ fn write(path: &Path, text: &str, mode: u32) -> Result<(), Failure> {
     let mode = path
         .metadata()
         .map_or(mode, |metadata| metadata.permissions().mode() & 0o777);
-    replace(path, mode, text.as_bytes())?;
+    replace(&behind_link(path), mode, text.as_bytes())?;
     set_mode(path, mode)
 }
 

@@ -13,6 +13,7 @@ use super::login;
 use super::units::{Rate, Size};
 
 const PROXY_URL: &str = "proxy.url";
+const USER_LISTS: [&str; 2] = ["web.editors", "web.approvers"];
 
 /// Defines `Config`, a struct for each of its sections, and the table `SECTIONS`.
 macro_rules! settings {
@@ -313,7 +314,34 @@ impl Key {
         matches!(self.kind, Kind::Text(format) | Kind::List(format) if format.is_private)
     }
 
-    /// Whether `value` has a password in it. It is then refused as a new value, but works as a stored one.
+    /// Says why a valid `value` is probably not what was meant. It is then refused as a new value, but
+    /// works as a stored one.
+    pub(super) fn doubt(&self, value: &Value) -> Option<Message> {
+        let key = self.name;
+        // A distinguished name has commas of its own.
+        let is_list = |name: &str| {
+            name.starts_with('[') || (name.contains([',', ';']) && !name.contains('='))
+        };
+        let mut items = value
+            .as_array()
+            .into_iter()
+            .flatten()
+            .filter_map(Value::as_str);
+        if self.has_password(value) {
+            Some(msg!("problem-config_password", key))
+        } else if value.to_string().contains(char::REPLACEMENT_CHARACTER) {
+            Some(msg!("problem-config_encoding", key))
+        } else if USER_LISTS.contains(&key) && items.any(is_list) {
+            Some(msg!(
+                "problem-config_joined_names",
+                key,
+                value = value.to_string()
+            ))
+        } else {
+            None
+        }
+    }
+
     pub(super) fn has_password(&self, value: &Value) -> bool {
         self.name == PROXY_URL && value.as_str().is_some_and(login::has_password)
     }

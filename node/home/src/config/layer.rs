@@ -15,7 +15,6 @@ use super::CONFIG_BYTES_MAX;
 use super::key::Key;
 use super::settings::{SECTIONS, keys};
 use crate::{io_failure, is_absent, read_text};
-use kreisnetz_entries::encoding::DecodeError;
 
 /// The `KREISNETZ_*` environment variables that do not correspond to a setting.
 const OTHER_VARIABLES: &[&str] = &[
@@ -72,22 +71,13 @@ impl Default for Layers {
 impl Layers {
     /// Reads a config file and applies its values. A missing file is ignored.
     pub(super) fn read(&mut self, path: &Path, layer: ConfigLayer) -> Result<(), Failure> {
-        let file = path.display().to_string();
         match read_text(path, CONFIG_BYTES_MAX) {
             Ok(text) => {
-                self.files.push(file);
+                self.files.push(path.display().to_string());
                 self.parse(path, &text, layer);
             }
             Err(error) if is_absent(path, &error) => {}
-            Err(error) => {
-                let inner = error
-                    .get_ref()
-                    .and_then(|inner| inner.downcast_ref::<DecodeError>());
-                let line = inner.ok_or_else(|| unreadable(path, &error))?.line;
-                let problem = Problem::error(file, msg!("problem-not_utf8"))
-                    .at(u32::try_from(line).ok(), None);
-                self.problems.push(problem);
-            }
+            Err(error) => return Err(unreadable(path, &error)),
         }
         Ok(())
     }

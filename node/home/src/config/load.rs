@@ -44,6 +44,12 @@ impl Sources {
         }
     }
 
+    /// Returns the system-wide folders whose settings apply.
+    fn system_folders(&self) -> Vec<PathBuf> {
+        let folders = std::iter::once(self.system.clone()).chain(self.instance_folder());
+        folders.filter(|_| !self.location.explicit).collect()
+    }
+
     /// Returns the settings folder of the node's systemd instance, or `None` if the node does not
     /// run as one.
     pub(super) fn instance_folder(&self) -> Option<PathBuf> {
@@ -99,10 +105,13 @@ pub fn language(sources: &Sources) -> Option<Language> {
 
 fn layers(sources: &Sources) -> Result<Layers, Failure> {
     let mut layers = Layers::default();
-    if !sources.location.explicit {
-        for folder in std::iter::once(sources.system.clone()).chain(sources.instance_folder()) {
-            layers.read(&folder.join("config.toml"), ConfigLayer::System)?;
-            for path in fragments(&folder.join("conf.d"))? {
+    for folder in sources.system_folders() {
+        layers.read(&folder.join("config.toml"), ConfigLayer::System)?;
+        for path in list(&folder.join("conf.d"))? {
+            if path
+                .extension()
+                .is_some_and(|extension| extension == "toml")
+            {
                 layers.read(&path, ConfigLayer::System)?;
             }
         }
@@ -158,27 +167,33 @@ impl LoadedConfig {
         failure(self.ignored.clone()).map_or(Ok(()), Err)
     }
 
-    /// Returns the problem with a stored setting that has a password in it. The setting still applies.
-    pub fn exposed_password(&self) -> Option<Problem> {
-        let mut entries = self.entries.iter();
-        let Entry {
-            key, value, origin, ..
-        } = entries.find(|entry| entry.key.has_password(&entry.value))?;
-        let problem = Problem::error(
-            origin.file.clone().unwrap_or_default(),
-            key.objection(value),
-        );
-        Some(
-            problem
-                .with_kind(ProblemKind::Setting)
-                .at(origin.line, None)
-                .with_key(key.name),
-        )
+    /// Returns the stored settings that are probably mistakes, and the files that look like settings but
+    /// are not read. These stop no node.
+    pub fn doubts(&self) -> Vec<Problem> {
+        let settings = self.entries.iter().filter_map(|entry| {
+            let file = entry.origin.file.clone().unwrap_or_default();
+            let problem =
+                Problem::error(file, entry.key.doubt(&entry.value)?).at(entry.origin.line, None);
+            Some(
+                problem
+                    .with_kind(ProblemKind::Setting)
+                    .with_key(entry.key.name),
+            )
+        });
+        let folders = self.sources.system_folders().into_iter();
+        let files = folders.flat_map(|folder| list(&folder.join("conf.d")).unwrap_or_default());
+        let misnamed = files.filter(|path| is_misnamed(path)).map(|path| {
+            let file = path.display().to_string();
+            Problem::error(&file, msg!("problem-config_ignored_file", file))
+        });
+        settings.chain(misnamed).collect()
     }
 
-    /// Fails if there is an [exposed password](Self::exposed_password).
-    pub fn require_no_password(&self) -> Result<(), Failure> {
-        failure(self.exposed_password().into_iter().collect()).map_or(Ok(()), Err)
+    /// Fails if there are [doubts](Self::doubts) about the setting `key`, or about any.
+    pub fn require_no_doubts(&self, key: Option<&str>) -> Result<(), Failure> {
+        let mut doubts = self.doubts();
+        doubts.retain(|problem| key.is_none() || problem.key.as_deref() == key);
+        failure(doubts).map_or(Ok(()), Err)
     }
 
     /// Returns these settings with those in the file at `path` on top. [`Self::ignored`] then lists only
@@ -196,11 +211,10 @@ impl LoadedConfig {
         };
         layers.read(path, ConfigLayer::System)?;
         let mut tried = finish(layers, self.sources.clone())?;
-        if let Some(problem) = tried.exposed_password()
-            && Path::new(&problem.file) == path
-        {
-            tried.ignored.push(problem);
-        }
+        let doubts = tried.doubts().into_iter();
+        tried
+            .ignored
+            .extend(doubts.filter(|problem| Path::new(&problem.file) == path));
         Ok(tried)
     }
 
@@ -389,8 +403,16 @@ fn failure(problems: Vec<Problem>) -> Option<Failure> {
     Some(failure.with_problems(problems))
 }
 
-/// Lists the `*.toml` files of a folder, sorted by name.
-fn fragments(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
+/// Whether a file in `conf.d` is meant to be read, but is not. Copies such as `x.toml.old` are not.
+fn is_misnamed(path: &Path) -> bool {
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    let lower = name.to_lowercase();
+    let endings = [".toml", ".toml.txt", ".conf", ".cfg", ".ini"];
+    !name.ends_with(".toml") && endings.iter().any(|ending| lower.ends_with(ending))
+}
+
+/// Lists the files of a folder, sorted by name.
+fn list(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
     let listed = fs::read_dir(folder).and_then(|entries| {
         entries
             .map(|entry| Ok(entry?.path()))
@@ -401,11 +423,6 @@ fn fragments(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
         Err(error) if is_absent(folder, &error) => Vec::new(),
         Err(error) => return Err(unreadable(folder, &error)),
     };
-
-    paths.retain(|path| {
-        path.extension()
-            .is_some_and(|extension| extension == "toml")
-    });
     paths.sort();
     Ok(paths)
 }

@@ -10,7 +10,7 @@ use zeroize::Zeroizing;
 
 use super::key::proxy_authority;
 use super::load::LoadedConfig;
-use crate::{Home, io_failure, read_text};
+use crate::{Home, io_failure, read_login};
 
 /// Maximum size of the proxy credentials file.
 const PASSWORD_BYTES_MAX: u64 = 4 * 1024;
@@ -73,10 +73,9 @@ impl LoadedConfig {
     }
 }
 
-/// Reads `name:password` from the first line of a file.
+/// Reads `name:password` from a file.
 fn read_password(path: &Path) -> Result<Zeroizing<String>, Failure> {
-    let text = read_text(path, PASSWORD_BYTES_MAX).map_err(|error| io_failure(path, &error))?;
-    let line = text.lines().next().unwrap_or_default().to_owned();
+    let line = read_login(path, PASSWORD_BYTES_MAX).map_err(|error| io_failure(path, &error))?;
     if !line.contains(':') {
         return Err(
             failure!("error-config_invalid-proxy_password", path = path.display())

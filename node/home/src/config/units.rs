@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use bytesize::ByteSize;
 use jiff::SpanRelativeTo;
+use kreisnetz_entries::lenient;
 use serde::{Deserialize, Deserializer, de};
 use thiserror::Error;
 
@@ -68,10 +69,19 @@ impl FromStr for Size {
 
     fn from_str(text: &str) -> Result<Self, UnitError> {
         // `bytesize` accepts bare numbers, reads `Mb` as megabytes, and saturates on overflow.
-        match text.parse() {
+        match without_grouping(text).parse() {
             Ok(ByteSize(bytes)) if text.ends_with('B') && bytes < u64::MAX => Ok(Self(bytes)),
             _ => Err(UnitError),
         }
+    }
+}
+
+/// Writes `2.000 MiB` as `2000MiB`. Here, as in amounts, a point before three digits groups them.
+fn without_grouping(text: &str) -> String {
+    let number = text.trim_end_matches(char::is_alphabetic);
+    match lenient::integer(number) {
+        Some(count) if !number.contains(',') => format!("{count}{}", &text[number.len()..]),
+        _ => text.to_owned(),
     }
 }
 
@@ -120,7 +130,14 @@ mod tests {
 
     #[test]
     fn parses_sizes() {
-        for (text, bytes) in [("0B", 0), ("2 GiB", 2 << 30), ("2GB", 2_000_000_000), ("2.000 MiB", 2000 << 20), ("1.5GiB", 3 << 29), ("0.125GiB", 1 << 27)] {
+        for (text, bytes) in [
+            ("0B", 0),
+            ("2 GiB", 2 << 30),
+            ("2GB", 2_000_000_000),
+            ("2.000 MiB", 2000 << 20),
+            ("1.5GiB", 3 << 29),
+            ("0.125GiB", 1 << 27),
+        ] {
             assert_eq!(text.parse(), Ok(Size(bytes)));
         }
         for text in ["2", "2G", "2Mb", "-1B", "GiB", "", "99999999999TiB"] {

@@ -18,7 +18,7 @@ use super::archive::{ArchiveError, read_bytes, read_string, walk};
 use super::foreign::ForeignSet;
 use super::members::is_restorable;
 use super::{CATALOG, IN_MEMORY_BYTES_MAX, METADATA, Metadata, SCHEMA};
-use kreisnetz_entries::encoding::decode;
+use kreisnetz_entries::encoding::decode_lossy;
 use kreisnetz_home::{charter_file, io_failure, open_file};
 
 #[derive(Debug)]
@@ -173,8 +173,7 @@ impl VerifiedBackup {
         self.walk(|name, size, member| {
             if name == wanted {
                 let bytes = read_bytes(member, size, IN_MEMORY_BYTES_MAX)?;
-                let lossy = |_| String::from_utf8_lossy(&bytes).into_owned();
-                text = Some(decode(&bytes).unwrap_or_else(lossy));
+                text = Some(decode_lossy(&bytes));
             }
             Ok(())
         })?;

@@ -13,7 +13,7 @@ use std::path::Path;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::{Content, Leaf};
 use kreisnetz_entries::EntryKey;
-use kreisnetz_entries::encoding::decode;
+use kreisnetz_entries::encoding::decode_lossy;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_home::failpoint::Failpoint;
@@ -170,9 +170,7 @@ pub fn load_synonyms(index: &Path) -> Synonyms {
         }
     };
 
-    // With mixed encodings, fall back to lossy decoding so that only the affected lines are lost.
-    let text = decode(&bytes).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned());
-    let (own, invalid) = Synonyms::parse(&text);
+    let (own, invalid) = Synonyms::parse(&decode_lossy(&bytes));
     for invalid in invalid {
         tracing::warn!(file = %file.display(), line = invalid.line, reason = invalid.reason, "ignoring invalid line in the synonyms file");
     }

@@ -255,8 +255,14 @@ fn replacement_names_its_entry_and_can_be_undone() {
     let town = Town::started(1);
     let node = &town.nodes[0];
     let publish = |name, text| {
-        node.run(&["publish", &write(&town, name, text), "--licence=none", "-y"])
-            .ok()
+        node.run(&[
+            "publish",
+            &write(&town, name, text),
+            "--title=Satzung",
+            "--licence=none",
+            "-y",
+        ])
+        .ok()
     };
     publish("hunde/satzung.txt", "Hunde");
     assert_says(

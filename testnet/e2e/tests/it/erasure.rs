@@ -366,8 +366,16 @@ fn erasure_deletes_files_that_were_just_published_or_downloaded() {
         let file = file.to_str().unwrap();
         for text in ["Quirlbeck", "Frau Quirlbeck"] {
             fs::write(file, format!("{text} {number}")).unwrap();
-            node.run(&["publish", file, "--summary=Regeln", "--licence=none", "-y"])
-                .ok();
+            node.run(&[
+                "publish",
+                file,
+                "--title",
+                &slug,
+                "--summary=Regeln",
+                "--licence=none",
+                "-y",
+            ])
+            .ok();
         }
 
         let reference = format!("uelzen/{slug}");

@@ -51,14 +51,13 @@ fn second_import_keeps_the_authors_requirements() {
 }
 
 #[test]
-fn folder_is_published_whatever_its_publiccode_holds() {
+fn folder_is_published_despite_unfit_values_in_its_publiccode() {
     let town = Town::founded(1);
     let folder = town.folder().join("deichschau");
     fs::create_dir(&folder).unwrap();
     let path = folder.to_str().unwrap();
 
     for (yaml, problem) in [
-        ("name: [", "publiccode_unused"),
         ("releaseDate: gestern", "bad_date"),
         (
             "maintenance: {contacts: [{name: Erika Muster}]}",

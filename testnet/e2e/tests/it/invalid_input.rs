@@ -23,7 +23,6 @@ fn reads_drafts_as_office_machines_save_them() {
             .collect::<Vec<u8>>()
     };
     let windows = |title: &str| service(title).replace('\n', "\r\n");
-    write("ansi.toml", &latin(&windows("Grünfläche")));
     write(
         "bom.toml",
         &[b"\xef\xbb\xbf", windows("Bürgerbus").as_bytes()].concat(),
@@ -37,7 +36,8 @@ fn reads_drafts_as_office_machines_save_them() {
     write(".~lock.ansi.toml#", b",county,pc17");
     fs::create_dir(drafts.join("alt.toml")).unwrap();
     node.publish();
-    // One draft with mixed encodings, and one with a misspelt key.
+    // Two drafts in other encodings, and one with a misspelt key.
+    write("ansi.toml", &latin(&windows("Grünfläche")));
     write(
         "gemischt.toml",
         &[windows("Bäder").as_bytes(), b"# gepr\xfcft\r\n"].concat(),
@@ -49,14 +49,14 @@ fn reads_drafts_as_office_machines_save_them() {
 
     let stdout = node.publish_with(&["--yes"]).stderr;
     let line = windows("Bäder").lines().count() + 1;
-    for expected in [&format!("gemischt.toml:{line}"), "schlecht.toml:2"] {
+    for expected in [
+        &format!("gemischt.toml:{line}"),
+        "ansi.toml:2",
+        "schlecht.toml:2",
+    ] {
         assert!(stdout.contains(expected), "{expected}: {stdout}");
     }
-    for (slug, title) in [
-        ("ansi", "Grünfläche"),
-        ("bom", "Bürgerbus"),
-        ("unicode", "Spielplätze"),
-    ] {
+    for (slug, title) in [("bom", "Bürgerbus"), ("unicode", "Spielplätze")] {
         assert_eq!(node.search(title), [format!("uelzen/{slug}")]);
     }
     assert!(node.search("Bäder").is_empty() && node.search("Schlecht").is_empty());

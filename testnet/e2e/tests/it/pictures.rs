@@ -165,7 +165,10 @@ fn other_nodes_serve_sanitised_pictures() {
         ("bilder/a.png", b"<svg onload='evil'/>"),
         ("bilder/b.svg", b"<svg onload='evil'/>"),
         ("bilder/c.png", LOGO),
-        ("texte/groß.md", b"# Gr\xfc\xdfe\r\n<script>evil</script>"),
+        (
+            "texte/groß.md",
+            b"# Gr\xc3\xbc\xc3\x9fe\r\n<script>evil</script>",
+        ),
         ("texte/leer.txt", b""),
     ];
     for (path, bytes) in files {

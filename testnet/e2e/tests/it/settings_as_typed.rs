@@ -39,7 +39,10 @@ fn stored_doubtful_setting_is_named_but_stops_nothing() {
 fn linked_settings_stay_linked() {
     let town = Town::founded(1);
     let node = &town.nodes[0];
-    let (link, kept) = (node.home.join("config.toml"), town.folder().join("gepflegt.toml"));
+    let (link, kept) = (
+        node.home.join("config.toml"),
+        town.folder().join("gepflegt.toml"),
+    );
     fs::rename(&link, &kept).unwrap();
     std::os::unix::fs::symlink(&kept, &link).unwrap();
 
@@ -53,7 +56,12 @@ fn invitation_may_come_in_a_file() {
     let town = Town::started(1);
     let invitation = town.nodes[0].data("invite")["invitation"].take();
     let mail = town.folder().join("mail.txt");
-    let text = format!("Guten Tag,\r\n\r\n{}\r\n\r\nViele Grüße", invitation.as_str().unwrap());
+    let text = format!(
+        "Guten Tag,\r\n\r\n{}\r\n\r\nViele Grüße",
+        invitation.as_str().unwrap()
+    );
     fs::write(&mail, text).unwrap();
-    town.visitor("laptop").run(&["connect", mail.to_str().unwrap()]).ok();
+    town.visitor("laptop")
+        .run(&["connect", mail.to_str().unwrap()])
+        .ok();
 }

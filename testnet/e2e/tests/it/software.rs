@@ -284,9 +284,12 @@ fn secrets_need_a_confirmation_of_their_own() {
     node.converse(&arguments, "\n\n\n\nMIT\ny\ny\ny\n").ok();
 
     sh(&app, "echo neu >index.php");
-    run(node, &app, "publish . --yes").ok();
+    run(node, &app, "publish . --title App --yes").ok();
     sh(&app, "echo A=2 >.env");
-    assert_refused(&run(node, &app, "publish . --yes"), &[".env has a name"]);
+    assert_refused(
+        &run(node, &app, "publish . --title App --yes"),
+        &[".env has a name"],
+    );
 }
 
 #[test]

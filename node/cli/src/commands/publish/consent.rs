@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{msg, shell_quote};
-use kreisnetz_api::{DraftText, Problem, ProblemKind, ProblemLevel, PublishData};
+use kreisnetz_api::{DraftText, FindingKind, Problem, ProblemKind, ProblemLevel, PublishData};
 
 use super::input::Input;
 use crate::render::{preview, problem};
@@ -49,9 +49,14 @@ pub(super) fn ask(
     // Secrets have a question of their own, so that allowing a comment never lets a key through.
     for (is_asked, heading, question) in [
         (
-            is_finding as fn(&Problem) -> bool,
+            is_private as fn(&Problem) -> bool,
             msg!("publish-findings"),
             msg!("publish-findings-go-on"),
+        ),
+        (
+            is_licence,
+            msg!("publish-licence"),
+            msg!("publish-licence-go-on"),
         ),
         (
             is_secret,
@@ -138,11 +143,11 @@ pub(super) fn ask_latest(
 pub(super) fn with_flags(failure: Failure) -> Failure {
     let has = |is_wanted: fn(&Problem) -> bool| errors(failure.problems()).any(is_wanted);
     let mut hints = Vec::new();
-    if has(is_finding) {
-        hints.push(msg!(
-            "hint-draft_invalid-findings",
-            flags = flags(failure.problems())
-        ));
+    let flags = flags(failure.problems());
+    if has(is_private) {
+        hints.push(msg!("hint-draft_invalid-findings", flags));
+    } else if has(is_licence) {
+        hints.push(msg!("hint-draft_invalid-licence", flags));
     }
     if has(is_secret) {
         hints.push(msg!("hint-draft_invalid-secrets"));
@@ -164,6 +169,14 @@ fn errors(problems: &[Problem]) -> impl Iterator<Item = &Problem> {
 
 fn is_finding(problem: &Problem) -> bool {
     matches!(problem.kind, Some(ProblemKind::Private { .. }))
+}
+
+fn is_licence(problem: &Problem) -> bool {
+    matches!(&problem.kind, Some(ProblemKind::Private { finding }) if finding.kind == FindingKind::Licence)
+}
+
+fn is_private(problem: &Problem) -> bool {
+    is_finding(problem) && !is_licence(problem)
 }
 
 fn is_secret(problem: &Problem) -> bool {

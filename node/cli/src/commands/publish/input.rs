@@ -335,7 +335,10 @@ pub(crate) fn read_draft(session: &mut Session<'_>, path: &Path) -> Result<Draft
     let bytes = session.read(path, DRAFT_BYTES_MAX as u64)?;
     let text = decode_lossy(&bytes);
     let name = path.file_name().unwrap_or_default().to_string_lossy();
-    let stem = name.strip_suffix(".toml").unwrap_or(&name);
+    let stem = match name.rsplit_once('.') {
+        Some((stem, _)) if extension(path) == "toml" => stem,
+        _ => &name,
+    };
     let slug = match stem.rsplit_once(EDITED_MARK) {
         Some((UNNAMED, _)) => None,
         Some((slug, _)) => Some(slug),

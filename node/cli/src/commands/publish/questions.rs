@@ -1,30 +1,27 @@
 //! The questions that `publish` asks about a file or a folder.
 
-use std::collections::BTreeMap;
-use std::time::Duration;
+use std::path::PathBuf;
 
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{
-    AssetDraftsRequest, Day, DraftRequest, DraftText, FetchData, FetchProgress, FetchRequest,
-    FileRequest, Problem, ProblemLevel, choice, terminal,
+    AssetDraftsRequest, Day, DraftRequest, DraftText, Problem, ProblemLevel, choice, terminal,
 };
 use kreisnetz_authoring::share::document::{TYPES, type_named_in};
 use kreisnetz_authoring::share::fields::{
-    apply_stated, english_summary, fields_of, is_software, objections, set_main_task, set_text,
-    text_of,
+    english_text, fields_of, is_software, objections, set_main_task, set_text, text_of,
 };
-use kreisnetz_authoring::share::{Evidence, Published, Share};
+use kreisnetz_authoring::share::{Evidence, Predecessor, Published, Share, notes_of_file};
+use kreisnetz_entries::draft::DRAFT_BYTES_MAX;
 use kreisnetz_entries::lenient;
 use kreisnetz_entries::schema::{Level, licence};
 use kreisnetz_entries::task::{self, Task};
-use kreisnetz_entries::text::{normalise, slugify};
+use kreisnetz_entries::text::{normalise, slugify, unescape_markup};
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, AssetType};
-use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_query::suggest_task;
-use tokio::sync::watch;
 use toml::Table;
 
+use super::latest::{published_files, published_release};
 use crate::args::parse_bool;
 use crate::client::Client;
 use crate::progress::waiting;
@@ -70,6 +67,10 @@ pub(super) struct Answers {
     licence: Option<String>,
     #[arg(long, value_name = "V")]
     version: Option<String>,
+    #[arg(long, alias = "hinweise", value_name = "FILE")]
+    notes: Option<PathBuf>,
+    #[arg(long)]
+    notes_from_commits: bool,
     #[arg(long, alias = "voraussetzungen", value_name = "TEXT")]
     requirements: Option<String>,
     #[arg(long, alias = "datum", value_name = "DATE")]
@@ -138,10 +139,43 @@ pub(super) async fn describe(
     } else if let Some(likely) =
         share.predecessor(&assets, &interview.found, answers.title.as_deref())
     {
-        interview.candidate = Some(likely);
-        interview.earlier = ask_replaced(session, &assets, likely, Some(likely))?;
+        require_certainty(session, client, share, likely).await?;
+        interview.candidate = Some(likely.entry);
+        interview.earlier = ask_replaced(session, &assets, likely.entry, Some(likely.entry))?;
     }
     interview.run(session, client).await
+}
+
+/// Fails if nobody can be asked whether the `likely` entry is meant.
+async fn require_certainty(
+    session: &Session<'_>,
+    client: &Client,
+    share: &Share,
+    likely: Predecessor<'_>,
+) -> Result<(), Failure> {
+    // The same bytes are the same document, so that a script can be repeated.
+    if likely.is_certain
+        || session.is_interactive()
+        || is_published(client, share, likely.entry).await
+    {
+        return Ok(());
+    }
+    let slug = likely.entry.slug.as_deref().unwrap_or_default();
+    let fields = fields_of(likely.entry);
+    let title = text_of(&fields, "title").unwrap_or_default();
+    Err(failure!(
+        "error-missing_input-predecessor",
+        file = share.name(),
+        slug,
+        title
+    )
+    .hint(msg!("hint-missing_input-predecessor", slug)))
+}
+
+/// Whether the files of `share` are those of the latest release of `entry`.
+async fn is_published(client: &Client, share: &Share, entry: &DraftText) -> bool {
+    let published = published_files(client, entry).await;
+    published.is_some_and(|release| share.is_among(&release.files))
 }
 
 /// Asks all questions again, with the answers in `before` as the defaults.
@@ -178,6 +212,8 @@ struct Interview<'a> {
     /// See [`Description`].
     candidate: Option<&'a DraftText>,
     earlier: Option<&'a DraftText>,
+    /// The latest release of `earlier`, if that is software.
+    latest: Option<Published>,
     found: Evidence,
     fields: Table,
     problems: Vec<Problem>,
@@ -188,7 +224,7 @@ struct Interview<'a> {
 impl<'a> Interview<'a> {
     fn new(share: &'a Share, answers: &'a Answers) -> Result<Self, Failure> {
         let mut problems = Vec::new();
-        let mut found = share.evidence(&mut problems);
+        let mut found = share.evidence(&mut problems)?;
         let mut given_type = None;
         if let Some(name) = &answers.asset_type {
             let asset_type = choice::term("--type", name, &ASSET_TYPE)?;
@@ -201,6 +237,7 @@ impl<'a> Interview<'a> {
             given_type,
             candidate: None,
             earlier: None,
+            latest: None,
             found,
             fields: Table::new(),
             problems,
@@ -214,6 +251,13 @@ impl<'a> Interview<'a> {
         client: &Client,
     ) -> Result<Description, Failure> {
         self.fields = self.earlier.map(fields_of).unwrap_or_default();
+        let is_software_now = self.given_type == Some(AssetType::Software.value());
+        if let Some(earlier) = self.earlier
+            && (is_software(&self.fields) || is_software_now || self.share.has_publiccode())
+        {
+            let loading = published_release(client, earlier);
+            self.latest = waiting(&mut session.output, msg!("progress-check"), loading).await;
+        }
         self.take_statements()?;
         if self.earlier.is_none() {
             self.ask_title(session)?;
@@ -225,8 +269,9 @@ impl<'a> Interview<'a> {
             }
             self.ask_repository(session)?;
         }
-        self.settle_licence(session, client).await?;
+        self.settle_licence(session)?;
         self.settle_version(session)?;
+        self.settle_notes(session, client).await?;
         self.settle_date(session, client).await?;
         self.finish()
     }
@@ -265,8 +310,7 @@ impl<'a> Interview<'a> {
         offered.extend(found.iter().map(String::as_str));
         offered.extend(self.usual_licences());
         let licence = choose_licence(session, &offered, true)?;
-        let published = self.earlier.map(fields_of).unwrap_or_default();
-        self.set_licence(licence, text_of(&published, "licence"));
+        self.set_licence(licence);
 
         if let Some(default) = text_of(&self.fields, "version") {
             let version = ask_line(
@@ -275,8 +319,13 @@ impl<'a> Interview<'a> {
                 "version",
                 default,
             )?;
+            let notes = self.fields.get("release_notes").cloned();
             self.share
                 .set_release(&mut self.fields, &version, &mut self.problems);
+            // Notes that the author has given are about these files, under any version.
+            if let Some(notes) = notes.filter(|_| self.answers.notes.is_some()) {
+                self.fields.insert("release_notes".into(), notes);
+            }
         }
         if self.is_document() {
             self.ask_date_again(session)?;
@@ -322,11 +371,16 @@ impl<'a> Interview<'a> {
     fn take_statements(&mut self) -> Result<(), Failure> {
         let answers = self.answers;
         let fields = &mut self.fields;
+        let title = fields.get("title").cloned();
+        self.share
+            .apply_statements(fields, &self.found, self.latest.as_ref());
+        if let Some(title) = title.filter(|_| answers.title.is_some()) {
+            fields.insert("title".into(), title);
+        }
         // The translation of an earlier text would be outdated.
         if answers.summary.is_some() && answers.summary.as_deref() != text_of(fields, "summary") {
             fields.remove("summary");
         }
-        apply_stated(fields, &self.found.stated);
 
         // Without `--replace`, the flag has only found the entry, whose title may have been edited since.
         if let Some(title) = &answers.title
@@ -400,8 +454,18 @@ impl<'a> Interview<'a> {
                 name,
             )?,
         };
-        set_text(&mut self.fields, "title", "de", &title);
+        self.set_answer("title", &title);
         Ok(())
+    }
+
+    /// Sets a German text, with its translation if it is the one from the `publiccode.yml`.
+    fn set_answer(&mut self, key: &str, german: &str) {
+        set_text(&mut self.fields, key, "de", german);
+        if self.proposal(key) == Some(german)
+            && let Some(english) = english_text(&self.found.proposed, key)
+        {
+            set_text(&mut self.fields, key, "en", english);
+        }
     }
 
     fn ask_summary(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
@@ -438,12 +502,7 @@ impl<'a> Interview<'a> {
             None => ask_line(session, msg!("document-summary-open"), "summary", NO_TEXT)?,
         };
         if summary != NO_TEXT {
-            set_text(&mut self.fields, "summary", "de", &summary);
-        }
-        if self.proposal("summary") == Some(&summary)
-            && let Some(english) = english_summary(&self.found.proposed)
-        {
-            set_text(&mut self.fields, "summary", "en", english);
+            self.set_answer("summary", &summary);
         }
         Ok(())
     }
@@ -545,14 +604,10 @@ impl<'a> Interview<'a> {
         Ok(())
     }
 
-    async fn settle_licence(
-        &mut self,
-        session: &mut Session<'_>,
-        client: &Client,
-    ) -> Result<(), Failure> {
+    fn settle_licence(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
         let licence = if let Some(name) = &self.answers.licence {
             parse_licence(name)?
-        } else if let Some(known) = self.known_licence(session, client).await {
+        } else if let Some(known) = self.known_licence() {
             known.to_owned()
         } else if session.is_interactive() {
             self.ask_licence(session)?
@@ -560,31 +615,16 @@ impl<'a> Interview<'a> {
             self.missing.push(self.open_licence());
             return Ok(());
         };
-        let published = self.earlier.map(fields_of).unwrap_or_default();
-        self.set_licence(licence, text_of(&published, "licence"));
+        self.set_licence(licence);
         Ok(())
     }
 
-    /// Sets the licence, and warns if the files name another. The last release had `published`.
-    fn set_licence(&mut self, licence: String, published: Option<&str>) {
+    /// Sets the licence, and warns if the `publiccode.yml` names another.
+    fn set_licence(&mut self, licence: String) {
         if let Some(stated) = text_of(&self.found.stated, "licence")
             && stated != licence
         {
             let message = msg!("problem-licence_overruled", actual = stated);
-            self.problems.push(Problem::new(
-                ProblemLevel::Warning,
-                self.share.name(),
-                message,
-            ));
-        }
-        // Once it is published, the author has had this warning.
-        if let Some(found) = self.guess("licence")
-            && published != Some(&licence)
-            && text_of(&self.found.stated, "licence") != Some(&licence)
-            && licence != NO_LICENCE
-            && !licence::overlaps(found, &licence)
-        {
-            let message = msg!("problem-licence_differs", actual = found, licence);
             self.problems.push(Problem::new(
                 ProblemLevel::Warning,
                 self.share.name(),
@@ -600,21 +640,18 @@ impl<'a> Interview<'a> {
     }
 
     /// Returns the licence if the author has named it, and nothing casts doubt on it.
-    async fn known_licence(&self, session: &mut Session<'_>, client: &Client) -> Option<&str> {
+    fn known_licence(&self) -> Option<&str> {
         let stated = text_of(&self.found.stated, "licence");
-        let Some(earlier) = self.earlier else {
+        if self.earlier.is_none() {
             return stated;
-        };
+        }
         let before = text_of(&self.fields, "licence");
-        if is_software(&self.fields) {
-            let loading = published_release(client, earlier);
-            let published = waiting(&mut session.output, msg!("progress-check"), loading).await;
-            if !self
+        if is_software(&self.fields)
+            && !self
                 .share
-                .settles_licence(stated, before, published.as_ref())
-            {
-                return None;
-            }
+                .settles_licence(stated, before, self.latest.as_ref())
+        {
+            return None;
         }
         Some(stated.or(before).unwrap_or(NO_LICENCE))
     }
@@ -666,9 +703,28 @@ impl<'a> Interview<'a> {
     }
 
     fn settle_version(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
-        let candidates = match &self.answers.version {
-            Some(version) => vec![version.clone()],
-            None => self.share.versions(self.earlier, session.is_interactive()),
+        let unclear = self
+            .share
+            .unclear_versions()
+            .filter(|_| is_software(&self.fields));
+        let candidates = match (&self.answers.version, unclear) {
+            (Some(version), _) => vec![version.clone()],
+            (None, Some(offered)) if session.is_interactive() => {
+                vec![choose_text(
+                    session,
+                    msg!("document-versions-name"),
+                    "version",
+                    &offered,
+                )?]
+            }
+            (None, Some(_)) => {
+                self.report_missing(msg!("problem-version_unclear"));
+                return Ok(());
+            }
+            (None, None) => {
+                self.share
+                    .versions(&self.fields, self.earlier, session.is_interactive())
+            }
         };
         let version = match (&candidates[..], text_of(&self.fields, "version")) {
             ([], None) => return Ok(()),
@@ -692,6 +748,41 @@ impl<'a> Interview<'a> {
         };
         self.share
             .set_release(&mut self.fields, &version, &mut self.problems);
+        Ok(())
+    }
+
+    /// Takes the notes from `--notes`, or from the commits if the release has none and the author agrees.
+    async fn settle_notes(
+        &mut self,
+        session: &mut Session<'_>,
+        client: &Client,
+    ) -> Result<(), Failure> {
+        // The notes of earlier files are not those of these.
+        if self.has("release_notes") && !self.has("version") && !self.is_published(client).await {
+            self.fields.remove("release_notes");
+        }
+
+        let notes = if let Some(path) = &self.answers.notes {
+            let bytes = session.read(path, DRAFT_BYTES_MAX as u64)?;
+            notes_of_file(&path.display().to_string(), &bytes)?
+        } else if self.fields.contains_key("release_notes") {
+            return Ok(());
+        } else if self.answers.notes_from_commits {
+            self.share.commit_notes(self.earlier)?
+        } else if session.is_interactive() {
+            // A shallow clone has nothing to offer.
+            offer_commits(
+                session,
+                self.share.commit_notes(self.earlier).unwrap_or_default(),
+            )?
+        } else {
+            return Ok(());
+        };
+        if notes.is_empty() {
+            self.fields.remove("release_notes");
+        } else {
+            self.fields.insert("release_notes".into(), notes.into());
+        }
         Ok(())
     }
 
@@ -730,11 +821,10 @@ impl<'a> Interview<'a> {
 
     /// Whether the files are those of the last release.
     async fn is_published(&self, client: &Client) -> bool {
-        let Some(earlier) = self.earlier else {
-            return false;
-        };
-        let published = published_files(client, earlier).await;
-        published.is_some_and(|release| self.share.is_among(&release.files))
+        match self.earlier {
+            Some(earlier) => is_published(client, self.share, earlier).await,
+            None => false,
+        }
     }
 
     fn finish(mut self) -> Result<Description, Failure> {
@@ -756,43 +846,15 @@ impl<'a> Interview<'a> {
     }
 }
 
-/// Returns the files of our entry `earlier`. After a recovery, their list comes from another node.
-async fn published_files(client: &Client, earlier: &DraftText) -> Option<FetchData> {
-    let request = FetchRequest {
-        reference: format!("self/{}", earlier.slug.as_ref()?),
-        // The next release is often the fix for a recalled one.
-        despite_recall: true,
-        dry_run: true,
-        ..FetchRequest::default()
-    };
-    let progress = watch::Sender::new(FetchProgress::default());
-    client.fetch(&request, Duration::ZERO, &progress).await.ok()
-}
-
-/// Like [`published_files`], with the texts of the licence files that this node has.
-async fn published_release(client: &Client, earlier: &DraftText) -> Option<Published> {
-    let listed = published_files(client, earlier).await?;
-    let mut licences = BTreeMap::new();
-    for file in Published::licence_files(&listed.files) {
-        let path = file.path.as_untrusted().to_owned();
-        let request = FileRequest {
-            manifest: listed.manifest.clone(),
-            reference: listed.reference.to_string(),
-            path: path.clone(),
-            despite_recall: true,
-        };
-        // Without a text, the author is asked.
-        if file.held_bytes == file.size_bytes
-            && let Ok(reader) = client.as_owner().download(&request, Duration::ZERO).await
-            && let Ok(Ok(text)) = spawn_blocking(|| std::io::read_to_string(reader)).await
-        {
-            licences.insert(path, text);
-        }
+/// Returns `notes` if the author wants them, and otherwise an empty text.
+fn offer_commits(session: &mut Session<'_>, notes: String) -> Result<String, Failure> {
+    if notes.is_empty() {
+        return Ok(notes);
     }
-    Some(Published {
-        files: listed.files,
-        licences,
-    })
+    session.explain(msg!("document-commits"));
+    session.show(&format!("{}\n", terminal::block(&unescape_markup(&notes))));
+    let is_wanted = session.ask(Some(false), msg!("document-commits-take"))?;
+    Ok(if is_wanted { notes } else { String::new() })
 }
 
 /// A title that the author has typed says more than the name of the file.

@@ -233,7 +233,7 @@ fn decomposed_name_is_the_same_document() {
         publish(
             &town.nodes[0],
             &write(&town, "U\u{308}bersicht.md", text),
-            &[],
+            &["--title", "Übersicht"],
         );
     }
     assert_eq!(own_assets(&town.nodes[0]), 1);
@@ -293,6 +293,10 @@ fn removed_name_that_stays_in_the_summary_is_pointed_out() {
         &write(&town, "vermerk.txt", "Vermerk von Quirlbeck"),
         &["--summary", "Vermerk von Quirlbeck"],
     );
-    let redacted = publish(&town.nodes[0], &write(&town, "vermerk.txt", "Vermerk"), &[]);
+    let redacted = publish(
+        &town.nodes[0],
+        &write(&town, "vermerk.txt", "Vermerk"),
+        &["--replace=vermerk"],
+    );
     assert_says(&redacted, &["earlier version: Quirlbeck"]);
 }

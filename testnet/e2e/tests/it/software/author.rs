@@ -115,6 +115,7 @@ fn document_has_its_own_date_and_no_licence_by_default() {
     );
 
     std::fs::write(&file, "Neue Gebühren").unwrap();
-    node.run(&["publish", path, "--yes"]).ok();
+    node.run(&["publish", path, "--replace=satzung", "--yes"])
+        .ok();
     assert_ne!(show(node, "satzung")["released"], "2012-03-01");
 }

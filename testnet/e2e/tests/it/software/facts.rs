@@ -2,12 +2,13 @@
 
 use super::*;
 
-pub(super) const FIRST: &str = "publish . --title Deichwart --summary Deichschau --licence Apache-2.0 --yes";
+pub(super) const FIRST: &str =
+    "publish . --title Deichwart --summary Deichschau --licence Apache-2.0 --yes";
 pub(super) const NEXT: &str = "publish . --yes";
 
 pub(super) struct Project {
     pub(super) town: Town,
-    source: PathBuf,
+    pub(super) source: PathBuf,
 }
 
 impl Project {
@@ -104,7 +105,7 @@ fn licence_carries_over_only_with_its_files() {
         assert_refused(&project.run(NEXT), &["--licence"]);
         // A text that is not recognised gives no default.
         let licence = if offered.is_some() { "" } else { "\nnone" };
-        project.converse("", &format!("\n{licence}\ny\n")).ok();
+        project.converse("", &format!("\n{licence}\n\ny\n")).ok();
         assert_eq!(project.field("licence").as_str(), offered);
     }
 }
@@ -148,6 +149,7 @@ fn outdated_publiccode_confirms_no_licence() {
 fn full_and_shallow_clone_give_the_same_entry() {
     let project = Project::new(&publiccode("Apache-2.0", "de"));
     project.run(NEXT).ok();
+    project.sh("echo European Union Public Licence v. 1.2 >LICENSE");
     project.commit(&publiccode("EUPL-1.2", "en"));
     project.sh("git clone -q --depth 1 file://$PWD ../flach");
 

@@ -4,7 +4,9 @@ use super::facts::{FIRST, NEXT, Project};
 use super::*;
 
 fn described(lines: &str) -> String {
-    format!("printf '%b' 'name: Deichwart\\nlegal: {{license: Apache-2.0}}\\n{lines}' >publiccode.yml")
+    format!(
+        "printf '%b' 'name: Deichwart\\nlegal: {{license: Apache-2.0}}\\n{lines}' >publiccode.yml"
+    )
 }
 
 fn entries(project: &Project) -> usize {
@@ -14,7 +16,9 @@ fn entries(project: &Project) -> usize {
 
 #[test]
 fn name_of_a_file_selects_no_entry_for_a_script() {
-    let project = Project::new("mkdir ../bau ../jugend; echo Bau >../bau/konzept.md; echo Kita >../jugend/konzept.md");
+    let project = Project::new(
+        "mkdir ../bau ../jugend; echo Bau >../bau/konzept.md; echo Kita >../jugend/konzept.md",
+    );
     let first = "publish ../bau/konzept.md --licence CC0-1.0 --yes";
     project.run(first).ok();
     // The same bytes are the same document.
@@ -40,7 +44,11 @@ fn title_is_compared_as_it_is_stored() {
 fn folder_of_tables_stays_software() {
     let project = Project::new("mkdir ../tarif; echo a,b >../tarif/a.csv");
     let line = "publish ../tarif --licence MIT --yes --version";
-    project.run(&format!("{line} 1.0 --type software --title Tarif --summary Tarife")).ok();
+    project
+        .run(&format!(
+            "{line} 1.0 --type software --title Tarif --summary Tarife"
+        ))
+        .ok();
     project.sh("echo c,d >../tarif/a.csv");
     assert_refused(&project.run(&format!("{line} 1.1")), &["--replace tarif"]);
     project.run(&format!("{line} 1.1 --replace tarif")).ok();
@@ -48,12 +56,18 @@ fn folder_of_tables_stays_software() {
 
 #[test]
 fn only_changes_of_publiccode_are_applied() {
-    let contract = "maintenance: {type: contract, contractors: [{name: Deichsoft, until: 2039-12-31}]}\\n";
+    let contract =
+        "maintenance: {type: contract, contractors: [{name: Deichsoft, until: 2039-12-31}]}\\n";
     let common = "developmentStatus: stable\\n";
-    let project = Project::new(&described(&format!("{common}{contract}roadmap: https://deich.example/plan")));
+    let project = Project::new(&described(&format!(
+        "{common}{contract}roadmap: https://deich.example/plan"
+    )));
     project.run(FIRST).ok();
     let node = &project.town.nodes[0];
-    node.write_draft("deichwart", &project.text().replace("\"operation\"", "\"discontinued\""));
+    node.write_draft(
+        "deichwart",
+        &project.text().replace("\"operation\"", "\"discontinued\""),
+    );
     node.publish();
 
     project.commit("touch a");
@@ -64,7 +78,12 @@ fn only_changes_of_publiccode_are_applied() {
     project.run(NEXT).ok();
     let text = project.text();
     assert!(text.contains("\"discontinued\""), "{text}");
-    assert!(!["2039", "Deichsoft", "deich.example"].iter().any(|old| text.contains(old)), "{text}");
+    assert!(
+        !["2039", "Deichsoft", "deich.example"]
+            .iter()
+            .any(|old| text.contains(old)),
+        "{text}"
+    );
 }
 
 #[test]
@@ -92,7 +111,11 @@ fn publiccode_gives_a_german_name_and_linked_pictures() {
     project.run(NEXT).ok();
     let text = project.town.nodes[0].text_of("deichschau");
     let has = |name| text.contains(&format!("pictures/{name}.png"));
-    assert_eq!(["bilder/das logo", "karte", "fremd"].map(has), [true, true, false], "{text}");
+    assert_eq!(
+        ["bilder/das logo", "karte", "fremd"].map(has),
+        [true, true, false],
+        "{text}"
+    );
 }
 
 #[test]
@@ -119,7 +142,9 @@ fn unclear_name_of_a_package_needs_a_version() {
 fn tag_of_a_tag_names_the_version() {
     let project = Project::new("");
     project.sh("git tag -m a geprueft; git tag -m b frei geprueft; git tag -m c v3.0 frei");
-    project.run(FIRST).ok();
+    // The git of Debian 12 follows only one tag by itself.
+    let mut publish = command(&project.town.nodes[0], &project.source, FIRST);
+    CommandOutput::from(publish.env("PATH", "/usr/bin:/bin").output().unwrap()).ok();
     assert_eq!(project.field("version"), "3.0");
 }
 
@@ -127,7 +152,10 @@ fn tag_of_a_tag_names_the_version() {
 fn licence_that_contradicts_its_file_has_to_be_allowed() {
     let project = Project::new("");
     let line = FIRST.replace("Apache-2.0", "MIT");
-    assert_refused(&project.run(&line), &["reads like Apache-2.0", "--allow licence:LICENSE"]);
+    assert_refused(
+        &project.run(&line),
+        &["reads like Apache-2.0", "--allow licence:LICENSE"],
+    );
     project.run(&format!("{line} --allow licence:LICENSE")).ok();
     project.commit("touch a");
     project.run(NEXT).ok();
@@ -145,9 +173,13 @@ fn empty_folders_are_named() {
 
 #[test]
 fn text_in_another_encoding_travels_unread() {
-    let project = Project::new(r"printf '# Deich\n\nPr\374ft die Deiche im Kreis.' | tee README.md >../alt.md");
+    let project = Project::new(
+        r"printf '# Deich\n\nPr\374ft die Deiche im Kreis.' | tee README.md >../alt.md",
+    );
     assert_says(&project.run(FIRST).ok(), &["README.md", "not UTF-8"]);
-    let published = project.run("publish ../alt.md --licence CC0-1.0 --yes").ok();
+    let published = project
+        .run("publish ../alt.md --licence CC0-1.0 --yes")
+        .ok();
     assert_says(&published, &["alt.md", "not UTF-8"]);
 
     project.sh(r"printf '<!-- nicht f\374r alle -->' >../intern.md");
@@ -160,22 +192,31 @@ fn long_title_gives_a_slug_of_whole_words() {
     let project = Project::new("");
     let title = "Konzept-zur-Einführung-der-elektronischen-Aktenführung-in-der-Kreisverwaltung";
     let published = project.run(&FIRST.replace("Deichwart", title)).ok();
-    assert_says(&published, &["uelzen/konzept-zur-einfuehrung-der-elektronischen With"]);
+    assert_says(
+        &published,
+        &["uelzen/konzept-zur-einfuehrung-der-elektronischen With"],
+    );
 }
 
 #[test]
 fn suffix_of_a_draft_may_have_capitals() {
     let project = Project::new("echo \"kind = 'service'\ntitle = 'Raum'\" >../raum.TOML");
-    assert_says(&project.run("publish ../raum.TOML --yes").ok(), &["uelzen/raum"]);
+    assert_says(
+        &project.run("publish ../raum.TOML --yes").ok(),
+        &["uelzen/raum"],
+    );
 }
 
 #[test]
 fn wait_counts_those_who_have_the_files() {
     let town = Town::started(2);
     let source = checkout(&town);
-    sh(&source, "head -c 30000000 /dev/urandom >karte.bin; git add -A; git commit -qm Karte");
+    sh(
+        &source,
+        "head -c 30000000 /dev/urandom >karte.bin; git add -A; git commit -qm Karte",
+    );
     let line = format!("{FIRST_RELEASE} --wait 1 --json");
     run(&town.nodes[0], &source, &line).ok();
-    let copy = &show(&town.nodes[1], REF)["availability"];
+    let copy = &show(&town.nodes[1], REF)["files"];
     assert!(copy["held_bytes"].as_u64() > Some(30_000_000), "{copy}");
 }

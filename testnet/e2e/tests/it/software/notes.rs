@@ -12,20 +12,24 @@ fn notes(project: &Project) -> String {
 fn with_history() -> Project {
     let project = Project::new("");
     project.run(FIRST).ok();
-    project.sh("git checkout -qb zweig; touch a; git add -A; git commit -qm 'Zeigt List<Deich>'
+    project.sh(
+        "git checkout -qb zweig; touch a; git add -A; git commit -qm 'Zeigt List<Deich>'
         git checkout -q -; touch b; git add -A; git commit -qm Druckt -m Intern
-        git merge -q --no-edit zweig; git tag v2.0");
+        git merge -q --no-edit zweig; git tag v2.0",
+    );
     project
 }
 
 #[test]
 fn file_overrules_the_changelog() {
-    let project = Project::new(r"printf '## 2.0\nAlt.' >CHANGELOG.md; printf '\357\273\277Für alle.\r\n' >../neu.txt");
+    let project = Project::new(
+        r"printf '## 2.0\nAlt.' >CHANGELOG.md; printf '\357\273\277Für alle.\r\n' >../neu.txt",
+    );
     project.sh("git tag v2.0");
     project.run(&format!("{FIRST} --notes ../neu.txt")).ok();
     assert_eq!(notes(&project), "Für alle.");
 
-    for (script, cause) in [(r"printf 'F\374r'", "UTF-8"), ("seq 2000", "2,000")] {
+    for (script, cause) in [(r"printf 'F\374r'", "UTF-8"), ("seq 2000", "at most 2000")] {
         project.sh(&format!("{script} >../neu.txt"));
         let refused = project.run(&format!("{FIRST} --notes ../neu.txt"));
         assert_refused(&refused, &["neu.txt", cause]);
@@ -56,12 +60,17 @@ fn terminal_offers_the_subjects_of_commits() {
 
 #[test]
 fn linked_changelog_is_read_and_a_missing_section_is_named() {
-    let project = Project::new(r"mkdir server; printf '## 2.0\nKarten.' >server/CHANGES.md; ln -s server/CHANGES.md CHANGELOG.md");
+    let project = Project::new(
+        r"mkdir server; printf '## 2.0\nKarten.' >server/CHANGES.md; ln -s server/CHANGES.md CHANGELOG.md",
+    );
     project.sh("git tag v2.0");
     project.run(FIRST).ok();
     assert_eq!(notes(&project), "Karten.");
 
     project.commit("touch a");
     project.sh("git tag v2.1");
-    assert_says(&project.run(NEXT).ok(), &["CHANGELOG.md", "no section for version 2.1"]);
+    assert_says(
+        &project.run(NEXT).ok(),
+        &["CHANGELOG.md", "no section for version 2.1"],
+    );
 }

@@ -1,0 +1,160 @@
+//! Recognises the text of a licence, and compares it with the licence that an entry names.
+
+use kreisnetz_api::i18n::msg;
+use kreisnetz_api::{
+    DraftText, Finding, FindingKind, LicenceFile, Problem, ProblemKind, ProblemLevel,
+};
+use kreisnetz_entries::draft::Draft;
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::manifest::ManifestFile;
+use kreisnetz_entries::schema::licence::overlaps;
+
+/// Phrases that identify a licence, in lower case and without punctuation.
+const LICENCES: [(&str, &str); 14] = [
+    ("european union public licence v 1 2", "EUPL-1.2"),
+    ("lizenz für die europäische union v 1 2", "EUPL-1.2"),
+    ("european union public licence v 1 1", "EUPL-1.1"),
+    (
+        "gnu affero general public license version 3",
+        "AGPL-3.0-only",
+    ),
+    (
+        "gnu lesser general public license version 3",
+        "LGPL-3.0-only",
+    ),
+    (
+        "gnu lesser general public license version 2 1",
+        "LGPL-2.1-only",
+    ),
+    ("gnu general public license version 3", "GPL-3.0-only"),
+    ("gnu general public license version 2", "GPL-2.0-only"),
+    ("apache license version 2 0", "Apache-2.0"),
+    ("cc0 1 0 universal", "CC0-1.0"),
+    ("mozilla public license version 2 0", "MPL-2.0"),
+    (
+        "permission is hereby granted free of charge to any person obtaining a copy of this software",
+        "MIT",
+    ),
+    ("bsd 3 clause license", "BSD-3-Clause"),
+    ("bsd 2 clause license", "BSD-2-Clause"),
+];
+
+/// Returns a problem if the licence of `draft` contradicts its licence file. It is an error until the
+/// author allows it.
+///
+/// The entry was `before` with the `current` files, and is to have the `supplied` ones.
+pub(crate) fn contradiction(
+    draft: &Draft,
+    input: &DraftText,
+    before: Option<&Entry>,
+    [current, supplied]: [&[ManifestFile]; 2],
+) -> Option<Problem> {
+    let file = input.licence_file.as_ref()?;
+    let licence = draft.licence()?;
+    let digest = |files: &[ManifestFile]| {
+        let found = files
+            .iter()
+            .find(|other| other.path().as_str() == file.path);
+        found.map(|found| *found.sha256())
+    };
+    let is_published =
+        before.and_then(Entry::licence) == Some(&licence) && digest(current) == digest(supplied);
+    if is_published || overlaps(&file.licence, &licence) {
+        return None;
+    }
+
+    let message = msg!("problem-licence_differs", actual = file.licence, licence);
+    let finding = Finding {
+        kind: FindingKind::Licence,
+        path: file.path.clone(),
+    };
+    Some(if input.allow.contains(&finding) {
+        Problem::new(ProblemLevel::Warning, draft.file(), message)
+    } else {
+        Problem::error(draft.file(), message).with_kind(ProblemKind::Private { finding })
+    })
+}
+
+/// Returns the licence that `files`, as names and texts, seem to grant.
+pub(crate) fn of_files(files: &[(String, String)]) -> Option<LicenceFile> {
+    let named: Option<Vec<String>> = files.iter().map(|(_, text)| licence(text)).collect();
+    let mut named = named?;
+    named.sort();
+    named.dedup();
+    // By convention, `LICENSE-MIT` beside `LICENSE-APACHE` offers a choice. Beside a plain `LICENSE`,
+    // another file more likely covers a part.
+    let is_choice = files.iter().all(|(path, _)| {
+        path.to_lowercase()
+            .rsplit('/')
+            .next()
+            .is_some_and(|name| name.starts_with("license-"))
+    });
+    let (path, _) = files.iter().min()?;
+    (is_choice || named.len() == 1).then(|| LicenceFile {
+        path: path.clone(),
+        licence: named.join(" OR "),
+    })
+}
+
+/// Returns the licence that `text` names first. Many name compatible ones further down.
+fn licence(text: &str) -> Option<String> {
+    let words: Vec<&str> = text
+        .split(|c: char| !c.is_alphanumeric())
+        .filter(|word| !word.is_empty())
+        .take(150)
+        .collect();
+    let opening = words.join(" ").to_lowercase();
+    let found = LICENCES
+        .iter()
+        .filter_map(|(phrase, id)| Some((opening.find(phrase)?, id)));
+    let (at, id) = found.min()?;
+    // After such words, a licence is often that of a bundled library.
+    let is_reserved = ["rechte vorbehalten", "rights reserved"]
+        .iter()
+        .any(|words| opening[..at].contains(words));
+    (!is_reserved).then(|| (*id).to_owned())
+}
+
+/// Returns a licence text without the years and the punctuation in its copyright notices.
+pub(crate) fn without_years(text: &str) -> String {
+    let is_year = |word: &str| word.len() == 4 && word.bytes().all(|byte| byte.is_ascii_digit());
+    let lines = text.lines().map(|line| {
+        let lower = line.to_lowercase();
+        let is_notice = ["copyright", "©", "(c)"]
+            .iter()
+            .any(|mark| lower.contains(mark));
+        if !is_notice {
+            return line.to_owned();
+        }
+        let words = line.split(|c: char| !c.is_alphanumeric());
+        words.filter(|word| !is_year(word)).collect()
+    });
+    lines.collect::<Vec<_>>().join("\n")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn recognises_our_own_licence() {
+        assert_eq!(
+            licence(include_str!("../../../../LICENSE")).as_deref(),
+            Some("EUPL-1.2")
+        );
+        assert_eq!(licence("Alle Rechte vorbehalten."), None);
+    }
+
+    #[test]
+    fn only_years_of_a_copyright_are_ignored() {
+        let is_same = |text: &str| {
+            let [old, new] = ["2025", "2025-2026"].map(|years| text.replace("YEARS", years));
+            without_years(&old) == without_years(&new)
+        };
+        assert!(is_same("**Copyright © YEARS** Kreis"));
+        assert!(is_same("Deichapp, Copyright (C) YEARS Kreis"));
+        assert!(is_same("SPDX-FileCopyrightText: YEARS Kreis"));
+        assert!(!is_same("Free of charge in YEARS"));
+        assert_ne!(without_years("(c) 10 users"), without_years("(c) 5 users"));
+    }
+}

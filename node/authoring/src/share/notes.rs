@@ -1,0 +1,123 @@
+//! Finds the notes of a release.
+
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
+use kreisnetz_api::i18n::msg;
+use kreisnetz_api::{DraftText, Problem, ProblemLevel};
+use kreisnetz_entries::encoding::decode;
+use kreisnetz_entries::text;
+
+use super::fields::{is_fit, objections, report_unfit};
+use super::{Share, release};
+
+/// Maximum length of `release_notes`.
+const NOTES_CHARS_MAX: usize = 2000;
+
+/// Returns foreign `notes` as an entry can have them, if need be shortened.
+fn fit_notes(notes: &str) -> String {
+    text::escape_markup(&text::clean_paragraphs(notes), NOTES_CHARS_MAX)
+}
+
+/// Returns the notes that the author has written into `file`.
+///
+/// # Errors
+///
+/// `import_invalid` if they are not UTF-8, and `draft_invalid` if they are too long.
+pub fn notes_of_file(file: &str, bytes: &[u8]) -> Result<String, Failure> {
+    let notes = decode(bytes).map_err(|error| {
+        failure!("error-import_invalid-not_text", file, line = %error.line)
+            .hint(msg!("hint-import_invalid-not_text"))
+    })?;
+    let notes = text::clean_paragraphs(&release::without_comments(&notes));
+    let notes = text::escape_markup(&notes, usize::MAX);
+    match objections("release_notes", &notes).first() {
+        Some(issue) if !notes.is_empty() => Err(Failure::from(ErrorCode::DraftInvalid)
+            .with_problems(vec![
+                Problem::from_violation(file, issue).with_key("release_notes"),
+            ])),
+        _ => Ok(notes),
+    }
+}
+
+impl Share {
+    /// Returns the notes for `version` from a changelog, or else from its tag.
+    pub(super) fn notes(&self, version: &str, problems: &mut Vec<Problem>) -> Option<String> {
+        let mut sources = Vec::new();
+        let mut without_section = None;
+        for name in self.top_files(release::is_changelog) {
+            match self
+                .read(name, problems)
+                .map(|text| release::notes(&text, version))
+            {
+                Some(Some(notes)) => sources.push((name, notes)),
+                Some(None) => without_section = Some(name),
+                None => {}
+            }
+        }
+        if let Some(name) = without_section
+            && sources.is_empty()
+            && !version.starts_with("git-")
+        {
+            let message = msg!("problem-changelog_section", value = version);
+            problems.push(Problem::new(ProblemLevel::Note, name, message));
+        }
+
+        if let Some(checkout) = &self.checkout {
+            let version_tags = self.version_tags(checkout);
+            for tag in &checkout.tags {
+                let tag_version = match version_tags.iter().find(|(name, _)| name == tag) {
+                    Some((_, named)) => Some(named.as_str()),
+                    // Any other tag may be about another part of the repository, so it is a last
+                    // resort.
+                    None if version_tags.is_empty() => release::version_at_end(tag),
+                    None => None,
+                };
+                if tag_version.is_some_and(|named| named == version || tag == version) {
+                    match checkout.tag_message(tag) {
+                        Some(message) if message.contains(char::REPLACEMENT_CHARACTER) => {
+                            let message = msg!("problem-tag_encoding");
+                            problems.push(Problem::new(ProblemLevel::Warning, tag, message));
+                        }
+                        Some(message) => sources.push((tag, message)),
+                        None => {}
+                    }
+                }
+            }
+        }
+
+        for (source, notes) in sources {
+            let notes = fit_notes(&notes);
+            if is_fit("release_notes", &notes) {
+                return Some(notes);
+            }
+            if !notes.is_empty() {
+                report_unfit(source, "release_notes", &notes, problems);
+            }
+        }
+        None
+    }
+
+    /// Lists the subjects of the commits since the release `earlier`. Empty if there are none.
+    ///
+    /// # Errors
+    ///
+    /// `import_invalid` unless this is a checkout with its whole history.
+    pub fn commit_notes(&self, earlier: Option<&DraftText>) -> Result<String, Failure> {
+        let complete = self
+            .checkout
+            .as_ref()
+            .filter(|checkout| !checkout.is_shallow());
+        let checkout = complete.ok_or_else(|| {
+            failure!("error-import_invalid-no_history", file = self.label)
+                .hint(msg!("hint-import_invalid-no_history"))
+        })?;
+        let commit = earlier.and_then(|entry| entry.commit.as_deref());
+        let Some(commit) = commit.filter(|commit| checkout.has_commit(commit)) else {
+            return Ok(String::new());
+        };
+        let subjects = checkout.subjects_since(commit)?.into_iter();
+        let items = subjects
+            .filter(|subject| !subject.contains(char::REPLACEMENT_CHARACTER))
+            .map(|subject| format!("- {subject}\n"));
+        Ok(fit_notes(&items.collect::<String>()))
+    }
+}
