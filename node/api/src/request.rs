@@ -482,6 +482,8 @@ pub struct PublishRequest {
     pub starter: bool,
     /// An earlier identity of this county whose entries are republished. Excludes the fields above.
     pub from: Option<String>,
+    /// With `from`, whether to go on although no other member has answered.
+    pub offline: bool,
     /// With `from`, the entries to take. If empty, all are taken.
     pub slugs: Vec<String>,
     /// Number of peers that must receive the new catalog version before the request returns.

@@ -281,6 +281,8 @@ impl Copier<'_> {
     fn is_transferable(&self, entry: &Entry) -> bool {
         let derived = &self.snapshot.derived;
         match entry.kind() {
+            // It is copied only if `init` could not sign a new one.
+            Some(Kind::County) => true,
             Some(kind) if schema::of(kind).singleton => false,
             // A thief may have given it, and a copy would let its subject outlast the block.
             Some(Kind::Vouch) => false,

@@ -100,6 +100,21 @@ pub fn decide(path: &Path, key: &str, decision: Decision) -> Result<Policy, Fail
     Ok(policy)
 }
 
+/// Adds the blocks in the file `from` to the file `to`. A file that cannot be parsed is passed over.
+pub fn add_blocks(from: &Path, to: &Path) -> Result<(), Failure> {
+    if read(from).is_err() || read(to).is_err() {
+        return Ok(());
+    }
+    let text = read_text(from, POLICY_BYTES_MAX).unwrap_or_default();
+    for key in toml::from_str::<PolicyFile>(&text)
+        .unwrap_or_default()
+        .block
+    {
+        decide(to, &key, Decision::Block)?;
+    }
+    Ok(())
+}
+
 /// Applies `decision` to the policy in memory only. Returns the new policy and the new text of the
 /// policy file.
 pub fn plan(path: &Path, key: &str, decision: Decision) -> Result<(Policy, String), Failure> {

@@ -107,6 +107,12 @@ impl NextIdentity {
     /// Makes the draft the home's identity. The caller must hold the home lock.
     pub fn commit(&self) -> Result<(), Failure> {
         let old = identity_file::read(&self.home.identity())?;
+        // A backup may have brought back an identity that was replaced before.
+        let aside = Self::aside(&self.home, &old.publisher().to_string());
+        let mut numbered = (1..u32::MAX).map(|number| aside.with_extension(number.to_string()));
+        if let Some(unused) = numbered.find(|path| !path.exists()) {
+            move_if_present(&aside, &unused)?;
+        }
         replace(&self.draft.resolve(OLD_IDENTITY), PLAIN_MODE, old.bytes())?;
         rename(self.draft.root(), &self.ready)?;
         self.move_in()

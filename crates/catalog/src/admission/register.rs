@@ -112,6 +112,15 @@ impl Register {
         self.profiles.get(publisher)
     }
 
+    /// Returns `publisher`, and the other identities that claim its county.
+    pub fn identities_like(&self, publisher: PublisherId) -> impl Iterator<Item = PublisherId> {
+        let ags = self.identity(&publisher).and_then(Profile::ags);
+        let others = self.profiles.iter().filter(move |(id, profile)| {
+            ags.is_some() && profile.ags() == ags && **id != publisher
+        });
+        std::iter::once(publisher).chain(others.map(|(id, _)| *id))
+    }
+
     /// Returns all vouches by `author`, sorted by slug. This includes vouches that do not count.
     pub fn vouches_by(&self, author: &PublisherId) -> &[Vouch] {
         self.vouches.get(author).map_or(&[], |vouches| vouches)

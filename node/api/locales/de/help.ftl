@@ -318,7 +318,7 @@ help-command-publish =
       --starter            auch die 264 mitgelieferten Lösungen veröffentlichen
       --wait N             warten, bis N Mitglieder Stand und Dateien haben
       --from KREIS         die Einträge Ihrer früheren Identität übernehmen;
-                           PFAD wählt dann Einträge aus
+                           PFAD wählt dann aus; --offline fragt kein Mitglied
 
     Läuft kein Knoten, übergibt der Befehl Änderung und Dateien selbst.
 help-command-recall =

@@ -356,6 +356,7 @@ hint-timeout-invitation =
     ohne Verbindung um ein Bündel bitten und diese Datei anstelle der Einladung angeben
 hint-timeout-invitation_proxy = der Proxy lässt die Verbindung nicht zu; Einzelheiten: { $kreisnetz } doctor --pre { QUOTE($invitation) }
 hint-timeout-leave = Führen Sie { $kreisnetz } leave erneut aus, wenn andere Mitglieder erreichbar sind
+hint-timeout-old_catalog = dieser Rechner kennt womöglich Ihre letzten Löschungen und Rückrufe nicht. Starten Sie den Knoten und wiederholen Sie den Befehl, sobald ein Mitglied verbunden ist. Gibt es keines mehr, importieren Sie ein aktuelles Bündel und ergänzen Sie --offline
 hint-timeout-private = zuerst Ihren Adressbereich erlauben, etwa: { $kreisnetz } config set network.private_ranges '["10.0.0.0/8"]'
 hint-timeout-site =
     auch die Website liefert keine Kataloge; benachrichtigen Sie den Betreiber: { $url }: { $why }

@@ -309,7 +309,7 @@ help-command-publish =
       --starter            also publish the built-in list of 264 solutions
       --wait N             wait until N other members have it, with its files
       --from COUNTY        take the entries of your county's previous identity;
-                           PATH then selects slugs
+                           PATH then selects slugs; --offline asks no member
 
     If no node runs, the command itself hands the change and its files over.
 help-command-recall =

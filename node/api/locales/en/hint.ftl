@@ -356,6 +356,7 @@ hint-timeout-invitation =
     without a connection, ask for a bundle, and name that file in place of the invitation
 hint-timeout-invitation_proxy = the proxy does not let the connection through; for details: { $kreisnetz } doctor --pre { QUOTE($invitation) }
 hint-timeout-leave = run { $kreisnetz } leave again when other members can be reached
+hint-timeout-old_catalog = this machine may not know your latest erasures and recalls. Start the node, and try again once a member is connected. If none is left, import a recent bundle and add --offline
 hint-timeout-private = allow your address range first, such as: { $kreisnetz } config set network.private_ranges '["10.0.0.0/8"]'
 hint-timeout-site =
     the site has no catalogs either, tell its operator: { $url }: { $why }

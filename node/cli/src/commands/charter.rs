@@ -16,6 +16,7 @@ use kreisnetz_wording::charter::{change_with_vouchers, name, name_with_digits, n
 
 use super::recover::{drop_root_with_sheets, read_sheet};
 use crate::connect::{Backend, open};
+use crate::handover;
 use crate::invocation::{Invocation, block_on};
 use crate::render::layout::{Fact, command, facts, hanging, marked_line, message_line};
 use crate::render::members::lapsing;
@@ -246,6 +247,14 @@ async fn take(
         without_majority,
         dry_run: true,
     };
+    // A stopped node may have missed the version that has overtaken the file.
+    if !without_majority
+        && !session.global.dry_run
+        && matches!(open(session).await?, Backend::Store(_))
+        && let Ok(node) = handover::connect_synced(session).await
+    {
+        handover::stop(session, node);
+    }
     let plan = send(session, &CharterOperation::Take(request.clone())).await?;
     charter::require_no_fork(&plan.data)?;
     if session.global.dry_run {

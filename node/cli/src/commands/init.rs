@@ -285,7 +285,7 @@ fn finish(session: &mut Session<'_>, created: Created) -> Result<u8, Failure> {
         request,
         outcome,
         warnings,
-        exit_code,
+        mut exit_code,
     } = created;
     let now = moment_of(session.loaded.clock()?.now());
     let mut response = ApiResponse::new(outcome.data, now, AnswerSource::Node);
@@ -310,6 +310,9 @@ fn finish(session: &mut Session<'_>, created: Created) -> Result<u8, Failure> {
             Ok(state) => profile = state,
             Err(failure) if failure.code() == ErrorCode::Declined => {}
             Err(failure) => {
+                if failure.code() == ErrorCode::DiskFull {
+                    exit_code = ErrorCode::Partial.exit();
+                }
                 response =
                     response.warn(msg!("warning-profile_unsigned", where = failure.message()))
             }

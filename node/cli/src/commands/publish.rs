@@ -55,6 +55,8 @@ pub(super) struct PublishArgs {
     wait: Option<u64>,
     #[arg(long, value_name = "COUNTY")]
     from: Option<String>,
+    #[arg(long, requires = "from")]
+    offline: bool,
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<u8, Failure> {
@@ -108,6 +110,7 @@ async fn read_input(
         draft.latest = args.latest;
     }
     input.request.from.clone_from(&args.from);
+    input.request.offline = args.offline;
     input.request.starter = args.starter;
     Ok((input, described))
 }

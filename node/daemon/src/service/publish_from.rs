@@ -4,14 +4,14 @@ use std::collections::BTreeMap;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{ApiResult, PublishData, PublishRequest};
+use kreisnetz_api::{ApiResult, PublishData, PublishRequest, SyncRequest};
 use kreisnetz_entries::{EntryKey, Slug};
 use kreisnetz_files::FileSelection;
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_replica::files::{AssetFiles, Demand, OwnFiles, file_sets};
 use tokio::sync::watch;
 
-use super::Node;
+use super::{Handler, Node};
 
 /// Files that cannot be fetched are reported as warnings.
 pub(super) async fn run(
@@ -23,9 +23,23 @@ pub(super) async fn run(
         dry_run: true,
         ..request.clone()
     };
-    let (response, planned) = node.authoring.inherit(from.clone(), preview).await?;
+    let (response, mut planned) = node
+        .authoring
+        .inherit(from.clone(), preview.clone())
+        .await?;
     if request.dry_run {
         return Ok(response);
+    }
+
+    // Our copy of the old catalog may come from a backup, and lack later erasures and recalls.
+    let membership = node.store_view.snapshot().membership;
+    let is_other = |id| id != membership.own && planned.iter().all(|(key, _)| key.publisher != id);
+    if !request.offline && !planned.is_empty() && membership.admission.members().any(is_other) {
+        SyncRequest {}
+            .handle(node)
+            .await
+            .map_err(|failure| failure.with_hints(vec![msg!("hint-timeout-old_catalog")]))?;
+        (_, planned) = node.authoring.inherit(from.clone(), preview).await?;
     }
 
     let mut missing = Vec::new();

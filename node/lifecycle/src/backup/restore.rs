@@ -24,8 +24,8 @@ use super::{CATALOG, METADATA};
 use crate::backup::clear_home;
 use crate::backup::verify::{VerifiedBackup, absent_slugs};
 use kreisnetz_home::{
-    AtomicFile, FOLDER_MODE, Home, LOCAL_RELEASES_FILE, PLAIN_MODE, SECRET_MODE, create_folder,
-    io_failure, store, write_new,
+    AtomicFile, FOLDER_MODE, Home, LOCAL_RELEASES_FILE, PLAIN_MODE, SECRET_MODE, charter_file,
+    create_folder, io_failure, policy, store, write_new,
 };
 
 /// A restore that has passed its checks. Nothing is written until [`Restore::apply`].
@@ -59,7 +59,7 @@ impl Restore {
             contents: backup.contents_for(&backup.assets(&catalog))?,
             home: home.root().display().to_string(),
             settings: settings.map(|text| login::change_urls(&text, login::mask_password)),
-            policy: backup.text(kreisnetz_home::policy::FILE_NAME)?,
+            policy: backup.text(policy::FILE_NAME)?,
             network_check_digits: charter.map(|charter| charter.check_digits().to_string()),
             replaced: None,
             next: Vec::new(),
@@ -115,7 +115,11 @@ impl Restore {
             name => Ok(write_member(home, name, member)?),
         })?;
         write_new(&home.identity(), PLAIN_MODE, backup.identity.bytes())?;
-        LocalReleases::complete_restored(home, replaced.as_ref().map(Home::new).as_ref())?;
+        let replaced_home = replaced.as_ref().map(Home::new);
+        LocalReleases::complete_restored(home, replaced_home.as_ref())?;
+        if let Some(replaced) = &replaced_home {
+            keep_blocks(replaced, home)?;
+        }
 
         let mut store = store::create(home, &backup.identity)?;
         // `plan` has checked that the charter blocks these. The node applies its other blocks.
@@ -139,6 +143,17 @@ impl Restore {
             ..self.preview
         })
     }
+}
+
+/// Adds the local blocks and the later charters of the `replaced` home, as far as its files can be read.
+fn keep_blocks(replaced: &Home, home: &Home) -> Result<(), Failure> {
+    policy::add_blocks(&policy::path(replaced), &policy::path(home))?;
+    if let (Ok(later), Ok(restored)) = (charter_file::load(replaced), charter_file::load(home))
+        && later.network() == restored.network()
+    {
+        charter_file::Update::Extend(later).store(&restored, &home.charter())?;
+    }
+    Ok(())
 }
 
 /// Whether the TOML `text` gives `key` any value but an empty list. The node ignores a file that does not

@@ -28,8 +28,9 @@ pub(super) struct Catalogs<'a> {
     pub(super) fetched: Fetched,
     /// Whether a member's copy has come as a file, which counts like an answer.
     has_bundle: bool,
-    /// Whether our copy and the network's each have changes that the other lacks. `fetched` then has both.
-    has_forked: bool,
+    /// Set if our copy and the network's each have changes that the other lacks. This and `fetched` then have
+    /// both. Where both may have changed an entry, this has our version.
+    merged: Option<Catalog>,
 }
 
 impl<'a> Catalogs<'a> {
@@ -38,7 +39,13 @@ impl<'a> Catalogs<'a> {
             Some(file) => Some(file.catalog(&inputs.identity)?),
             None => None,
         };
-        let mut has_bundle = matches!(inputs.file, Some(SourceFile::Bundle(_)));
+        // A bundle from before our own copy says nothing about what has happened since.
+        let is_outdated = |file: &Catalog| {
+            let ours = inputs.local_state.catalog.as_ref();
+            ours.is_some_and(|ours| file.head.rank() < ours.head.rank() && !have_forked(ours, file))
+        };
+        let mut has_bundle = matches!(inputs.file, Some(SourceFile::Bundle(_)))
+            && !from_file.as_ref().is_some_and(is_outdated);
 
         let mut fetched = inputs.peers.fetch(&inputs.identity);
         let mut members_copies = vec![fetched.catalog];
@@ -72,19 +79,18 @@ impl<'a> Catalogs<'a> {
         mut fetched: Fetched,
     ) -> Self {
         let ours = local_state.catalog.as_ref().or(from_file.as_ref());
-        let mut has_forked = false;
+        let mut merged = None;
         if let (Some(ours), Some(theirs)) = (ours, &mut fetched.catalog)
             && have_forked(ours, theirs)
         {
-            merge(ours, theirs);
-            has_forked = true;
+            merged = Some(merge(ours, theirs));
         }
         Self {
             local_state,
             from_file,
             fetched,
             has_bundle: false,
-            has_forked,
+            merged,
         }
     }
 
@@ -223,10 +229,9 @@ impl<'a> Catalogs<'a> {
             (CatalogSource::File, self.from_file.as_ref()),
         );
         let theirs = (CatalogSource::Network, self.fetched.catalog.as_ref());
-        let (source, catalog) = if self.has_forked {
-            theirs
-        } else {
-            newer(theirs, ours)
+        let (source, catalog) = match &self.merged {
+            Some(merged) => (CatalogSource::Network, Some(merged)),
+            None => newer(theirs, ours),
         };
         Base {
             source: catalog.map_or(CatalogSource::None, |_| source),
@@ -260,7 +265,7 @@ impl<'a> Catalogs<'a> {
         let is_behind = ours
             .zip(self.fetched.catalog.as_ref())
             .is_some_and(|(ours, theirs)| theirs.head.rank() > ours.head.rank());
-        is_behind || self.has_forked || self.local_state.trusted.is_some()
+        is_behind || self.merged.is_some() || self.local_state.trusted.is_some()
     }
 
     /// Returns the highest epoch of any known head or signing key.
@@ -314,12 +319,42 @@ fn have_forked(one: &Catalog, other: &Catalog) -> bool {
         && (newer.leaves.iter().any(is_unknown) || older.leaves.iter().any(is_lost))
 }
 
-/// Adds the changes of `ours` to `theirs`, as the node would once it ran.
-fn merge(ours: &Catalog, theirs: &mut Catalog) {
-    let merged = Merge::new((&ours.head, &ours.leaves), (&theirs.head, &theirs.leaves));
-    theirs.leaves = merged.leaves;
+/// Adds the changes of `ours` to `theirs`, as the node would once it ran, and returns the result.
+///
+/// If our version of an entry wins, `theirs` keeps its own unless that is from before the fork. The network may
+/// have erased the text that we have edited, so the user has to decide.
+fn merge(ours: &Catalog, theirs: &mut Catalog) -> Catalog {
+    let leaves = Merge::new((&ours.head, &ours.leaves), (&theirs.head, &theirs.leaves)).leaves;
+    let other: BTreeMap<_, _> = theirs
+        .leaves
+        .iter()
+        .map(|leaf| (leaf.slug(), leaf))
+        .collect();
+    let common = ours
+        .leaves
+        .iter()
+        .filter(|leaf| other.get(leaf.slug()) == Some(leaf));
+    let last_common = common.map(Leaf::rev).max();
+    let contested = leaves.iter().map(|leaf| {
+        let is_rival = |rival: &&&Leaf| {
+            Some(rival.rev()) > last_common && rival.entry().is_some() && leaf.entry().is_some()
+        };
+        other
+            .get(leaf.slug())
+            .filter(is_rival)
+            .copied()
+            .unwrap_or(leaf)
+            .clone()
+    });
+
+    theirs.leaves = contested.collect();
     theirs.entries.extend(ours.entries.clone());
     if ours.head.rank() > theirs.head.rank() {
         theirs.head = ours.head.clone();
+    }
+    Catalog {
+        head: theirs.head.clone(),
+        leaves,
+        entries: theirs.entries.clone(),
     }
 }

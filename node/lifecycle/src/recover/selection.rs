@@ -76,7 +76,7 @@ impl<'a> Selection<'a> {
     ) -> Result<Self, Failure> {
         let mut selection = Self::unchanged(base, known);
         selection.take_defaults(age);
-        selection.apply_patterns(patterns, age)?;
+        selection.apply_patterns(patterns)?;
         selection.ask(age, is_own)?;
         selection.erase_releases_with_their_assets();
         selection.keep_aside_with_erasures();

@@ -90,11 +90,21 @@ impl QueryView {
         let (id, slug, is_blocked) = if Reference::qualified_or_pinned(name).is_some() {
             let resolved = self.resolve_text(name, Scope::Exact)?;
             let key = self.named_key(&resolved)?;
-            let is_hidden = policy.hidden().contains(&key);
-            if !is_hidden {
+            // The block may be that of the county's earlier identity.
+            let mut identities = self.membership.register.identities_like(key.publisher);
+            let hidden = identities.find(|id| {
+                policy
+                    .hidden()
+                    .contains(&kreisnetz_entries::EntryKey::new(*id, key.slug.clone()))
+            });
+            if hidden.is_none() {
                 self.require_leaf(&resolved)?;
             }
-            (key.publisher, Some(key.slug), is_hidden)
+            (
+                hidden.unwrap_or(key.publisher),
+                Some(key.slug),
+                hidden.is_some(),
+            )
         } else {
             let id = self.any_publisher(name)?.identity.publisher();
             (id, None, policy.blocks(&id))

@@ -57,7 +57,7 @@ impl MembershipView {
 
     /// Returns the entries that the local policy hides. They are still stored and replicated.
     pub fn hidden(&self) -> &BTreeSet<EntryKey> {
-        self.register.policy().hidden()
+        &self.hidden
     }
 
     /// The own catalog is never blocked as a whole.

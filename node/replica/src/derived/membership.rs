@@ -24,13 +24,22 @@ pub struct MembershipView {
     pub admission: Admission,
     /// The inputs from which the membership was computed.
     pub register: Arc<Register>,
+    pub(super) hidden: Arc<std::collections::BTreeSet<kreisnetz_entries::EntryKey>>,
 }
 
 impl MembershipView {
     /// Computes the membership from `register`, which must have been built for `charter`.
     pub fn new(own: PublisherId, charter: Arc<Chain>, register: Arc<Register>) -> Self {
         let admission = register.admit();
+        // A county's new identity copies its entries.
+        let hidden = register.policy().hidden().iter().flat_map(|key| {
+            let identities = register
+                .identities_like(key.publisher)
+                .filter(|id| *id != own);
+            identities.map(|id| kreisnetz_entries::EntryKey::new(id, key.slug.clone()))
+        });
         Self {
+            hidden: Arc::new(hidden.collect()),
             own,
             charter,
             admission,

@@ -192,3 +192,75 @@ fn new_identity_in_place_keeps_what_the_county_has_decided() {
     assert_refused(celle, "show uelzen/notiz", "--forget");
     assert_refused(celle, "show celle/liste", "withdrawn");
 }
+
+fn replace_identity(node: &Node, old_id: &str, sheet: &str) {
+    let names = "--county Uelzen --contact digital@uelzen.example";
+    data(
+        node,
+        &format!("init --new-identity --replace {old_id} {names} --sheet {sheet}"),
+    );
+}
+
+#[test]
+fn old_catalog_is_copied_only_after_a_member_has_answered() {
+    let mut town = Town::started(2);
+    town.nodes[0].publish_service("bus", "Rufbus");
+    town.nodes[1].wait_title("uelzen/bus", "Rufbus");
+    let old_id = id(&town.nodes[0]);
+    for node in &mut town.nodes {
+        node.stop();
+    }
+    let node = &town.nodes[0];
+    replace_identity(node, &old_id, "neu.html");
+    assert_refused(node, "publish --from uelzen --timeout 1s", "--offline");
+    data(node, "publish --from uelzen --offline --timeout 1s");
+}
+
+#[test]
+fn restored_identity_can_be_replaced_again() {
+    let mut town = Town::started(1);
+    let node = &mut town.nodes[0];
+    node.publish_service("bus", "Rufbus");
+    let (old_id, backup) = (id(node), crate::releases::back_up(node));
+    node.stop();
+    replace_identity(node, &old_id, "zweites.html");
+    data(node, &format!("backup restore --replace {backup}"));
+    node.recover(&["--offline"]).ok();
+    replace_identity(node, &old_id, "drittes.html");
+    assert_ne!(id(node), old_id);
+}
+
+#[test]
+fn local_block_follows_the_county_to_its_new_identity() {
+    let mut town = Town::started(1);
+    town.join("03351", "celle");
+    let vouch = |town: &Town| {
+        let line = format!("vouch {}", id(&town.nodes[1]));
+        wait_for("the vouch", || run_line(&town.nodes[0], &line).code == 0);
+    };
+    vouch(&town);
+    for slug in ["bus", "kita"] {
+        town.nodes[1].publish_service(slug, slug);
+    }
+    town.nodes[0].wait_title("celle/kita", "kita");
+    data(&town.nodes[0], "trust celle/bus --block");
+
+    let celle = &mut town.nodes[1];
+    let old_id = id(celle);
+    celle.stop();
+    let names = "--county Celle --contact digital@celle.example --sheet neu.html";
+    data(
+        celle,
+        &format!("init --new-identity --replace {old_id} {names}"),
+    );
+    crate::charter::start(&mut town.nodes[1..]);
+    data(&town.nodes[1], "publish --from celle");
+    vouch(&town);
+    let node = &town.nodes[0];
+    node.wait_title(&format!("{}/kita", id(&town.nodes[1])), "kita");
+    amend(node, &format!("--block {old_id} --keep-members"));
+
+    assert_refused(node, "show celle/bus", "hidden");
+    data(node, "trust celle/bus --forget");
+    node.wait_title("celle/bus", "bus");
+}

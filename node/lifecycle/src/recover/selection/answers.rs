@@ -120,19 +120,15 @@ impl<'a> Selection<'a> {
     }
 
     /// Whether an answer for many changes also holds for that of `slug`. One word must not admit or expel a
-    /// member, or bring back what the county may have erased.
-    pub(super) fn takes_common_answer(
-        &self,
-        slug: &Slug,
-        is_own: Option<bool>,
-        age: BaseAge,
-    ) -> bool {
+    /// member, or bring back what the county may have erased or recalled.
+    fn takes_common_answer(&self, slug: &Slug, is_own: Option<bool>, age: BaseAge) -> bool {
         let [trusted, newest] = self.sides(slug);
         if is_vouch(trusted) || is_vouch(newest) {
             return false;
         }
         match is_own {
             Some(true) => true,
+            Some(false) if self.is_recall(slug) && live(trusted).is_none() => false,
             Some(false) => age == BaseAge::Current || erasure(newest).is_none(),
             None => self.unanswered.get(slug) == Some(&Question::Optional),
         }

@@ -10,7 +10,7 @@ use kreisnetz_entries::reference::{Parts, Reference};
 use kreisnetz_entries::release::Release;
 use kreisnetz_replica::KnownReleases;
 
-use super::{BaseAge, NODE_SLUG, Selection, erasure, is_vouch, live};
+use super::{NODE_SLUG, Question, Selection, erasure, is_vouch, live};
 
 /// Slugs, in which a trailing `*` matches any suffix. If several match an entry, the most specific one wins.
 #[derive(Clone, Debug, Default)]
@@ -32,11 +32,7 @@ enum Action {
 
 impl<'a> Selection<'a> {
     /// Applies the patterns from the least to the most specific, so that the latter wins.
-    pub(super) fn apply_patterns(
-        &mut self,
-        patterns: &Patterns,
-        age: BaseAge,
-    ) -> Result<(), Failure> {
+    pub(super) fn apply_patterns(&mut self, patterns: &Patterns) -> Result<(), Failure> {
         let mut rules = Vec::new();
         for (patterns, action) in [
             (&patterns.keep, Action::Keep),
@@ -58,15 +54,20 @@ impl<'a> Selection<'a> {
                 let [trusted, _] = self.sides(slug);
                 if !is_named && is_vouch(trusted) {
                     self.answer(slug, trusted);
-                } else if is_named
-                    || action != Action::Revert
-                    || self.takes_common_answer(slug, Some(false), age)
+                } else if is_named || action != Action::Revert || self.is_left_over(slug, patterns)
                 {
                     self.apply(action, slug, is_named);
                 }
             }
         }
         Ok(())
+    }
+
+    /// Whether `--revert '*'` is about `slug`. It only fills in for a missing default, so it undoes no recall or
+    /// withdrawal. A release of an asset that is kept needs an answer of its own.
+    fn is_left_over(&self, slug: &Slug, patterns: &Patterns) -> bool {
+        let is_kept = patterns.keep.contains(&slug.asset().to_string());
+        self.unanswered.get(slug) == Some(&Question::Required) && !is_kept
     }
 
     fn apply(&mut self, action: Action, slug: &'a Slug, is_named: bool) {

@@ -201,7 +201,10 @@ fn common_answer_spares_vouches_and_erasures() {
         ["", "amt bus vouch", "revert=*", "?"],
         ["bus vouch", "amt !bus -vouch", "yes-all", "amt !bus vouch"],
         ["bus kita", "amt !bus -kita", "no-all", "!bus kita"],
-        ["bus kita", "amt !bus -kita", "revert=*", "!bus kita"],
+        ["bus kita", "amt !bus -kita", "revert=*", "!bus -kita"],
+        ["", "amt recall", "revert=*", "recall"],
+        ["", "amt recall", "no-all", "recall"],
+        ["", "bus plan plan@1", "keep=plan revert=*", "?"],
         [
             "bus kita",
             "amt !bus -kita",

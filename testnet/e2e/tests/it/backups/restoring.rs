@@ -136,3 +136,30 @@ fn backup_of_too_many_files_leaves_out_older_releases_first() {
     assert_eq!(fs::read(town.folder().join("alt/1.py")).unwrap(), b"0 1");
     assert_eq!(contents["lacking_files"].as_array().unwrap().len(), 0);
 }
+
+#[test]
+fn blocks_from_after_the_backup_stay() {
+    let mut town = Town::started(2);
+    town.nodes[0].publish_service("bus", "Rufbus");
+    town.nodes[1].publish_service("kita", "Kita");
+    let kita = format!("{}/kita", town.nodes[1].slug);
+    town.nodes[0].wait_title(&kita, "Kita");
+    let backup = back_up(&town.nodes[0]);
+    let node = &mut town.nodes[0];
+    data(node, &format!("trust {kita} --block"));
+    data(node, "charter propose --block uelzen/bus -o neu.cbor");
+    for trustee in &town.nodes {
+        crate::charter::sign(trustee, "neu.cbor");
+    }
+    let node = &mut town.nodes[0];
+    data(node, "charter take neu.cbor");
+
+    node.stop();
+    data(node, &format!("backup restore --replace {backup}"));
+    assert!(
+        fs::read_to_string(node.home.join("policy.toml"))
+            .unwrap()
+            .contains("/kita")
+    );
+    assert_eq!(data(node, "charter")["blocked_entries"][0]["slug"], "bus");
+}

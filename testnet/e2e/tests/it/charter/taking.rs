@@ -56,3 +56,19 @@ fn proposal_says_that_a_dropped_member_stays_by_its_vouches() {
         "{proposed:?}"
     );
 }
+
+#[test]
+fn stopped_node_learns_of_a_block_before_it_takes_a_file() {
+    let mut town = Town::started(1);
+    admit(&mut town, "03351", "celle");
+    town.nodes[0].publish_service("bus", "Rufbus");
+    town.nodes[1].stop();
+    data(
+        &town.nodes[0],
+        "charter propose --name Heidenetz -o liste.cbor",
+    );
+    sign(&town.nodes[0], "liste.cbor");
+    amend(&town.nodes[0], "--block uelzen/bus");
+
+    assert_refused(&town.nodes[1], "charter take liste.cbor", "charter propose");
+}

@@ -181,3 +181,43 @@ fn leave_asks_the_same_questions() {
     data(celle, &format!("{leave} --stolen=false --put-back"));
     assert_eq!(trustee.title("celle/bus"), None);
 }
+
+#[test]
+fn bundle_from_before_the_backup_is_no_answer() {
+    let mut town = Town::started(1);
+    let node = &mut town.nodes[0];
+    node.publish_service("bus", "Rufbus");
+    let bundle = node.home.with_extension("bundle").display().to_string();
+    node.run(&["export", "bundle", "-o", &bundle]).ok();
+    node.publish_service("kita", "Kita");
+    let backup = back_up(node);
+    restore(node, &backup);
+    assert_ne!(node.recover(&["--from", &bundle]).code, 0);
+}
+
+#[test]
+fn entry_that_both_sides_of_a_fork_have_changed_has_no_default() {
+    let mut town = Town::founded(2);
+    town.nodes[0].publish_service("bus", "Erika Erfunden");
+    let snapshot = town.nodes[0].snapshot();
+    crate::charter::start(&mut town.nodes);
+    town.nodes[0].withdraw("bus", "personal-data");
+    town.nodes[0].write_draft("bus", &service("Das Amt"));
+    town.nodes[0].publish_draft("bus", &["--yes"]).ok();
+    town.nodes[1].wait_title("uelzen/bus", "Das Amt");
+    for node in &mut town.nodes {
+        node.stop();
+    }
+
+    town.nodes[0].restore(&snapshot);
+    for number in 0..6 {
+        town.nodes[0].publish_service("bus", &format!("Erika Erfunden {number}"));
+    }
+    crate::charter::start(&mut town.nodes[1..]);
+    let node = &town.nodes[0];
+    let refused = node.recover(&["--stolen=false", "--put-back"]);
+    assert_eq!(open_slugs(&refused.fails(2, "missing_input")), ["bus"]);
+    node.recover(&["--stolen=false", "--put-back", "--keep", "bus"])
+        .ok();
+    assert_eq!(node.title("uelzen/bus").unwrap(), "Das Amt");
+}
