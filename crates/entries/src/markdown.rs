@@ -2,6 +2,8 @@
 //! all start from this reading.
 
 mod html;
+pub mod prose;
+pub mod typed;
 
 use linkify::{LinkFinder, LinkKind};
 use pulldown_cmark::{
@@ -72,7 +74,7 @@ pub fn as_one_line(notes: &str) -> String {
     for event in Parser::new_ext(notes, table_options(notes)) {
         match event {
             Event::Text(text) | Event::Code(text) | Event::Html(text) | Event::InlineHtml(text) => {
-                line += &text;
+                line += &prose::unescape(&text);
             }
             Event::End(TagEnd::Heading(_)) if !line.ends_with(':') => line += ": ",
             Event::Start(Tag::Item | Tag::TableRow) => line += " – ",

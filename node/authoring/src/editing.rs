@@ -67,6 +67,8 @@ pub trait ProposalService {
     fn discard(&self, id: &str) -> Result<(), Failure>;
     /// Lists the user's own proposals, or all for an approver, last changed first.
     fn list(&self) -> Result<Vec<Summary>, Failure>;
+    /// Lists the recent decisions about the user's own proposals, the last one first.
+    fn decisions(&self) -> Result<Vec<Decision>, Failure>;
 
     /// Marks a message of the inbox as read, for the whole office.
     fn mark_read(&self, id: &str) -> Result<(), Failure>;
@@ -144,6 +146,22 @@ pub struct Summary {
     /// Login name of the only user who may change the proposal.
     pub author: String,
     pub changed: Moment,
+    /// Whether it was written in the form for a new version.
+    #[serde(default)]
+    pub is_release: bool,
+}
+
+/// What has become of a proposal.
+#[derive(Clone, Debug)]
+pub struct Decision {
+    pub id: String,
+    pub at: Moment,
+    /// Login name of the user who has decided.
+    pub user: String,
+    /// The entries that were published, as `county/slug`. `None` if it was discarded.
+    pub published: Option<Vec<String>>,
+    /// `None` in the log of an earlier version.
+    pub action: Option<Action>,
 }
 
 #[derive(Clone, Debug)]

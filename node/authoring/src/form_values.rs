@@ -1,16 +1,22 @@
 //! Conversion between form values and drafts.
 //!
 //! A value is named by its key in the draft, such as `title.de` or `links[0].url`. Numbers are in
-//! German notation. A list of plain lines is a single value with one item per line.
+//! German notation. A list of plain lines is a single value with one item per line. A long text is
+//! as it is [`typed`], and an estimate begins with "ca.".
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::markdown::typed;
 use kreisnetz_entries::schema::{self, Field, Presence, SetBy, Shape};
 use kreisnetz_entries::{county, lenient};
 use toml::{Table, Value};
 
 use crate::editing::Values;
+
+/// The parts of `costs` that [`ESTIMATE`] is about.
+const AMOUNTS: [&str; 2] = ["yearly", "once"];
+const ESTIMATE: &str = "estimate";
 
 /// Creates a form field that is not part of an entry's schema. Its label comes from the message
 /// `edit-label-…`.
@@ -89,9 +95,10 @@ fn read(values: &Values, name: &str, shape: &Shape) -> Option<Value> {
     let non_empty = |table: Table| (!table.is_empty()).then_some(Value::Table(table));
     match shape {
         Shape::List { element, max } => read_list(values, name, element, *max),
-        Shape::LangLine { .. } | Shape::LangText { .. } => non_empty(read_texts(values, name)),
+        Shape::LangLine { .. } => non_empty(read_texts(values, name, typed::line)),
+        Shape::LangText { .. } => non_empty(read_texts(values, name, typed::to_markdown)),
         Shape::Table(fields) => non_empty(read_table(values, name, fields)),
-        _ => Some(values.get(name)?.as_str().into()),
+        _ => Some(typed::line(values.get(name)?).into()),
     }
 }
 
@@ -99,7 +106,7 @@ fn read(values: &Values, name: &str, shape: &Shape) -> Option<Value> {
 fn read_list(values: &Values, name: &str, element: &Shape, max: usize) -> Option<Value> {
     // Parsing a county name is slow. One item beyond the limit is enough for the error.
     let items: Vec<Value> = if is_multiline(element) {
-        let lines = values.get(name)?.lines().map(str::trim);
+        let lines = values.get(name)?.lines().map(typed::line);
         let lines = lines.filter(|line| !line.is_empty());
         lines.take(max + 1).map(Value::from).collect()
     } else {
@@ -112,19 +119,31 @@ fn read_list(values: &Values, name: &str, element: &Shape, max: usize) -> Option
 }
 
 /// Reads the translations of a text, by language.
-fn read_texts(values: &Values, name: &str) -> Table {
+fn read_texts(values: &Values, name: &str, convert: fn(&str) -> String) -> Table {
     parts(values, name)
-        .map(|(key, text)| (key.into(), Value::from(text)))
+        .map(|(key, text)| (key.into(), convert(text).into()))
         .collect()
 }
 
 /// Reads those of `fields` that have a value below `name`.
 fn read_table(values: &Values, name: &str, fields: &[Field]) -> Table {
     let part = |field: &Field| read(values, &format!("{name}.{}", field.name), &field.shape);
-    fields
+    let mut table: Table = fields
         .iter()
         .filter_map(|field| Some((field.name.into(), part(field)?)))
-        .collect()
+        .collect();
+
+    for name in AMOUNTS {
+        let estimated = table
+            .get(name)
+            .and_then(Value::as_str)
+            .and_then(lenient::estimated);
+        if let Some(amount) = estimated.map(Value::from) {
+            table.insert(name.into(), amount);
+            table.insert(ESTIMATE.into(), "true".into());
+        }
+    }
+    table
 }
 
 /// Converts a draft to form values.
@@ -136,6 +155,17 @@ pub fn to_values(kind: Kind, draft: &Table) -> Values {
         }
     }
     values.retain(|_, text| !text.is_empty());
+
+    // A ticked box would outlast the amount that it is about.
+    let estimate = format!("costs.{ESTIMATE}");
+    if values.get(&estimate).is_some_and(|value| value == "true") {
+        for name in AMOUNTS {
+            if let Some(amount) = values.get_mut(&format!("costs.{name}")) {
+                amount.insert_str(0, "ca. ");
+                values.remove(&estimate);
+            }
+        }
+    }
     values
 }
 
@@ -148,6 +178,11 @@ fn write(values: &mut Values, name: String, shape: &Shape, value: &Value) {
         (Shape::List { element, .. }, Value::Array(items)) => {
             for (row, item) in items.iter().enumerate() {
                 write(values, format!("{name}[{row}]"), element, item);
+            }
+        }
+        (Shape::LangText { .. }, Value::Table(texts)) => {
+            for (language, text) in texts {
+                values.insert(format!("{name}.{language}"), spell(text, shape));
             }
         }
         (_, Value::Table(table)) => {
@@ -185,6 +220,7 @@ fn spell(value: &Value, shape: &Shape) -> String {
             rest => format!("{},{rest:02}", cents / 100),
         }),
         Shape::Ags => county_name(&text),
+        Shape::LangText { .. } => Some(typed::from_markdown(&text)),
         _ => None,
     };
     spelled.unwrap_or(text)

@@ -16,8 +16,8 @@ pub use upload::{ReceivedFile, safe_file_name};
 use std::collections::BTreeSet;
 
 use crate::editing::{
-    Action, Edit, Preview, Proposal, ProposalFile, ProposalService, Suggestions, Summary, User,
-    Values, allow_input, field_of,
+    Action, Decision, Edit, Preview, Proposal, ProposalFile, ProposalService, Suggestions, Summary,
+    User, Values, allow_input, field_of,
 };
 use crate::form_values::to_values;
 use crate::planner::Planner;
@@ -187,6 +187,10 @@ impl<N: Announce> ProposalService for UserProposals<'_, N> {
         summaries.sort_by(|a, b| (b.changed, &b.id).cmp(&(a.changed, &a.id)));
         Ok(summaries)
     }
+
+    fn decisions(&self) -> Result<Vec<Decision>, Failure> {
+        self.proposals.log.decisions(&self.user.name)
+    }
 }
 
 impl<N: Announce> UserProposals<'_, N> {
@@ -222,6 +226,7 @@ impl<N: Announce> UserProposals<'_, N> {
                 title: String::new(),
                 author: self.user.name.clone(),
                 changed: self.authoring.sources.now(),
+                is_release: false,
             },
             // Random, so that a discarded proposal cannot be recreated with its old digest.
             revision: token(),
@@ -365,6 +370,9 @@ fn apply(record: &mut Record, edit: &Edit) {
     record.values.retain(|name, _| !is_posted(name));
     record.values.extend(posted);
     record.fields.extend(edit.fields.iter().cloned());
+    // Only the short form has the notes without the title.
+    record.summary.is_release =
+        record.fields.contains("release_notes") && !record.fields.contains("title");
     record.suggested.clone_from(&edit.suggested);
     record.base.clone_from(&edit.base);
 }

@@ -153,6 +153,13 @@ impl QueryView {
         let mut shown = data.items.iter();
         let is_silent = shown.any(|hit| hit.entry.silent_since.is_some());
         let mut response = self.warn_if_out_of_touch(self.respond(data), is_silent);
+        let is_negated = |word: &str| {
+            word.strip_prefix('-')
+                .is_some_and(|rest| rest.starts_with(char::is_alphabetic))
+        };
+        if request.q.split_whitespace().any(is_negated) {
+            response = response.warn(msg!("warning-minus_ignored"));
+        }
         if words.is_some_and(|words| !words.is_complete) {
             response = response.warn(msg!("warning-index_rebuilding"));
         }

@@ -62,7 +62,12 @@ pub fn edit(
     };
     outcome.or_else(|failure| {
         let text = match (failure.code(), segments.first()) {
-            (ErrorCode::NotFound, Some(&"proposals")) => ui.say(msg!("edit-gone")),
+            (ErrorCode::NotFound, Some(&"proposals")) => {
+                let mut decisions = service.decisions().unwrap_or_default().into_iter();
+                let decision = decisions.find(|decision| segments.get(1) == Some(&&*decision.id));
+                let outcome = decision.map(|decision| overview::outcome(ui, &decision));
+                join_nonempty([outcome, Some(ui.say(msg!("edit-gone")))], "\n")
+            }
             _ => wording::failure(ui, &failure),
         };
         message(ui, failure.http_status(), text, form).map(Outcome::Page)

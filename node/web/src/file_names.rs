@@ -51,6 +51,7 @@ pub(crate) fn file_of(path: &str) -> String {
     let file = folders.pop_if(|last| keeps_extension(last));
 
     let name = match file.as_ref().and_then(|file| file.rsplit_once('.')) {
+        Some((stem, extension)) if is_versioned(stem) => format!("{stem}.{extension}"),
         Some((stem, extension)) => format!("{}.{extension}", plain_name(stem)),
         None => "index.html".to_owned(),
     };
@@ -75,7 +76,22 @@ pub fn is_site_file(path: &SafePath) -> bool {
                 .bytes()
                 .all(|byte| byte.is_ascii_alphanumeric() || b"-_~".contains(&byte))
     };
-    stem.split('/').all(is_plain) && (path.ends_with(".html") || keeps_extension(path))
+    let (folders, name) = stem.rsplit_once('/').unwrap_or((".", stem));
+    let has_plain_folders =
+        folders == "." && !stem.contains('/') || folders.split('/').all(is_plain);
+    has_plain_folders
+        && (is_plain(name) || is_versioned(name))
+        && (path.ends_with(".html") || keeps_extension(path))
+}
+
+/// Whether `stem` is like `app-1.0.tar`. Apache takes each part after a dot for an extension, and runs none
+/// of these.
+fn is_versioned(stem: &str) -> bool {
+    let is_harmless = |part: &str| part == "tar" || part.starts_with(|c: char| c.is_ascii_digit());
+    let mut parts = stem.split('.');
+    stem.len() <= NAME_BYTES_MAX
+        && parts.clone().all(|part| plain_name(part) == part)
+        && parts.by_ref().skip(1).all(is_harmless)
 }
 
 fn keeps_extension(name: &str) -> bool {

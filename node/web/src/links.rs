@@ -10,6 +10,8 @@ pub(crate) struct Link {
     /// Additional text that is shown next to the link, such as a count or a file size.
     pub(crate) note: String,
     pub(crate) is_current: bool,
+    /// The name under which the target is saved, if its address has another.
+    pub(crate) file_name: Option<String>,
 }
 
 impl Link {

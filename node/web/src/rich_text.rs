@@ -10,8 +10,9 @@ pub(crate) mod readme;
 use std::ops::Range;
 
 use kreisnetz_api::terminal;
+use kreisnetz_entries::markdown::prose::{is_literal, is_outside_word, unescape};
 use kreisnetz_entries::markdown::table_options;
-use pulldown_cmark::{Event, LinkType, Parser, Tag, TagEnd};
+use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 
 use crate::links::external_host;
 
@@ -153,7 +154,7 @@ impl Writer {
                     events.find(|next| *next == end);
                 }
                 self.catch_up(source, range.start);
-                self.text(&source[range.clone()]);
+                self.text(&unescape(&source[range.clone()]));
                 self.consumed = range.end;
             } else {
                 self.event(event, source, range, picture);
@@ -214,9 +215,10 @@ impl Writer {
                 self.separate(tag);
             }
             // `&copy;` may be part of an address.
-            Event::Text(_) if written.starts_with('&') => self.text(written),
+            Event::Text(_) if written.starts_with('&') => self.text(&unescape(written)),
+            Event::Text(text) if self.is_in_code() => self.text(&unescape(&text)),
             Event::Text(text) | Event::Html(text) | Event::InlineHtml(text) => self.text(&text),
-            Event::Code(code) => self.code(&code),
+            Event::Code(code) => self.code(&unescape(&code)),
             Event::SoftBreak => self.text(" "),
             Event::HardBreak if self.keeps_backslashes && written.starts_with('\\') => {
                 self.push(Token::Markup("\\<br>\n"));
@@ -342,6 +344,15 @@ impl Writer {
         }
     }
 
+    /// Whether this is a block of code in a field, which can have no `<` as it is.
+    fn is_in_code(&self) -> bool {
+        !self.has_outline
+            && self
+                .open
+                .last()
+                .is_some_and(|parent| parent.end == "</pre>")
+    }
+
     fn is_flattened(&self) -> bool {
         self.open
             .last()
@@ -409,37 +420,6 @@ fn escaped_len(text: &str) -> usize {
     text.len() + text.matches(['&', '<', '>', '"', '\'']).count() * "#38;".len()
 }
 
-/// Whether the inline markup at `range` is more likely to be prose.
-fn is_literal(event: &Event<'_>, source: &str, range: &Range<usize>) -> bool {
-    let is_in_word = || {
-        !is_outside_word(source[..range.start].chars().rev())
-            || !is_outside_word(source[range.end..].chars())
-    };
-    match event {
-        Event::Start(Tag::Link {
-            link_type: LinkType::Inline,
-            dest_url,
-            ..
-        }) => {
-            is_in_word()
-                || !dest_url.contains(['.', '/', '#', ':'])
-                || !source[range.clone()].ends_with(&format!("]({dest_url})"))
-        }
-        Event::Start(
-            Tag::Emphasis
-            | Tag::Strong
-            | Tag::Link {
-                link_type: LinkType::Autolink,
-                ..
-            },
-        )
-        | Event::Code(_) => is_in_word(),
-        // `[1]` and `[1]: Quelle` are a footnote.
-        Event::Start(Tag::Link { .. }) => true,
-        _ => false,
-    }
-}
-
 /// Whether `source` has a backslash that is not meant as an escape. Its author then does not escape
 /// with the others either.
 fn has_windows_path(source: &str) -> bool {
@@ -460,11 +440,4 @@ fn has_bullets(source: &str) -> bool {
         Some('*') => stars.nth(1).is_some(),
         _ => false,
     }
-}
-
-/// Whether `chars` reaches whitespace or its end before any letter or digit.
-fn is_outside_word(mut chars: impl Iterator<Item = char>) -> bool {
-    chars
-        .find(|c| c.is_whitespace() || c.is_alphanumeric())
-        .is_none_or(char::is_whitespace)
 }

@@ -62,6 +62,7 @@ fn public_route(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, Fail
     let (segments, format) = split_path(&ui.path);
     match (segments.as_slice(), format) {
         (["entries"], "") if ui.is_static() => public::index(ui),
+        (["questions"], "") if ui.is_static() => public::questions(ui),
         (
             ["" | "about" | "accessibility" | "easy"]
             | ["publishers", _]

@@ -188,6 +188,14 @@ impl<'a> Ui<'a> {
         self.href(&self.path, others.chain([(name, value)]))
     }
 
+    /// Returns the parameters that the search box has to send again: the filters and the order.
+    pub(crate) fn kept_parameters(&self) -> Vec<(&str, &str)> {
+        let pairs = self.pairs();
+        pairs
+            .filter(|(name, _)| !["q", "ref", "page", "lang"].contains(name))
+            .collect()
+    }
+
     /// Returns a link to another path with the same parameters.
     pub(crate) fn same_at(&self, path: &str) -> String {
         self.href(path, self.pairs())

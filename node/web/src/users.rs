@@ -32,8 +32,7 @@ pub(crate) struct UserRow {
 }
 
 impl UserRow {
-    /// Describes a user whose amounts do not count, because it does not have the solution.
-    pub(crate) fn without_price(ui: &Ui<'_>, user: &Adopter) -> Self {
+    fn without_price(ui: &Ui<'_>, user: &Adopter) -> Self {
         let contact = user.contact.as_ref();
         Self {
             county: Link::new(

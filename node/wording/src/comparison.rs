@@ -155,7 +155,9 @@ fn heading(language: Language, key: &CompareKey) -> String {
         CompareKey::Experience => msg!("compare-experience"),
         CompareKey::Year => msg!("compare-year"),
         CompareKey::Once => msg!("compare-once"),
+        CompareKey::Covers => msg!("compare-covers"),
         CompareKey::Free => msg!("compare-free"),
+        CompareKey::Joinable => msg!("compare-joinable"),
         CompareKey::Licence => msg!("compare-licence"),
         CompareKey::Contact => msg!("compare-contact"),
         CompareKey::NamedUsers => msg!("compare-named_users"),
@@ -170,6 +172,7 @@ fn heading(language: Language, key: &CompareKey) -> String {
         CompareKey::AdoptedBy => msg!("compare-adopted_by"),
         // The schema names these, unless the row comes from a node of a later version.
         CompareKey::Period
+        | CompareKey::Conditions
         | CompareKey::Privacy
         | CompareKey::Accessibility
         | CompareKey::MaintainedUntil
@@ -181,6 +184,8 @@ fn heading(language: Language, key: &CompareKey) -> String {
 fn missing_text(language: Language, data: &CompareData, key: &CompareKey, entry: &Entry) -> String {
     match key {
         CompareKey::Free
+        | CompareKey::Joinable
+        | CompareKey::Conditions
         | CompareKey::Available
         | CompareKey::MirroredFrom
         | CompareKey::NamedUsers

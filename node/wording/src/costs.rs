@@ -327,7 +327,7 @@ pub fn rows(language: Language, users: &[Adopter]) -> Vec<Row<'_>> {
         .collect()
 }
 
-fn row(language: Language, user: &Adopter) -> Row<'_> {
+pub fn row(language: Language, user: &Adopter) -> Row<'_> {
     let euros = |cents: Option<u64>| cents.map(|cents| labels::euros(language, cents));
     let inhabitants = user.inhabitants.map(|count| integer(language, count));
     Row {

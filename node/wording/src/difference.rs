@@ -94,6 +94,9 @@ fn resolve(language: Language, kind: &str, path: &str) -> Option<(String, Shape)
         .chain(&envelope)
         .find(|field| field.name == first)?;
 
+    if first == "files" && path.ends_with("].label.de") {
+        return Some((language.say(msg!("change-file-label")), TEXT));
+    }
     // The number of an item follows the singular: "Node 1", not "Nodes 1".
     let mut label = match path.split_once('[') {
         Some(("nodes", _)) => language.say(msg!("change-item-node")),
@@ -114,7 +117,10 @@ fn descend(language: Language, shape: Shape, step: &str) -> Option<(String, Shap
     match shape {
         Shape::List { element, .. } => {
             let index: u16 = step.strip_suffix(']')?.parse().ok()?;
-            Some((format!(" {}", u32::from(index) + 1), *element))
+            // Only the parts of an item need a number that holds them together.
+            let number =
+                matches!(element, Shape::Table(_)).then(|| format!(" {}", u32::from(index) + 1));
+            Some((number.unwrap_or_default(), *element))
         }
         Shape::Table(table) => {
             let field = table.iter().find(|field| field.name == step)?;
@@ -122,10 +128,10 @@ fn descend(language: Language, shape: Shape, step: &str) -> Option<(String, Shap
         }
         Shape::LangLine { .. } | Shape::LangText { .. } => {
             if step == language.tag() {
-                return Some((String::new(), TEXT));
+                return Some((String::new(), shape));
             }
             let name = language.say(msg!("language-name", tag = step));
-            Some((format!(" ({name})"), TEXT))
+            Some((format!(" ({name})"), shape))
         }
         Shape::Ref(_) if step == "ref" => Some((String::new(), TEXT)),
         _ => None,

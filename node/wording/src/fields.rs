@@ -153,6 +153,7 @@ pub(super) fn value(language: Language, name: &str, shape: &Shape, raw: &Value) 
         ),
         (Shape::LangLine { .. } | Shape::LangText { .. }, Value::Object(_)) => line_of(
             name,
+            shape,
             best_translation(language, raw).map_or("", |(_, text)| text.trim()),
         ),
         (Shape::Term(vocabulary), Value::String(word)) => {
@@ -178,17 +179,18 @@ pub(super) fn value(language: Language, name: &str, shape: &Shape, raw: &Value) 
             .map_or_else(|| number.to_string(), |number| integer(language, number)),
         (Shape::Ref(_), Value::Object(_)) => reference(raw),
         (Shape::Table(fields), Value::Object(map)) => table(language, name, fields, map),
-        (_, Value::String(words)) => line_of(name, words),
+        (_, Value::String(words)) => line_of(name, shape, words),
         (_, other) => terminal::line(&other.to_string()),
     }
 }
 
-/// Puts the text of the field `name` on one line. Release notes lose their Markdown.
-fn line_of(name: &str, text: &str) -> String {
-    if name != FieldName::ReleaseNotes.as_str() {
-        return terminal::line(text);
-    }
-    terminal::line(&markdown::as_one_line(text))
+/// Puts the text of the field `name` on one line, without its Markdown.
+fn line_of(name: &str, shape: &Shape, text: &str) -> String {
+    terminal::line(&match shape {
+        _ if name == FieldName::ReleaseNotes.as_str() => markdown::as_one_line(text),
+        Shape::LangText { .. } => markdown::prose::as_text(text),
+        _ => text.to_owned(),
+    })
 }
 
 fn table(language: Language, name: &str, fields: &[Field], map: &Map<String, Value>) -> String {

@@ -220,7 +220,16 @@ pub fn release_facts(language: Language, release: &ReleaseInfo) -> Vec<String> {
     {
         facts.push(language.say(msg!("show-release-date", day)));
     }
-    facts.push(language.say(release.state.label()));
+    let version = release.label.version.as_ref();
+    let is_preliminary = release.state == kreisnetz_api::ReleaseState::Aside
+        && version.is_some_and(|version| {
+            kreisnetz_entries::release::is_pre_release(version.as_untrusted())
+        });
+    facts.push(language.say(if is_preliminary {
+        msg!("show-release-preliminary")
+    } else {
+        release.state.label()
+    }));
     if release.is_adopted {
         facts.push(language.say(msg!("show-release-ours")));
     }

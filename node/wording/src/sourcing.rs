@@ -39,11 +39,13 @@ enum Group {
     Papers,
     Services,
     Variants,
+    SameRepository,
 }
 
 impl Group {
     fn of(shown_kind: &str, item: &Related) -> Self {
         match (shown_kind.parse(), item.kind.parse()) {
+            _ if item.has_same_repository => Self::SameRepository,
             (Ok(Kind::Programme), _) => Self::Funded,
             (Ok(Kind::Request), _) => Self::Answers,
             (_, Ok(Kind::Offer)) => Self::Offers,
@@ -61,6 +63,7 @@ impl Group {
             Self::Papers => msg!("heading-papers"),
             Self::Services => msg!("heading-services"),
             Self::Variants => msg!("heading-variants"),
+            Self::SameRepository => msg!("heading-same-repository"),
         }
     }
 }

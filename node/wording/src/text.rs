@@ -2,10 +2,16 @@
 
 use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{UntrustedText, terminal};
+use kreisnetz_entries::markdown::prose::as_text;
 
 /// Sanitises untrusted text into a single line.
 pub fn line(text: &UntrustedText) -> String {
     terminal::line(text.as_untrusted())
+}
+
+/// Like [`line`], for a text that may be Markdown.
+pub fn long_line(text: &UntrustedText) -> String {
+    terminal::line(&as_text(text.as_untrusted()))
 }
 
 /// Joins the parts that are present and not empty.
@@ -55,7 +61,7 @@ pub fn truncate_words(text: &str, max: usize) -> String {
 pub fn quoted(language: Language, text: &UntrustedText, max: usize) -> String {
     language.say(msg!(
         "quotation",
-        text = truncate_words(line(text).trim(), max)
+        text = truncate_words(long_line(text).trim(), max)
     ))
 }
 

@@ -86,9 +86,9 @@ impl View<'_> {
 
         self.link = self.main_link();
         let mut facts = vec![fact(msg!("view-link"), self.link.clone())];
+        let repository = self.take_fact(FieldName::Repository);
+        facts.extend(repository.filter(|repository| repository.text != self.link));
         if entry.mirror.is_some() {
-            let repository = self.take_fact(FieldName::Repository);
-            facts.extend(repository.filter(|repository| repository.text != self.link));
             let names_max = if all { usize::MAX } else { NAMED_USERS_MAX };
             facts.extend(solution::mirror_facts(language, entry, names_max));
         }

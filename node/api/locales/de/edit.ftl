@@ -35,14 +35,17 @@ edit-choice-withdraw-reason-replaced = Durch einen anderen Eintrag ersetzt
 
 edit-choose = Bitte wählen
 
+edit-closed = Ihre erledigten Vorschläge
 edit-column-author = Erstellt von
 edit-column-changed = Zuletzt geändert
+edit-column-outcome = Ergebnis
 edit-column-proposal = Vorschlag
 
 edit-discard = Vorschlag verwerfen
 edit-discard-now = Endgültig verwerfen
 edit-discard-text = Die Angaben und die hochgeladenen Dateien werden gelöscht. Veröffentlichte Einträge bleiben unverändert.
 
+edit-discarded-by = Verworfen von { $name }, { $when }
 edit-disk-full = Der Speicherplatz des Servers ist erschöpft. Bitte informieren Sie die IT.
 
 edit-done-created = Der Eintrag ist veröffentlicht.
@@ -208,6 +211,7 @@ edit-main-solution = Dokument oder Software anbieten
 edit-main-solution-text = Wir haben ein Konzept, eine Satzung, eine Vorlage, einen Leitfaden oder ein Programm zur Nachnutzung.
 edit-main-use = Interesse oder Nutzung melden
 edit-main-use-text = Wir nutzen eine Lösung aus dem Katalog, interessieren uns dafür oder haben die Nutzung beendet.
+edit-missing-release = Bitte laden Sie die Datei der neuen Version hoch.
 edit-missing-task = Bitte wählen Sie eine Aufgabe. Wenn keine passt, wählen Sie „Sonstiges“.
 edit-mistakes =
     { $value ->
@@ -228,6 +232,7 @@ edit-optional = { $value } (freiwillig)
 edit-others = Weitere Funktionen
 edit-ours = Unsere Einträge ändern oder zurückziehen
 edit-outdated = Der veröffentlichte Eintrag wurde geändert, seit dieses Formular ausgefüllt wurde.
+edit-outdated-row = { $value }. Der Eintrag wurde inzwischen geändert. Wer den Vorschlag erstellt hat, muss ihn erneut öffnen und speichern.
 edit-outdated-text = Ihre Angaben sind erhalten, enthalten diese Änderung aber nicht. Gehen Sie weiter zur Vorschau: Dort sehen Sie alles, was Sie überschreiben würden. Sie können den Vorschlag auch verwerfen und mit dem aktuellen Eintrag neu beginnen.
 edit-owner = Administration
 
@@ -252,6 +257,7 @@ edit-preview = Vorschau
 
 edit-profile = Unser Profil ändern
 edit-profile-contact = Öffentlicher Kontakt (aus unserem Profil)
+edit-published-by = Veröffentlicht von { $name }, { $when }
 edit-published-entry = Zum veröffentlichten Eintrag
 
 edit-refused = Das ist leider nicht möglich
@@ -302,6 +308,8 @@ edit-start = Was möchten Sie beitragen?
 
 edit-strategy = Strategie
 
+edit-symbol = In Zeile { $line } folgt auf „{ $text }“ ein Symbol, das nicht übernommen werden kann, etwa aus Wingdings. Bitte ersetzen Sie es durch ein Wort.
+edit-symbol-first = Zeile { $line } beginnt mit einem Symbol, das nicht übernommen werden kann, etwa aus Wingdings. Bitte ersetzen Sie es durch ein Wort.
 edit-take-files = Der Eintrag nennt diese Dateien. Aus diesem Ordner übernehmen? [j/n]
 edit-task-add = Weitere Aufgabe angeben
 edit-task-number = Aufgabe { $value }

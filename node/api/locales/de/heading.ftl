@@ -7,6 +7,7 @@ heading-last-activity = Letzte Änderung
 heading-offers = Hilfsangebote
 heading-papers = Unterlagen
 heading-quoted-users = Nutzer laut Quelle
+heading-same-repository = Gleicher Quelltext
 heading-services = Dienste
 heading-similar = Ähnliche Kreise
 heading-size = Im Vergleich

@@ -63,6 +63,7 @@ ago-years =
 badge-unfinished = noch nicht fertig
 
 change-added = { $label } ergänzt: { $value }
+change-file-label = Eine Datei wird angezeigt als
 change-files = Die Dateien haben sich geändert.
 change-item-file = Datei
 change-item-node = Knoten

@@ -26,6 +26,7 @@ show-member = Mitglied
 show-no-files = Dieser Eintrag hat keine Dateien.
 show-release-date = { $day }
 show-release-ours = bei Ihnen vermerkt
+show-release-preliminary = Vorabversion
 show-signature = { $name }, Katalogstand { $seq } vom { $day }
 show-signed = Signiert
 show-silent = Herausgeber inaktiv seit { $day }: Seitdem hat er seinen Katalog nicht mehr signiert. Die Angaben können überholt sein.

@@ -18,8 +18,8 @@ status-explained = Erläuterung: { $commands }
 status-files = Dateien
 status-files-count =
     { $sets ->
-        [one] 1 Satz
-       *[other] { $sets } Sätze
+        [one] 1 Version oder Anlage
+       *[other] { $sets } Versionen und Anlagen
     } aufbewahrt, { $damaged } beschädigt, { $none } nicht erhältlich
 status-fine =
     { $count ->

@@ -54,6 +54,7 @@ warning-inbox_requests = Weitere Bitten um Bürgschaft: { $where }. Alle zeigt {
 warning-index_rebuilding = Der Suchindex wird gerade neu angelegt; manche Einträge werden noch nicht gefunden
 warning-invitation_unused = Die neue Identität ist eingerichtet, aber die Einladung wurde nicht verwendet: { $where }
 warning-leave_alone = Ihr Netz hat kein weiteres Mitglied, das Ihre Einträge aufbewahren könnte. Sie bleiben nur auf diesem Rechner, in Ihren Sicherungen und auf exportierten Websites erhalten.
+warning-minus_ignored = Ein Minuszeichen schließt kein Wort aus; das Wort wird wie die anderen gesucht
 warning-mirror_delisted = Diese Software wird bei { $where } nicht mehr geführt.
 warning-mirrored = Aus einer öffentlichen Liste übernommen, ungeprüft. Quelle: { $where }
 warning-newer_version = { $where }: benötigt eine neuere Version von kreisnetz und fehlt deshalb in der Suche

@@ -372,6 +372,7 @@ web-messages =
 web-narrow = Eingrenzen
 web-narrow-further = Weitere Filter
 web-need-all = Alle Fragen
+web-need-lead = Was Kreise einander fragen.
 web-need-open = Offene Fragen
 web-needs = Voraussetzungen
 web-needs-unstated = Der Herausgeber hat nicht angegeben, was für den Betrieb nötig ist.

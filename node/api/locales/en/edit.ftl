@@ -35,14 +35,17 @@ edit-choice-withdraw-reason-replaced = Replaced by another entry
 
 edit-choose = Please choose
 
+edit-closed = Your closed proposals
 edit-column-author = Written by
 edit-column-changed = Last changed
+edit-column-outcome = Outcome
 edit-column-proposal = Proposal
 
 edit-discard = Discard the proposal
 edit-discard-now = Discard for good
 edit-discard-text = The input and the uploaded files are deleted. Published entries do not change.
 
+edit-discarded-by = Discarded by { $name }, { $when }
 edit-disk-full = The server's disk is full. Please tell the IT department.
 
 edit-done-created = The entry has been published.
@@ -208,6 +211,7 @@ edit-main-solution = Offer a document or software
 edit-main-solution-text = We have a concept, a statute, a template, a guide or a program that other counties can reuse.
 edit-main-use = Report interest or use
 edit-main-use-text = We use a solution from the catalog, are interested in it, or have stopped using it.
+edit-missing-release = Please upload the file of the new version.
 edit-missing-task = Please choose a task. If none fits, choose “Other”.
 edit-mistakes =
     { $value ->
@@ -228,6 +232,7 @@ edit-optional = { $value } (optional)
 edit-others = More functions
 edit-ours = Change or withdraw our entries
 edit-outdated = The published entry has changed since this form was filled in.
+edit-outdated-row = { $value }. The entry has changed since, so its author has to open and save this again.
 edit-outdated-text = Your input has been kept, but it does not include that change. Continue to the preview: it shows everything that you would overwrite. You can also discard this proposal and start again from the current entry.
 edit-owner = Administrator
 
@@ -252,6 +257,7 @@ edit-preview = Preview
 
 edit-profile = Change our profile
 edit-profile-contact = Public contact (from our profile)
+edit-published-by = Published by { $name }, { $when }
 edit-published-entry = View the published entry
 
 edit-refused = Sorry, that is not possible
@@ -302,6 +308,8 @@ edit-start = What would you like to contribute?
 
 edit-strategy = Strategy
 
+edit-symbol = In line { $line }, "{ $text }" is followed by a symbol that cannot be kept, perhaps from Wingdings. Please replace it with a word.
+edit-symbol-first = The text in line { $line } begins with a symbol that cannot be kept, perhaps from Wingdings. Please replace it with a word.
 edit-take-files = The entry lists these files. Take them from this folder? [y/n]
 edit-task-add = Name another task
 edit-task-number = Task { $value }

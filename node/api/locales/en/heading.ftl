@@ -7,6 +7,7 @@ heading-last-activity = Last change
 heading-offers = Offers of help
 heading-papers = Papers
 heading-quoted-users = Named users
+heading-same-repository = Same repository
 heading-services = Services
 heading-similar = Similar
 heading-size = Compared to us

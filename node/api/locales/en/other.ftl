@@ -63,6 +63,7 @@ ago-years =
 badge-unfinished = unfinished
 
 change-added = { $label } added: { $value }
+change-file-label = A file is shown as
 change-files = The files have changed.
 change-item-file = File
 change-item-node = Node

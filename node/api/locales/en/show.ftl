@@ -26,6 +26,7 @@ show-member = Member
 show-no-files = This entry has no files.
 show-release-date = { $day }
 show-release-ours = recorded for your county
+show-release-preliminary = pre-release
 show-signature = { $name }, catalog revision { $seq } of { $day }
 show-signed = Signed
 show-silent = publisher silent since { $day }: no sign of life has arrived since. The entry may be out of date.

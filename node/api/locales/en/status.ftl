@@ -18,8 +18,8 @@ status-explained = Explanation: { $commands }
 status-files = Files
 status-files-count =
     { $sets ->
-        [one] 1 set
-       *[other] { $sets } sets
+        [one] 1 release or attachment
+       *[other] { $sets } releases and attachments
     } kept, { $damaged } damaged, { $none } unavailable
 status-fine =
     { $count ->

@@ -54,6 +54,7 @@ warning-inbox_requests = further requests for a vouch: { $where }. { $kreisnetz 
 warning-index_rebuilding = the search index is being rebuilt; some entries are not found yet
 warning-invitation_unused = the new identity is in place, but the invitation was not used: { $where }
 warning-leave_alone = Your network has no other member that could keep your entries. They remain only on this machine, in your backups and on exported sites.
+warning-minus_ignored = a minus does not exclude a word; it is searched for like the others
 warning-mirror_delisted = { $where } no longer lists this software.
 warning-mirrored = Copied from a public list, unverified. Source: { $where }
 warning-newer_version = { $where }: needs a newer version of kreisnetz, and is left out of searches

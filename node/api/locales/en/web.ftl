@@ -376,6 +376,7 @@ web-messages =
 web-narrow = Narrow down
 web-narrow-further = More filters
 web-need-all = All questions
+web-need-lead = What counties ask each other.
 web-need-open = Open questions
 web-needs = What a county needs for it
 web-needs-unstated = The publisher has not stated what it takes to run this software.

@@ -82,7 +82,10 @@ compare_keys! {
     Experience "experience",
     Year "year",
     Once "once",
+    Covers "covers",
     Free "free",
+    Joinable "joinable",
+    Conditions "conditions",
     Licence "licence",
     Privacy "privacy",
     Accessibility "accessibility",
@@ -114,6 +117,7 @@ impl CompareData {
                 Asset | Service,
                 Requirements | MaintainedUntil | Period | Privacy | Accessibility,
             ) => Asset,
+            (Asset | Service, CompareKey::Conditions) => Service,
             (Asset | Service | County, _) => return None,
             (kind, _) => kind,
         };

@@ -388,7 +388,12 @@ impl InboxItem {
         };
         questions
             .iter()
-            .map(|reference| Digest::of(reference.as_bytes()).to_string())
+            .map(|reference| Self::question_id(reference))
             .collect()
+    }
+
+    /// Returns the one of [`Self::event_ids`] that stands for the question `reference`.
+    pub fn question_id(reference: &str) -> String {
+        Digest::of(reference.as_bytes()).to_string()
     }
 }

@@ -18,6 +18,9 @@ pub struct Related {
     /// Whether it is software, which then builds on the shown entry.
     #[serde(default)]
     pub is_software: bool,
+    /// Whether it is listed only because it names the repository of this mirror.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_same_repository: bool,
     /// Whether it is a service that other counties can join.
     #[serde(default)]
     pub is_joinable: bool,

@@ -3,6 +3,7 @@
 //! It has one JSON object per line. A line contains no text of an entry, so an erasure does not
 //! affect it.
 
+use std::collections::BTreeSet;
 use std::fs::{File, OpenOptions};
 use std::io::{self, Write};
 use std::os::unix::fs::{FileExt, OpenOptionsExt};
@@ -13,10 +14,10 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_home::{SECRET_MODE, io_failure, is_absent, open_file, sync_parent};
 use serde::{Deserialize, Serialize};
 
-use crate::editing::Summary;
+use crate::editing::{Action, Decision, Summary};
 
 const FILE_NAME: &str = "log.jsonl";
-/// Number of bytes at the end of the log in which a repeated approval is looked up.
+/// Number of bytes at the end of the log in which decisions are looked up.
 const TAIL_BYTES: u64 = 1024 * 1024;
 
 #[derive(Clone, Copy, Debug, Deserialize, Serialize)]
@@ -37,6 +38,8 @@ pub(super) struct Line {
     user: String,
     author: String,
     id: String,
+    #[serde(default)]
+    action: Option<Action>,
     /// References of the entries that an approval changes.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) entries: Vec<String>,
@@ -53,6 +56,7 @@ impl Line {
             user: user.to_owned(),
             author: proposal.author.clone(),
             id: proposal.id.clone(),
+            action: Some(proposal.action.clone()),
             entries: Vec::new(),
             digest: None,
         }
@@ -90,14 +94,43 @@ impl Log {
 
     /// Returns the last line about the proposal `id`, if it is recent.
     pub(super) fn last(&self, id: &str) -> Result<Option<Line>, Failure> {
+        Ok(self.recent()?.into_iter().find(|line| line.id == id))
+    }
+
+    /// Returns the recent decisions about the proposals of `author`, the last one first.
+    pub(super) fn decisions(&self, author: &str) -> Result<Vec<Decision>, Failure> {
+        let mut seen = BTreeSet::new();
+        let lines = self.recent()?.into_iter();
+        let last = lines.filter(|line| {
+            line.author.to_lowercase() == author.to_lowercase() && seen.insert(line.id.clone())
+        });
+        let decisions = last.filter_map(|line| {
+            let published = match line.event {
+                Event::Approved => Some(line.entries),
+                Event::Discarded => None,
+                Event::Failed => return None,
+            };
+            Some(Decision {
+                id: line.id,
+                at: line.at,
+                user: line.user,
+                published,
+                action: line.action,
+            })
+        });
+        Ok(decisions.collect())
+    }
+
+    /// Returns the lines at the end of the log, the last one first.
+    fn recent(&self) -> Result<Vec<Line>, Failure> {
         let bytes = match open_file(&self.path).and_then(|file| tail(&file, TAIL_BYTES)) {
-            Err(error) if is_absent(&self.path, &error) => return Ok(None),
+            Err(error) if is_absent(&self.path, &error) => return Ok(Vec::new()),
             bytes => bytes.map_err(|error| io_failure(&self.path, &error))?,
         };
-        let mut lines = bytes
-            .rsplit(|byte| *byte == b'\n')
-            .filter_map(|line| serde_json::from_slice::<Line>(line).ok());
-        Ok(lines.find(|line| line.id == id))
+        let lines = bytes.rsplit(|byte| *byte == b'\n');
+        Ok(lines
+            .filter_map(|line| serde_json::from_slice(line).ok())
+            .collect())
     }
 }
 

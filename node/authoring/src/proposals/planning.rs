@@ -11,6 +11,7 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::lenient;
 use kreisnetz_entries::manifest::ManifestFile;
+use kreisnetz_entries::markdown::typed;
 use kreisnetz_identity::Digest;
 
 use super::store::Record;
@@ -329,7 +330,7 @@ fn required(values: &Values, input: &str) -> Result<String, Failure> {
     values
         .get(input)
         .filter(|value| !value.is_empty())
-        .cloned()
+        .map(|value| typed::line(value))
         .ok_or_else(|| invalid(vec![missing_answer(input)]))
 }
 

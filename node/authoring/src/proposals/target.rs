@@ -10,6 +10,7 @@ use kreisnetz_api::{AdoptRequest, terminal};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::markdown::typed;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::schema::{self};
 use kreisnetz_entries::text::shorten;
@@ -220,7 +221,7 @@ pub(super) fn values_of(db: &StoreReader, entry: &Entry) -> Values {
 
 /// Trims all values, normalises their line breaks, and drops the empty ones.
 pub(super) fn clean_all(values: &Values) -> Values {
-    let clean = |value: &str| value.trim().replace("\r\n", "\n").replace('\r', "\n");
+    let clean = |value: &str| typed::clean(value);
     values
         .iter()
         .map(|(name, value)| (name.clone(), clean(value)))

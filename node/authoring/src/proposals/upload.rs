@@ -102,6 +102,14 @@ impl ReceivedFile {
         })
     }
 
+    /// Fails if nothing has been written.
+    pub fn require_content(self) -> Result<Self, Failure> {
+        if self.size == 0 {
+            return Err(failure!("error-import_invalid-empty", file = self.name()));
+        }
+        Ok(self)
+    }
+
     pub fn name(&self) -> &str {
         &self.name
     }

@@ -380,7 +380,10 @@ pub(super) fn render(
         Some(_) => format!("{}@{}", data.reference, data.release.pin()),
         None => data.reference.to_string(),
     };
-    if data.to.is_none() && data.total_bytes > 0 && !data.earlier.is_empty() {
+    if data.to.is_none()
+        && data.total_bytes > 0
+        && (!data.earlier.is_empty() || !data.files.is_empty())
+    {
         out += &command(screen, msg!("adopt-not-saved", ref = adopted));
     }
     for release in &data.earlier {

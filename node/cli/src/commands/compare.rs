@@ -32,7 +32,7 @@ const SHORTENED_LINES: usize = 3;
 const UNUSED_WIDTH: usize = 30;
 
 /// Keys of the comparison rows, most important first.
-const ROW_PRIORITY: [CompareKey; 16] = [
+const ROW_PRIORITY: [CompareKey; 19] = [
     CompareKey::Summary,
     CompareKey::Requirements,
     CompareKey::Changed,
@@ -41,7 +41,10 @@ const ROW_PRIORITY: [CompareKey; 16] = [
     CompareKey::Year,
     CompareKey::Once,
     CompareKey::Available,
+    CompareKey::Joinable,
     CompareKey::Licence,
+    CompareKey::Conditions,
+    CompareKey::Covers,
     CompareKey::NamedUsers,
     CompareKey::Publisher,
     CompareKey::MirroredFrom,

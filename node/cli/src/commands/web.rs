@@ -2,6 +2,7 @@
 //! serves it in the foreground. `--edit` prints a one-time link to the editing pages instead.
 
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
+use std::path::PathBuf;
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
@@ -11,7 +12,7 @@ use kreisnetz_api::{AnswerSource, ApiResponse, EditRequest, StatusRequest, WebDa
 use kreisnetz_daemon::daemon::Embedded;
 use kreisnetz_daemon::http::portal::Hosts;
 use kreisnetz_home::config::Web;
-use kreisnetz_home::{EmbeddedMark, Home, SECRET_MODE, replace};
+use kreisnetz_home::{EmbeddedMark, Home, SECRET_MODE, read_text, replace};
 use tokio::net::TcpStream;
 
 use crate::client::Client;
@@ -24,6 +25,7 @@ use crate::session::Session;
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// Interval between attempts to copy a change to peers.
 const RETRY_INTERVAL: Duration = Duration::from_secs(30);
+const ADDRESS_BYTES_MAX: u64 = 64;
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "web", alias = "seite")]
@@ -37,6 +39,11 @@ pub(super) struct WebArgs {
 pub(super) async fn run(session: &mut Session<'_>, args: WebArgs) -> Result<u8, Failure> {
     let home = Home::new(session.home());
     if EmbeddedMark::is_set(&home) {
+        if !args.edit
+            && let Some(data) = served_in_foreground(&home).await
+        {
+            return print(session, &args, data).map(|()| 0);
+        }
         return Err(failure!(
             "error-home_in_use-home",
             home = home.root().display()
@@ -52,6 +59,29 @@ pub(super) async fn run(session: &mut Session<'_>, args: WebArgs) -> Result<u8, 
     let data = listening_addresses(session).await?;
     print(session, &args, data)?;
     Ok(0)
+}
+
+fn address_file(home: &Home) -> PathBuf {
+    home.run_dir().join("web.address")
+}
+
+/// Returns the address of the pages that another `web` serves.
+async fn served_in_foreground(home: &Home) -> Option<WebData> {
+    let text = read_text(&address_file(home), ADDRESS_BYTES_MAX).ok()?;
+    let address = text
+        .parse()
+        .ok()
+        .filter(|address: &SocketAddr| address.ip().is_loopback())?;
+    // The file outlasts its command.
+    TcpStream::connect(address).await.ok()?;
+    Some(foreground(address))
+}
+
+fn foreground(address: SocketAddr) -> WebData {
+    WebData {
+        url: Some(format!("http://{address}/")),
+        socket: None,
+    }
 }
 
 /// Connects to the node. Returns `None` if it is not running and this user may start one.
@@ -110,11 +140,9 @@ async fn serve(session: &mut Session<'_>, args: &WebArgs) -> Result<u8, Failure>
     let (node, address) = Embedded::start_with_web(loaded)?;
     let guard = Guard::new(session.home(), node);
 
-    let data = WebData {
-        url: Some(format!("http://{address}/")),
-        socket: None,
-    };
-    print(session, args, data)?;
+    let file = address_file(&Home::new(session.home()));
+    replace(&file, SECRET_MODE, address.to_string().as_bytes())?;
+    print(session, args, foreground(address))?;
     let note = session.output.say(msg!("note-web-foreground"));
     session.output.note(&note);
 

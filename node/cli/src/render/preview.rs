@@ -194,7 +194,8 @@ fn render_changes(data: &PublishData, detail: Detail, screen: &Screen) -> String
     let headlines = changes.values().map(|change| {
         vec![
             operation(change, screen),
-            terminal::line(slug(change)),
+            // The slug of a release means nothing to its author.
+            change.reference.slug().asset().to_string(),
             plan::sort(screen.language, change),
             release_version(change),
         ]
@@ -390,7 +391,7 @@ fn file_list(change: &Change, screen: &Screen) -> String {
         return String::new();
     }
 
-    let slug = slug(change);
+    let slug = change.reference.slug().asset().to_string();
     let mut text = message_line(
         screen,
         msg!("publish-files", slug, count = change.files.len()),

@@ -64,8 +64,13 @@ impl Node {
         text: Option<((String, String), File)>,
     ) -> Result<kreisnetz_web::Response, Failure> {
         let web = self.web_config();
+        let contact = self.settings.config.node.contact.clone();
         self.read_in_public(views, move |view| {
-            let settings = public_settings(&web, view, None);
+            let mut settings = public_settings(&web, view, None);
+            // A member has a public address in its profile.
+            if view.operator().is_none() {
+                settings.contact = contact;
+            }
             if let Some(((reference, path), file)) = text {
                 let file = text_file(reference, path, file);
                 return kreisnetz_web::respond_with_text(view, &settings, &request, &file);

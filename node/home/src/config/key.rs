@@ -308,6 +308,14 @@ fn is_base_path(text: &str) -> bool {
         && segments.all(|part| !matches!(part, "" | "." | "..") && part.chars().all(is_plain))
 }
 
+/// Whether `name` is rather several names. `Muster, Maria` and `CN=Muster,OU=IT` are one.
+fn is_list(name: &str) -> bool {
+    let parts: Vec<&str> = name.split([',', ';']).map(str::trim).collect();
+    let is_word = |part: &&str| part.starts_with(char::is_uppercase) && !part.contains(['.', '@']);
+    let is_person = parts.len() == 2 && parts.iter().all(is_word);
+    name.starts_with('[') || (parts.len() > 1 && !is_person && !name.contains('='))
+}
+
 impl Key {
     /// Whether the setting's value may be confidential. This is true for all free text.
     pub const fn is_private(&self) -> bool {
@@ -318,10 +326,6 @@ impl Key {
     /// works as a stored one.
     pub(super) fn doubt(&self, value: &Value) -> Option<Message> {
         let key = self.name;
-        // A distinguished name has commas of its own.
-        let is_list = |name: &str| {
-            name.starts_with('[') || (name.contains([',', ';']) && !name.contains('='))
-        };
         let mut items = value
             .as_array()
             .into_iter()

@@ -39,10 +39,13 @@ impl<'a> Catalogs<'a> {
             Some(file) => Some(file.catalog(&inputs.identity)?),
             None => None,
         };
+        let has_news = |ours: &Catalog, file: &Catalog| {
+            have_forked(ours, file) || inputs.local_state.has_rival_of(&file.head)
+        };
         // A bundle from before our own copy says nothing about what has happened since.
         let is_outdated = |file: &Catalog| {
             let ours = inputs.local_state.catalog.as_ref();
-            ours.is_some_and(|ours| file.head.rank() < ours.head.rank() && !have_forked(ours, file))
+            ours.is_some_and(|ours| file.head.rank() < ours.head.rank() && !has_news(ours, file))
         };
         let mut has_bundle = matches!(inputs.file, Some(SourceFile::Bundle(_)))
             && !from_file.as_ref().is_some_and(is_outdated);
@@ -59,10 +62,10 @@ impl<'a> Catalogs<'a> {
         if let (Some(SourceFile::Bundle(_)), Some(ours)) =
             (&inputs.file, &inputs.local_state.catalog)
         {
-            members_copies
-                .push(from_file.take_if(|file| {
-                    file.head.rank() > ours.head.rank() || have_forked(ours, file)
-                }));
+            members_copies.push(
+                from_file
+                    .take_if(|file| file.head.rank() > ours.head.rank() || has_news(ours, file)),
+            );
         }
         let members_copies = members_copies.into_iter().flatten();
         fetched.catalog = members_copies.max_by_key(|catalog| catalog.head.rank());
@@ -81,7 +84,7 @@ impl<'a> Catalogs<'a> {
         let ours = local_state.catalog.as_ref().or(from_file.as_ref());
         let mut merged = None;
         if let (Some(ours), Some(theirs)) = (ours, &mut fetched.catalog)
-            && have_forked(ours, theirs)
+            && (have_forked(ours, theirs) || local_state.has_rival_of(&theirs.head))
         {
             merged = Some(merge(ours, theirs));
         }

@@ -35,6 +35,8 @@ pub(super) struct LocalState {
     /// Our catalog without the changes that another machine signed. `None` if no such changes were
     /// detected.
     pub(super) trusted: Option<Catalog>,
+    /// The last heads that have led to `catalog`.
+    pub(super) history: Vec<Verified<Head>>,
     /// Generation number of the home's signing key, if there is a key.
     pub(super) epoch: Option<u64>,
     /// Whether the home has the key that signed the stored catalog.
@@ -63,6 +65,15 @@ impl LocalState {
         }
         state.inspect_signing_key(&home.clone().with_credential(loaded.variables()));
         Ok(state)
+    }
+
+    /// Whether this home has had another head in the place of `head`. That proves a fork, also if later changes
+    /// have covered all its traces in the leaves.
+    pub(super) fn has_rival_of(&self, head: &Verified<Head>) -> bool {
+        let is_rival = |own: &Verified<Head>| {
+            own.position() == head.position() && own.digest() != head.digest()
+        };
+        self.history.iter().any(is_rival)
     }
 
     /// Fills in `epoch` and `has_key`, once the identity and the catalog have been read.
@@ -102,6 +113,9 @@ impl LocalState {
             if let Some(leaves) = db.trusted_leaves().map_err(read_failure)? {
                 self.trusted = Some(load_catalog(&db, head.clone(), leaves)?);
             }
+            self.history = db
+                .verified_history(identity, usize::MAX)
+                .map_err(read_failure)?;
             let leaves = db.leaves(&head.publisher).map_err(read_failure)?;
             self.catalog = Some(load_catalog(&db, head, leaves)?);
         }

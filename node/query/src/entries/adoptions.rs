@@ -220,10 +220,6 @@ impl QueryView {
 impl Query for AdoptionsRequest {
     fn run(&self, context: &Context<'_>) -> ApiResult<AdoptionsData> {
         let mut response = context.catalogs.adoptions(self)?;
-        let Some(node) = context.node else {
-            return Ok(response);
-        };
-
         let view = context.catalogs;
         let adopted: std::collections::BTreeMap<_, _> = view
             .derived
@@ -239,12 +235,15 @@ impl Query for AdoptionsRequest {
             let key = adopted[item.adoption_ref.slug()].clone();
             // Keep the adoption in the list even if the asset is no longer available.
             if let Ok(asset) = view.asset(&view.resolved(key), None) {
-                item.held_bytes = node
-                    .files(asset)?
-                    .iter()
-                    .flatten()
-                    .map(|file| file.held_bytes)
-                    .sum();
+                item.held_bytes = match context.node {
+                    Some(node) => node
+                        .files(asset)?
+                        .iter()
+                        .flatten()
+                        .map(|file| file.held_bytes)
+                        .sum(),
+                    None => asset.files.map_or(0, |files| view.stored_bytes(&files)),
+                };
             }
         }
         Ok(response)

@@ -37,6 +37,18 @@ impl QueryView {
         Some(decode(file, &bytes))
     }
 
+    /// Returns the size of those of `files` that are stored completely. It needs no running node.
+    pub(super) fn stored_bytes(&self, files: &AssetFiles) -> u64 {
+        let Ok(Some((kept, manifest))) = read_record(&self.blobs, &files.id()) else {
+            return 0;
+        };
+        let held = manifest
+            .files()
+            .iter()
+            .filter(|file| kept.holds(&(*file).into()));
+        held.map(ManifestFile::size).sum()
+    }
+
     fn prefetched_readme(&self, source: &PictureSource) -> Option<Readme> {
         let path = self.picture_folder(source).join(README_FILE);
         let bytes = read_file(&path, readme::BYTES_MAX).ok()?;

@@ -77,7 +77,16 @@ impl QueryView {
         let read = self.stored_read_ids()?;
         items.extend(self.requests(self.pending().data.items));
 
-        if id != ALL && !items.iter().any(|item| item.id == id) {
+        // A page names the events that it has shown, since a message can get more of them.
+        let shown: BTreeSet<&str> = id.split(' ').collect();
+        let is_named = |item: &InboxItem| {
+            item.id == id
+                || item
+                    .event_ids()
+                    .iter()
+                    .any(|event| shown.contains(event.as_str()))
+        };
+        if id != ALL && !items.iter().any(is_named) {
             return Err(failure!("error-not_found-message", message = %id));
         }
 
@@ -85,7 +94,9 @@ impl QueryView {
         for item in &items {
             let is_marked = id == ALL || item.id == id;
             let events = item.event_ids().into_iter();
-            ids.extend(events.filter(|event| is_marked || read.contains(event)));
+            ids.extend(events.filter(|event| {
+                is_marked || read.contains(event) || shown.contains(event.as_str())
+            }));
         }
         Ok(ids)
     }

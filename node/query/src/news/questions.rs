@@ -54,7 +54,16 @@ impl QueryView {
         });
         let mut shares = Shares::new(SHARE_MAX);
         rows.retain(|row| shares.take(*row.publisher()));
-        let rows: Vec<&Row> = in_turns(rows).collect();
+        let mut rows: Vec<&Row> = in_turns(rows).collect();
+        let questions: Vec<_> = rows.iter().map(|row| self.name(&row.entry_key)).collect();
+
+        // A new question does not bring back those that are done.
+        let read = self.stored_read_ids()?;
+        let is_unread =
+            |row: &&Row| !read.contains(&InboxItem::question_id(&self.name(&row.entry_key)));
+        if rows.iter().any(is_unread) {
+            rows.retain(is_unread);
+        }
         let Some(newest) = rows.first() else {
             return Ok(None);
         };
@@ -74,7 +83,7 @@ impl QueryView {
         let at = moment_of(self.asked_at(newest).unwrap_or(self.now));
         let event = InboxEvent::Questions {
             text: named.join("; ").into(),
-            questions: rows.iter().map(|row| self.name(&row.entry_key)).collect(),
+            questions,
         };
         Ok(Some(InboxItem {
             // The id stays the same whichever question is the newest.

@@ -5,15 +5,16 @@ use std::collections::BTreeSet;
 
 use kreisnetz_api::FactValue::{Adoptions, Bool, Counties, Decimal, Json, Number, Term};
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
-use kreisnetz_api::i18n::{Language, msg};
+use kreisnetz_api::i18n::{Family, Language, msg};
 use kreisnetz_api::{
     AdoptionCounts, ApiResponse, ApiResult, CompareData, CompareKey, CompareRequest, CompareRow,
     Costs, FactValue, Price, UntrustedText, VocabularyTerm, Warning,
 };
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::markdown::prose::as_text;
 use kreisnetz_entries::text::shorten;
-use kreisnetz_entries::vocabulary::{ASSET_TYPE, STATE, Stage, Vocabulary};
+use kreisnetz_entries::vocabulary::{ASSET_TYPE, RECOMMENDATION, STATE, Stage, Vocabulary};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_replica::{LiveEntry, Scope, Use};
 
@@ -126,22 +127,43 @@ impl QueryView {
         reports.sort_by_key(|report| !report.advises_against());
         let users = self.describe_users(solution.users(), lang)?;
 
-        let findings = reports
+        let findings = reports.iter().map(|report| {
+            let name = &report.publisher.name;
+            let verdict = if report.advises_against() {
+                Some(lang.say(msg!("task-advised-against", value = name)))
+            } else {
+                let key = report
+                    .recommendation
+                    .as_ref()
+                    .map(|value| format!("{}-{value}", RECOMMENDATION.name));
+                let spoken = key.and_then(|key| Family::SpokenTerm.lookup(&key));
+                spoken.map(|spoken| format!("{} ({})", name.as_untrusted(), lang.say(spoken)))
+            };
+            // A verdict counts without a summary too.
+            let text = report
+                .text
+                .as_ref()
+                .or(verdict.as_ref().and(Some(&report.title)));
+            (&report.publisher, verdict, text)
+        });
+        let experience = users
             .iter()
-            .map(|report| (&report.publisher, &report.text));
-        let experience = users.iter().map(|user| (&user.publisher, &user.experience));
-        let notes = users.iter().map(|user| (&user.publisher, &user.note));
+            .map(|user| (&user.publisher, None, user.experience.as_ref()));
+        let notes = users
+            .iter()
+            .map(|user| (&user.publisher, None, user.note.as_ref()));
         let mut quoted = BTreeSet::new();
         let mut quotations = Vec::new();
-        for (publisher, text) in findings.chain(experience).chain(notes) {
+        for (publisher, verdict, text) in findings.chain(experience).chain(notes) {
             if let Some(text) = text
                 && quotations.len() < QUOTATIONS_MAX
                 && quoted.insert(&publisher.id)
             {
                 // A quotation mark inside the text could put words into another county's mouth.
-                let text = shorten(text.as_untrusted(), QUOTATION_CHARS_MAX)
+                let text = shorten(&as_text(text.as_untrusted()), QUOTATION_CHARS_MAX)
                     .replace(['„', '“', '”', '"'], "'");
-                quotations.push(format!("{}: „{text}“", publisher.name.as_untrusted()));
+                let speaker = verdict.as_deref().unwrap_or(publisher.name.as_untrusted());
+                quotations.push(format!("{speaker}: „{text}“"));
             }
         }
         Ok(quotations)
@@ -211,9 +233,12 @@ impl QueryView {
             None => FactValue::Kind(item.kind.to_string()),
         };
         let mut body = match found.entry.body() {
-            Some(body) if asset.is_some() => self.body(body),
-            _ => Default::default(),
+            Some(body) => self.body(body),
+            None => Default::default(),
         };
+        if asset.is_none() {
+            body.retain(|name, _| name == CompareKey::Conditions.name());
+        }
         let mut field = |key: CompareKey| {
             let value = body.remove(key.name()).map(Json);
             (key, value)
@@ -236,6 +261,23 @@ impl QueryView {
 
         let costs = usage.costs;
         let stated = costs.publisher.unwrap_or_default();
+        let mut payers = self.describe_users(users, lang)?;
+        payers.retain(|user| user.stage.is_acquired());
+        let of_users = payers
+            .iter()
+            .map(|user| (&user.publisher.name, &user.costs));
+        let covers: Vec<String> = std::iter::once((&item.publisher.name, &stated))
+            .chain(of_users)
+            .filter_map(|(name, costs)| {
+                Some(format!(
+                    "{}: {}",
+                    name.as_untrusted(),
+                    costs.covers.as_ref()?.as_untrusted()
+                ))
+            })
+            .take(QUOTATIONS_MAX)
+            .collect();
+        let is_service = found.entry.kind() == Some(Kind::Service);
         let stated_year = Costs {
             once_cents: None,
             ..stated.clone()
@@ -279,7 +321,13 @@ impl QueryView {
             ),
             (CompareKey::Year, year),
             (CompareKey::Once, once),
+            (CompareKey::Covers, texts(covers)),
             (CompareKey::Free, costs.is_free.then_some(Bool(true))),
+            (
+                CompareKey::Joinable,
+                is_service.then(|| Bool(found.entry.is_joinable())),
+            ),
+            field(CompareKey::Conditions),
             (CompareKey::Licence, item.licence.as_ref().map(text)),
             field(CompareKey::Privacy),
             field(CompareKey::Accessibility),

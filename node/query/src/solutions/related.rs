@@ -33,7 +33,20 @@ impl QueryView {
         let mut reads = Shares::new(CANDIDATES_MAX);
         let mut shares = Shares::new(LISTED_MAX);
         let mut list = Vec::new();
-        for candidate in self.related_candidates(solution) {
+        let candidates = self.related_candidates(solution);
+        // Any member can claim an address, so these come last, and count for nothing.
+        let mirrors = solution.descriptions().filter(|row| row.mirror.is_some());
+        let addresses: std::collections::BTreeSet<_> =
+            mirrors.filter_map(|row| row.repository.clone()).collect();
+        let is_new = |row: &Row| {
+            candidates
+                .iter()
+                .all(|other| other.entry_key != row.entry_key)
+        };
+        let namesakes = addresses
+            .into_iter()
+            .flat_map(|address| self.linked(&Key::Repository(address), is_new));
+        for (index, candidate) in candidates.iter().copied().chain(namesakes).enumerate() {
             if !reads.take(*candidate.publisher()) {
                 continue;
             }
@@ -45,6 +58,7 @@ impl QueryView {
             }
 
             let mut related = self.describe_related(&other, lang);
+            related.has_same_repository = index >= candidates.len();
             if is_request {
                 let answer = other.entry.description().or(other.entry.summary());
                 related.text = best_text(answer, lang);
@@ -90,6 +104,7 @@ impl QueryView {
             is_software: entry.asset().and_then(|asset| asset.asset_type())
                 == Some(AssetType::Software),
             is_joinable: entry.is_joinable(),
+            has_same_repository: false,
             title: self.title(found, lang),
             summary: best_text(entry.summary(), lang),
             publisher: self.membership.publisher(found.known),

@@ -36,6 +36,7 @@ impl MembershipView {
             let identities = register
                 .identities_like(key.publisher)
                 .filter(|id| *id != own);
+            let identities = identities.chain([key.publisher]);
             identities.map(|id| kreisnetz_entries::EntryKey::new(id, key.slug.clone()))
         });
         Self {

@@ -58,6 +58,8 @@ pub struct Row {
     pub adoption: Option<Box<Adoption>>,
     pub mirror: Option<Box<Mirrored>>,
     funding: Box<[EntryKey]>,
+    /// The address of an asset's repository, in one spelling.
+    pub repository: Option<Box<str>>,
     /// The remaining facets as one string, because a node holds up to 120,000 rows.
     packed_facets: Box<str>,
 }
@@ -145,6 +147,8 @@ pub enum Key {
     Task(&'static str),
     /// A funding programme.
     Funding(EntryKey),
+    /// The repository of a member's own asset.
+    Repository(Box<str>),
     /// Any question. Every page looks for the open ones.
     Question,
 }
@@ -194,6 +198,10 @@ impl Row {
                 .funding()
                 .map(|programme| EntryKey::new(programme.publisher(), programme.slug().clone()))
                 .collect(),
+            repository: entry
+                .asset()
+                .and_then(|asset| asset.repository())
+                .map(repository_key),
             packed_facets: packed_facets(entry),
         }
     }
@@ -287,8 +295,23 @@ impl Row {
         let tasks = self.tasks.iter().map(|task| Key::Task(task.id()));
         let funding = self.funding.iter().cloned().map(Key::Funding);
         let question = (self.kind == Some(Kind::Request)).then_some(Key::Question);
-        tasks.chain(funding).chain(question)
+        let repository = self.repository.clone().filter(|_| self.mirror.is_none());
+        tasks
+            .chain(funding)
+            .chain(question)
+            .chain(repository.map(Key::Repository))
     }
+}
+
+fn repository_key(address: &str) -> Box<str> {
+    let address = address.to_lowercase();
+    let rest = address
+        .split_once("://")
+        .map_or(&*address, |(_, rest)| rest);
+    rest.trim_start_matches("www.")
+        .trim_end_matches('/')
+        .trim_end_matches(".git")
+        .into()
 }
 
 fn packed_facets(entry: &Entry) -> Box<str> {

@@ -30,6 +30,20 @@ pub(super) fn page(editor: &Editor<'_>, slug: &str) -> Result<Outcome, Failure> 
 pub(super) fn close(editor: &Editor<'_>, slug: &str) -> Result<Outcome, Failure> {
     let service = editor.service;
     let Proposal { summary, base, .. } = start(editor, slug)?;
+    // A second click leads to the proposal of the first.
+    for open in service.list()? {
+        if open.action == summary.action
+            && service
+                .load(&open.id)?
+                .values
+                .get("state")
+                .is_some_and(|state| state == State::Closed.value())
+            && service.user().is_author_of(&open)
+        {
+            return Ok(Outcome::SeeOther(editor.preview_href(&open.id, false)));
+        }
+    }
+
     let id = summary.id;
     service.save(&Edit {
         id: id.clone(),

@@ -214,7 +214,7 @@ impl<'a> Builder<'a> {
             Shape::Uint { .. } => self.input(control, Widget::Number),
             Shape::Euro => self.input(with_class(control, "half"), Widget::Number),
             // A date input would discard anything else.
-            Shape::Date | Shape::PastDate if value.is_empty() || scalar::date(value).is_some() => {
+            Shape::Date | Shape::PastDate if value.is_empty() || is_iso_date(value) => {
                 self.input(control, Widget::Date);
             }
             Shape::Bool if ["update", "despite_recall"].contains(&control.name.as_str()) => {
@@ -678,4 +678,10 @@ fn with_class(control: Control, class: &str) -> Control {
         class: class.to_owned(),
         ..control
     }
+}
+
+/// Whether a date input can show `value`. It sends the year 26 as `0026`.
+fn is_iso_date(value: &str) -> bool {
+    let with_century = value.strip_prefix("00").map(|rest| format!("20{rest}"));
+    scalar::date(with_century.as_deref().unwrap_or(value)).is_some()
 }

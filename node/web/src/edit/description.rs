@@ -1,6 +1,6 @@
 //! Form values in words, and the difference between two versions of a field.
 
-use kreisnetz_api::i18n::day;
+use kreisnetz_api::i18n::{day, msg};
 use kreisnetz_api::{Day, terminal};
 use kreisnetz_entries::lenient;
 use kreisnetz_entries::schema::{Field, Shape};
@@ -96,7 +96,10 @@ impl Description<'_> {
                 "de" => text.to_owned(),
                 _ => format!("{}: {text}", self.wording.language_name(tag)),
             };
-            lines.extend(text.lines().map(terminal::line));
+            lines.extend(
+                text.lines()
+                    .map(|line| terminal::line(&line.replace('\t', " | "))),
+            );
         }
         lines
     }
@@ -127,7 +130,15 @@ impl Description<'_> {
         let value = self.values.get(name)?;
         let formatted = match shape {
             Shape::Digest | Shape::Signature => return None,
-            Shape::Euro => lenient::cents(value).map(|cents| labels::euros(ui.language, cents)),
+            Shape::Euro => {
+                let estimated = lenient::estimated(value);
+                let amount = lenient::cents(estimated.unwrap_or(value))?;
+                let note = estimated.map(|_| ui.say(msg!("cost-estimated")));
+                Some(join_nonempty(
+                    [Some(labels::euros(ui.language, amount)), note],
+                    ", ",
+                ))
+            }
             Shape::Date | Shape::PastDate => {
                 value.parse::<Day>().ok().map(|date| day(ui.language, date))
             }

@@ -129,6 +129,13 @@ pub(super) fn mistakes(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> V
         });
     }
 
+    if proposal.summary.is_release && !proposal.files.iter().any(|file| file.is_upload) {
+        mistakes.push(Mistake {
+            key: "_upload".to_owned(),
+            text: ui.say(msg!("edit-missing-release")),
+        });
+    }
+
     let needs_task = proposal.slug.is_none()
         && writable(&proposal.summary.kind).is_some_and(requires_task)
         && !is_reuse(ui, &proposal.summary.action);
@@ -413,7 +420,7 @@ fn pointers(editor: &Editor<'_>, proposal: &Proposal, is_recalled: bool) -> Vec<
         if let Some(other) = open.find(|other| other.action == *action) {
             pointers.push(pointer(
                 Pointer::Open,
-                editor.preview_href(&other.id, false),
+                editor.preview_href(&other.id, other.is_release),
             ));
         }
     }

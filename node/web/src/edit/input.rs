@@ -2,9 +2,10 @@
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
+use kreisnetz_entries::markdown::typed::{clean, first_foreign_symbol};
 use kreisnetz_entries::reference::from_page_url;
 use kreisnetz_entries::schema::Presence;
-use kreisnetz_entries::text::clean;
+use kreisnetz_entries::text::shorten;
 use std::collections::BTreeSet;
 
 use super::controls::PICK;
@@ -20,6 +21,8 @@ use kreisnetz_authoring::form_values::{is_within, next_row, renumber};
 
 /// Maximum length of an input name, in bytes.
 const NAME_BYTES_MAX: usize = 64;
+/// Maximum length of the words by which a message names a place in a text.
+const QUOTED_CHARS_MAX: usize = 60;
 
 /// The pressed button, whose value is `VERB` or `VERB:TARGET`.
 #[derive(Clone, Copy)]
@@ -81,6 +84,7 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
     uploads::revise_suggestions(editor, form, &mut edit);
 
     let mut mistakes = uploads::mistakes(ui, form);
+    mistakes.extend(foreign_symbols(ui, &edit.values));
     let is_split = button.verb == "split";
     let is_prefilled = uploads::attach(editor, form, &mut edit, is_split, &mut mistakes);
     let was_closed = if is_saved {
@@ -126,16 +130,6 @@ fn values_to_store(form: &Submission, fields: &BTreeSet<String>, button: Button<
         values.retain(|name, _| !is_within(name, button.target));
     }
 
-    for name in ["costs.yearly", "costs.once"] {
-        if let Some(amount) = values
-            .get(name)
-            .and_then(|text| kreisnetz_entries::lenient::estimated(text))
-        {
-            values.insert(name.to_owned(), amount.to_owned());
-            values.insert("costs.estimate".to_owned(), "true".to_owned());
-        }
-    }
-
     for (_, text) in values
         .iter_mut()
         .filter(|(name, _)| field_of(name) == "tasks")
@@ -147,6 +141,23 @@ fn values_to_store(form: &Submission, fields: &BTreeSet<String>, button: Button<
     let mut seen_tasks = BTreeSet::new();
     values.retain(|name, id| field_of(name) != "tasks" || seen_tasks.insert(id.clone()));
     renumber(&values)
+}
+
+/// Names the place of each input's first symbol that an entry cannot have.
+fn foreign_symbols(ui: &Ui<'_>, values: &Values) -> Vec<Mistake> {
+    let mistakes = values.iter().filter_map(|(name, typed)| {
+        let (line, before) = first_foreign_symbol(typed)?;
+        let message = if before.is_empty() {
+            msg!("edit-symbol-first", %line)
+        } else {
+            msg!("edit-symbol", %line, text = shorten(before, QUOTED_CHARS_MAX))
+        };
+        Some(Mistake {
+            key: name.clone(),
+            text: ui.say(message),
+        })
+    });
+    mistakes.collect()
 }
 
 /// Checks the main field of a short form, which its kind of entry does not require.
@@ -233,6 +244,7 @@ fn unsaved(editor: &Editor<'_>, edit: Edit, failure: &Failure) -> Result<Outcome
             title: String::new(),
             author: String::new(),
             changed: ui.now,
+            is_release: false,
         },
         is_saved: false,
         is_outdated: false,

@@ -16,7 +16,10 @@ use crate::done::Done;
 use crate::links::Link;
 use crate::table::{Cell, Row, Table};
 use crate::ui::Ui;
-use kreisnetz_authoring::editing::{Action, Summary};
+use kreisnetz_authoring::editing::{Action, Decision, Summary};
+
+/// Maximum number of closed proposals that the start page lists.
+const DECISIONS_MAX: usize = 10;
 
 /// What the start page offers most prominently.
 #[derive(Label)]
@@ -51,6 +54,7 @@ struct Start<'a> {
     /// Links for starting the main tasks.
     tasks: Vec<Link>,
     proposals: Table,
+    decisions: Table,
     others: Vec<Link>,
     kinds: Vec<Link>,
 }
@@ -73,6 +77,7 @@ pub(super) fn start(editor: &Editor<'_>) -> Result<Outcome, Failure> {
             .collect(),
         tasks: main_tasks(ui, class),
         proposals: proposal_table(editor, &editor.service.list()?),
+        decisions: decision_table(ui, &editor.service.decisions()?),
         others: other_tasks(editor),
         kinds: other_kinds(ui, class),
     };
@@ -139,9 +144,17 @@ fn published_link(ui: &Ui<'_>, reference: &str) -> Option<Link> {
 fn proposal_table(editor: &Editor<'_>, proposals: &[Summary]) -> Table {
     let ui = editor.ui;
     let rows = proposals.iter().map(|summary| {
+        let mut note = wording::title(ui, &summary.action, summary.is_release);
+        if editor
+            .service
+            .load(&summary.id)
+            .is_ok_and(|proposal| proposal.is_outdated)
+        {
+            note = ui.say(msg!("edit-outdated-row", value = note));
+        }
         let title = Cell::new(wording::proposal_title(ui, summary))
-            .note(wording::title(ui, &summary.action, false))
-            .link(editor.preview_href(&summary.id, false));
+            .note(note)
+            .link(editor.preview_href(&summary.id, summary.is_release));
         let author = Cell::new(wording::user(ui, &summary.author));
         let changed = Cell::new(ui.say(instant(summary.changed, ui.now)));
         Row::new(vec![title, author, changed], false)
@@ -154,6 +167,48 @@ fn proposal_table(editor: &Editor<'_>, proposals: &[Summary]) -> Table {
     ];
     Table {
         caption: ui.say(msg!("edit-open")),
+        headings: columns.iter().map(|column| ui.heading(column)).collect(),
+        rows: rows.collect(),
+    }
+}
+
+/// Says who has published or discarded a proposal, and when.
+pub(super) fn outcome(ui: &Ui<'_>, decision: &Decision) -> String {
+    let name = wording::user(ui, &decision.user);
+    let when = instant(decision.at, ui.now);
+    ui.say(match decision.published {
+        Some(_) => msg!("edit-published-by", name, when),
+        None => msg!("edit-discarded-by", name, when),
+    })
+}
+
+fn decision_table(ui: &Ui<'_>, decisions: &[Decision]) -> Table {
+    let rows = decisions.iter().take(DECISIONS_MAX).map(|decision| {
+        // The log has no titles, so that an erasure need not change it.
+        let task = match &decision.action {
+            Some(action) => wording::title(ui, action, false),
+            None => ui.say(msg!("edit-column-proposal")),
+        };
+        let automatic = |entry: &&String| {
+            [Kind::County, Kind::Node]
+                .iter()
+                .any(|kind| entry.ends_with(&format!("/{}", kind.name())))
+        };
+        let mut entries = decision
+            .published
+            .iter()
+            .flatten()
+            .filter(|entry| !automatic(entry));
+        let title = match entries.find_map(|entry| published_link(ui, entry)) {
+            Some(link) => Cell::new(link.text).note(task).link(link.href),
+            None => Cell::new(task),
+        };
+        Row::new(vec![title, Cell::new(outcome(ui, decision))], false)
+    });
+
+    let columns = [msg!("edit-column-proposal"), msg!("edit-column-outcome")];
+    Table {
+        caption: ui.say(msg!("edit-closed")),
         headings: columns.iter().map(|column| ui.heading(column)).collect(),
         rows: rows.collect(),
     }

@@ -9,8 +9,9 @@ use kreisnetz_authoring::editing::{
 };
 use kreisnetz_authoring::form_values::public_fields;
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::markdown::typed;
 use kreisnetz_entries::reference::Reference;
-use kreisnetz_entries::schema::Field;
+use kreisnetz_entries::schema::{Field, Shape};
 use kreisnetz_wording::text::{capitalize, join_nonempty};
 use kreisnetz_wording::{labels, plan};
 
@@ -91,6 +92,8 @@ struct Card {
     title: String,
     summary: String,
     description: Vec<Token>,
+    /// The other long texts, each with its label.
+    texts: Vec<(String, Vec<Token>)>,
     facts: Vec<Detail>,
 }
 
@@ -241,7 +244,7 @@ pub(super) fn page(
         task: wording::title(
             ui,
             &summary.action,
-            is_short || form::is_reuse(ui, &summary.action),
+            is_short || summary.is_release || form::is_reuse(ui, &summary.action),
         ),
         title: wording::proposal_title(ui, summary),
         meta: vec![
@@ -487,7 +490,18 @@ fn entry_title(ui: &Ui<'_>, values: &Values) -> Option<String> {
 
 fn card(description: Description<'_>, kind: String, fields: &[Field]) -> Card {
     let text = |name: &str| description.values.get(name).map_or("", String::as_str);
+    let rendered = |name: &str| rich_text::field(&typed::to_markdown(text(name)));
     let mut rest = description.values.clone();
+    let mut texts = Vec::new();
+    for field in fields.iter().filter(|field| field.name != "description") {
+        let name = format!("{}.de", field.name);
+        if matches!(field.shape, Shape::LangText { .. }) && rest.remove(&name).is_some() {
+            texts.push((
+                description.wording.label(field.name, field),
+                rendered(&name),
+            ));
+        }
+    }
     rest.retain(|name, value| match name.as_str() {
         "title.de" | "summary.de" => false,
         // These stand above the card.
@@ -505,7 +519,8 @@ fn card(description: Description<'_>, kind: String, fields: &[Field]) -> Card {
         kicker: format!("{kind} · {}", description.wording.ui.own_name()),
         title: terminal::line(text("title.de")),
         summary: terminal::line(text("summary.de")),
-        description: rich_text::field(text("description.de")),
+        description: rendered("description.de"),
+        texts,
         facts: details(rest, fields),
     }
 }

@@ -57,7 +57,7 @@ pub(super) fn attach(
     let names: Vec<&str> = accepted.map(|upload| upload.name.as_str()).collect();
     let is_release = editor.is_short() && matches!(edit.action, Action::Change { .. });
     if is_release {
-        remove_replaced_file(editor, edit, &names);
+        remove_replaced_file(edit, &names);
     }
 
     let mut is_prefilled = false;
@@ -127,9 +127,9 @@ pub(super) fn keep_stored(stored: &Proposal, edit: &mut Edit) {
     edit.values.extend(rows);
 }
 
-/// Unlists the published main file if one of `names` takes its place. Of several main files, nothing
+/// Unlists the main file if one of `names` takes its place. Of several main files, nothing
 /// tells which one is outdated.
-fn remove_replaced_file(editor: &Editor<'_>, edit: &mut Edit, names: &[&str]) {
+fn remove_replaced_file(edit: &mut Edit, names: &[&str]) {
     let [row] = &main_rows(&edit.values)[..] else {
         return;
     };
@@ -137,17 +137,10 @@ fn remove_replaced_file(editor: &Editor<'_>, edit: &mut Edit, names: &[&str]) {
         .values
         .get(&format!("{row}.path"))
         .map_or("", String::as_str);
-    let files = editor
-        .service
-        .load(&edit.id)
-        .map(|proposal| proposal.files)
-        .unwrap_or_default();
-    let is_uploaded =
-        names.contains(&old) || files.iter().any(|file| file.is_upload && file.path == old);
     let has_successor = names
         .iter()
         .any(|name| guess_role(name, false) == MAIN && !lists(&edit.values, name));
-    if has_successor && !is_uploaded {
+    if has_successor && !names.contains(&old) {
         edit.values.retain(|name, _| !is_within(name, row));
         edit.values = renumber(&edit.values);
     }

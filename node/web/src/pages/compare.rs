@@ -35,6 +35,8 @@ const GROUPS: [(Group, &[CompareKey]); 4] = [
             CompareKey::Summary,
             CompareKey::Requirements,
             CompareKey::Available,
+            CompareKey::Joinable,
+            CompareKey::Conditions,
             CompareKey::Changed,
             CompareKey::Type,
             CompareKey::Tasks,
@@ -54,7 +56,12 @@ const GROUPS: [(Group, &[CompareKey]); 4] = [
     ),
     (
         Group::Costs,
-        &[CompareKey::Free, CompareKey::Year, CompareKey::Once],
+        &[
+            CompareKey::Free,
+            CompareKey::Year,
+            CompareKey::Once,
+            CompareKey::Covers,
+        ],
     ),
     (Group::Operation, &[]),
 ];

@@ -10,7 +10,8 @@ use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Label, Message, msg};
 use kreisnetz_api::{
-    ApiResponse, Entry, InboxEvent, ReportInfo, ShowData, Warning, WarningKind, terminal,
+    ApiResponse, Entry, InboxEvent, ReleaseInfo, ReleaseState, ReportInfo, ShowData, Warning,
+    WarningKind, terminal,
 };
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::FieldName;
@@ -135,6 +136,8 @@ struct Related<'a> {
 
 struct ReleaseLine {
     name: String,
+    /// The page with its files, if they can be downloaded.
+    href: Option<String>,
     facts: String,
     notes: Vec<Token>,
 }
@@ -255,6 +258,7 @@ fn release_lines(ui: &Ui<'_>, data: &ShowData) -> Vec<ReleaseLine> {
         .take(LISTED_MAX)
         .map(|release| ReleaseLine {
             name: capitalize(&ui.say(release.label.name())),
+            href: release_href(ui, data, release),
             facts: recalls::release_facts(ui.language, release).join(", "),
             notes: release
                 .notes
@@ -263,6 +267,14 @@ fn release_lines(ui: &Ui<'_>, data: &ShowData) -> Vec<ReleaseLine> {
                 .collect(),
         });
     lines.collect()
+}
+
+/// A public page offers only the release on offer.
+fn release_href(ui: &Ui<'_>, data: &ShowData, release: &ReleaseInfo) -> Option<String> {
+    use ReleaseState::{Aside, Earlier, Offered};
+    let id = release.label.release_id.as_ref()?;
+    let is_available = matches!(release.state, Offered | Earlier | Aside) && !ui.is_public();
+    is_available.then(|| super::files::list_href(ui, &format!("{}@{id}", data.entry.reference)))
 }
 
 /// Returns the short facts below the title, such as the version.

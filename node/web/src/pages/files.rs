@@ -40,7 +40,10 @@ impl<'a> FileList<'a> {
     fn new(ui: &'a Ui<'a>, reference: &str, files: &[File]) -> Self {
         let item = |file: &File| {
             let download = download_href(ui, reference, file).unwrap_or_default();
-            let link = Link::new(line(&file.path), download);
+            let mut link = Link::new(line(&file.path), download);
+            let name = line(&file.path).rsplit('/').next().map(str::to_owned);
+            link.file_name =
+                name.filter(|name| ui.is_static() && !link.href.ends_with(name.as_str()));
             let read = read_href(ui, reference, file);
             (link.note(size(ui.language, file.size_bytes)), read)
         };
@@ -191,7 +194,10 @@ pub(crate) fn download_button(ui: &Ui<'_>, data: &ShowData, link: &Link) -> Link
     } else {
         ui.say(msg!("web-action-download"))
     };
-    Link::new(text, link.href.clone())
+    Link {
+        file_name: link.file_name.clone(),
+        ..Link::new(text, link.href.clone())
+    }
 }
 
 /// Returns a link to where the files are that this page does not offer.

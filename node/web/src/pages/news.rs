@@ -37,6 +37,8 @@ struct Feed<'a> {
 
 pub(super) struct NewsItem {
     id: String,
+    /// What "done" marks as read.
+    events: String,
     at: Moment,
     day: String,
     pub(super) label: String,
@@ -67,6 +69,7 @@ impl NewsItem {
 
         Self {
             id: item.id.clone(),
+            events: item.event_ids().join(" "),
             at: item.at,
             day: match item.what() {
                 // A block has no date.
@@ -95,6 +98,9 @@ impl NewsItem {
 }
 
 pub(super) fn questions_href(ui: &Ui<'_>) -> String {
+    if ui.is_static() {
+        return ui.to("/questions");
+    }
     ui.href("/entries", [("kind", "request"), ("sort", "fresh")])
 }
 

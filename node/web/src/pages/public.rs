@@ -42,6 +42,8 @@ struct Join<'a> {
 #[template(path = "public/index.html")]
 struct Index<'a> {
     ui: &'a Ui<'a>,
+    title: String,
+    lead: String,
     letters: BTreeMap<char, Vec<Link>>,
     omitted: u64,
 }
@@ -136,10 +138,35 @@ pub(crate) fn join(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, F
 
 /// Renders the index from A to Z, which an exported site has in place of the search.
 pub(crate) fn index(ui: &Ui<'_>) -> Result<Response, Failure> {
-    let (mut links, omitted) = entry_links(ui)?;
+    let (mut links, omitted) = entry_links(ui, search::request(ui))?;
     for item in &ui.source.tasks(&TasksRequest::default())?.data.items {
         links.push(tasks::link(ui, item).note(ui.say(msg!("heading-task"))));
     }
+    let texts = [msg!("web-index-title"), msg!("web-index-lead")];
+    by_letter(ui, texts, links, omitted)
+}
+
+/// Like [`index`], for the questions.
+pub(crate) fn questions(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let request = SearchRequest {
+        kind: vec![kreisnetz_entries::kind::Kind::Request.name().to_owned()],
+        ..search::request(ui)
+    };
+    let (links, omitted) = entry_links(ui, request)?;
+    by_letter(
+        ui,
+        [msg!("web-need-all"), msg!("web-need-lead")],
+        links,
+        omitted,
+    )
+}
+
+fn by_letter(
+    ui: &Ui<'_>,
+    texts: [kreisnetz_api::i18n::Message; 2],
+    mut links: Vec<Link>,
+    omitted: u64,
+) -> Result<Response, Failure> {
     links.sort_by_cached_key(|link| slugify(&link.text));
 
     let mut letters: BTreeMap<char, Vec<Link>> = BTreeMap::new();
@@ -150,18 +177,21 @@ pub(crate) fn index(ui: &Ui<'_>) -> Result<Response, Failure> {
             .push(link);
     }
 
+    let [title, lead] = texts.map(|text| ui.say(text));
     Response::html(&Index {
         ui,
+        title,
+        lead,
         letters,
         omitted,
     })
 }
 
 /// Returns links to as many entries as the search yields, and the number of further entries.
-fn entry_links(ui: &Ui<'_>) -> Result<(Vec<Link>, u64), Failure> {
+fn entry_links(ui: &Ui<'_>, request: SearchRequest) -> Result<(Vec<Link>, u64), Failure> {
     let mut request = SearchRequest {
         limit: Some(INDEX_PAGE_HITS),
-        ..search::request(ui)
+        ..request
     };
     let mut links = Vec::new();
     loop {

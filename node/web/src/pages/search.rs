@@ -5,7 +5,7 @@ mod facets;
 use askama::Template;
 use kreisnetz_api::facets::Facet;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Message, msg};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, SearchData, SearchRequest, quoted_words};
 use kreisnetz_entries::{county, schema};
 use kreisnetz_wording::labels;
@@ -38,6 +38,9 @@ struct Page<'a> {
     /// Links to the other result pages, and a link to repeat the search with expired entries
     /// included.
     more: Vec<Link>,
+    /// The labels and numbers of the neighbouring pages, for buttons that also send the ticks.
+    pages: Vec<(String, u64)>,
+    page: u64,
     facets: Vec<facets::Group>,
     task: Option<Link>,
     related: Vec<Teaser>,
@@ -85,6 +88,8 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         chosen,
         hits: Teaser::list(ui, &data.items),
         more: pagination_links(ui, data),
+        pages: neighbours(ui, data),
+        page: page_number(ui),
         facets: facets::groups(ui, data),
         task: data.task.as_ref().map(|id| {
             Link::new(
@@ -212,20 +217,19 @@ fn plural_label(ui: &Ui<'_>, kind: &str) -> String {
     }
 }
 
-fn pagination_links(ui: &Ui<'_>, data: &SearchData) -> Vec<Link> {
+fn neighbours(ui: &Ui<'_>, data: &SearchData) -> Vec<(String, u64)> {
     let page = page_number(ui);
     let last = data.total.div_ceil(PAGE_SIZE).min(PAGES_MAX);
-    let to = |label: Message, page: u64| {
-        Link::new(ui.say(label), ui.with_parameter("page", &page.to_string()))
-    };
+    let previous = (page > 1).then(|| (ui.say(msg!("web-previous")), last.min(page - 1)));
+    let next = (page < last).then(|| (ui.say(msg!("web-next")), page + 1));
+    previous.into_iter().chain(next).collect()
+}
 
-    let mut links = Vec::new();
-    if page > 1 {
-        links.push(to(msg!("web-previous"), last.min(page - 1)));
-    }
-    if page < last {
-        links.push(to(msg!("web-next"), page + 1));
-    }
+fn pagination_links(ui: &Ui<'_>, data: &SearchData) -> Vec<Link> {
+    let pages = neighbours(ui, data).into_iter();
+    let mut links: Vec<Link> = pages
+        .map(|(label, page)| Link::new(label, ui.with_parameter("page", &page.to_string())))
+        .collect();
     if data.hidden_expired > 0 {
         links.push(Link::new(
             ui.say(msg!("web-search-expired", value = data.hidden_expired)),

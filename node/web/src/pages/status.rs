@@ -40,7 +40,11 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let counted = |count, label: Message| Figure::new(ui.number(count), ui.say(label), "");
     let figures = vec![
         counted(members, msg!("web-status-members", value = members)),
-        counted(peers, msg!("web-status-peers", value = peers)),
+        if status.peers.cut_off {
+            Figure::new("–".to_owned(), ui.say(msg!("status-peers-cut-off")), "")
+        } else {
+            counted(peers, msg!("web-status-peers", value = peers))
+        },
         counted(entries, msg!("web-status-entries", value = entries)),
         Figure::new(reconciled, ui.say(msg!("web-status-compared")), ""),
     ];

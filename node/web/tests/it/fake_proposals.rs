@@ -46,6 +46,7 @@ impl FakeProposals {
 
     fn summary(&self) -> Summary {
         Summary {
+            is_release: false,
             id: ID.to_owned(),
             action: Action::Change {
                 slug: "entry".to_owned(),
@@ -145,6 +146,10 @@ impl ProposalService for FakeProposals {
 
     fn list(&self) -> Result<Vec<Summary>, Failure> {
         Ok(vec![self.summary()])
+    }
+
+    fn decisions(&self) -> Result<Vec<kreisnetz_authoring::editing::Decision>, Failure> {
+        Ok(Vec::new())
     }
 
     fn mark_read(&self, _: &str) -> Result<(), Failure> {

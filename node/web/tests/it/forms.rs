@@ -47,7 +47,7 @@ fn example(shape: &Shape, row: usize) -> Value {
         Shape::LangLine { .. } => {
             json!({ "de": format!("Zeile  {row}"), "en": "A line", "de-simple": MARKUP })
         }
-        Shape::LangText { .. } => json!({ "de": "Eins\n\n\n- zwei  \n- drei", "pl": MARKUP }),
+        Shape::LangText { .. } => json!({ "de": "Eins\n\n- zwei  \n- drei", "pl": MARKUP }),
         Shape::Line { .. } | Shape::FilePath => json!(format!("{MARKUP} {row}")),
         Shape::Term(vocabulary) => json!(vocabulary.terms[row].value),
         Shape::Uint { .. } => json!(2020 + row),
@@ -303,8 +303,12 @@ fn use_form_takes_a_keyword_and_an_estimate() {
     let site = Site::new(&world, 0).with_forms();
     let typed = [("tasks[0]", "Schlagloch"), ("costs.yearly", "ca. 5000")];
     let (edit, _) = post(&site, "/edit/use?ref=uelzen/kuubu", &typed);
-    let stored = ["tasks[0]", "costs.yearly", "costs.estimate"].map(|name| &edit.values[name]);
-    assert_eq!(stored, ["maengelmelder", "5000", "true"]);
+    let draft = json!(to_draft(Kind::Adoption, &edit.values));
+    assert_eq!(draft["tasks"], json!(["maengelmelder"]));
+    assert_eq!(
+        draft["costs"],
+        json!({ "yearly": "5000", "estimate": "true" })
+    );
 }
 
 #[test]

@@ -21,5 +21,6 @@ mod public;
 mod routes;
 mod site;
 mod states;
+mod ticks;
 mod urls;
 mod verbatim;

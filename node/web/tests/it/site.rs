@@ -170,7 +170,7 @@ fn file_list(reference: &str) -> FetchData {
         })
     });
     let list = json!({
-        "ref": reference, "files": files, "dry_run": true, "holders": [], "origin": "entry",
+        "ref": reference.split('@').next(), "files": files, "dry_run": true, "holders": [], "origin": "entry",
         "total_bytes": 0, "fetched_bytes": 0, "resumed_bytes": 0, "out_of_touch": false, "lacks_mail": false,
     });
     serde_json::from_value(list).unwrap()

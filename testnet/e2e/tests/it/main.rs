@@ -52,6 +52,7 @@ mod interop;
 mod interruptions;
 mod invalid_input;
 mod joining;
+mod judging;
 mod keepers;
 mod kinds;
 mod languages;

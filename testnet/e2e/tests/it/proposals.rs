@@ -1,5 +1,6 @@
 //! Staff propose a change in the browser, and an approver or the owner publishes it.
 
+mod as_typed;
 mod private_content;
 
 use std::fs;

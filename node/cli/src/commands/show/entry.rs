@@ -5,9 +5,10 @@ use std::collections::BTreeSet;
 use kreisnetz_api::i18n::{Language, Message, msg};
 use kreisnetz_api::{Admission, Related, ReportInfo, ShowData};
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::markdown::prose::as_text;
 use kreisnetz_entries::task;
 use kreisnetz_entries::vocabulary::{RECOMMENDATION, State};
-use kreisnetz_wording::text::{join_nonempty, line};
+use kreisnetz_wording::text::{join_nonempty, line, long_line};
 use kreisnetz_wording::{self as wording, entry, findings, labels, view};
 
 use super::{readme, users};
@@ -97,7 +98,7 @@ fn description(data: &ShowData, summary: &str, screen: &Screen) -> String {
     let rest = text
         .strip_prefix(summary)
         .filter(|rest| summary.ends_with('.') || rest.is_empty());
-    prose(screen, rest.unwrap_or(text).trim_start())
+    prose(screen, &as_text(rest.unwrap_or(text).trim_start()))
 }
 
 pub(super) fn render_facts(screen: &Screen, items: &[wording::Fact]) -> String {
@@ -139,14 +140,14 @@ fn answer_row(language: Language, answer: &Related) -> Row {
     Row {
         title: line(&answer.title),
         sort: language.say(msg!("row-answer", files = answer.files)),
-        texts: answer.text.iter().map(line).collect(),
+        texts: answer.text.iter().map(long_line).collect(),
         details: vec![answer.reference.to_string()],
         ..Row::default()
     }
 }
 
 fn report_row(language: Language, report: &ReportInfo, all: bool) -> Row {
-    let mut texts: Vec<_> = report.text.iter().map(line).collect();
+    let mut texts: Vec<_> = report.text.iter().map(long_line).collect();
     if all {
         texts.extend(findings::scope(language, report, usize::MAX));
     }

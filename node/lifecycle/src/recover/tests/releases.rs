@@ -209,7 +209,7 @@ fn common_answer_spares_vouches_and_erasures() {
             "bus kita",
             "amt !bus -kita",
             "revert=* revert=bus",
-            "bus kita",
+            "bus -kita",
         ],
     ]);
 }

@@ -45,7 +45,9 @@ impl Usage {
             rows.push(Row::new(ui, priced.user, UserRow::new(ui, &priced)));
         }
         for user in data.all_adopters().filter(|user| !user.stage.is_acquired()) {
-            rows.push(Row::new(ui, user, UserRow::without_price(ui, user)));
+            // Its amounts count for no range, but it has stated them.
+            let priced = costs::row(ui.language, user);
+            rows.push(Row::new(ui, user, UserRow::new(ui, &priced)));
         }
 
         let places = |stages: &[Stage]| {

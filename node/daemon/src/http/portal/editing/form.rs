@@ -163,7 +163,7 @@ fn upload(
         }
     }
 
-    let refusal = match file {
+    let refusal = match file.map(|file| file?.require_content()) {
         None => return Ok(()),
         Some(Ok(file)) => {
             files.push(file);
