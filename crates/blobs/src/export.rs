@@ -15,7 +15,7 @@ use rustix::fs::syncfs;
 use crate::hash::Sha256;
 
 /// Ends the name of the hidden folder.
-const UNFINISHED: &str = ".kreisnetz-unfinished";
+pub(crate) const UNFINISHED: &str = ".kreisnetz-unfinished";
 const BUFFER_BYTES: u64 = 256 * 1024;
 
 #[derive(Debug, thiserror::Error)]
@@ -33,6 +33,11 @@ pub enum ExportError {
     /// Some file systems, such as exFAT, have no symbolic links.
     #[error("{path}: cannot create the link: {error}")]
     Link { path: String, error: io::Error },
+    /// An update may not replace the file, or give the new one the same owner.
+    #[error("{path}: cannot replace the file: {error}")]
+    Rights { path: String, error: io::Error },
+    #[error("another command is writing to the folder")]
+    Busy,
     #[error(transparent)]
     Io(#[from] io::Error),
 }
@@ -50,12 +55,7 @@ pub struct Export<'m> {
 impl<'m> Export<'m> {
     /// Begins an export to a new or empty `folder`. Returns `None` if it already has exactly these files.
     pub fn begin(folder: &Path, manifest: &'m Manifest) -> Result<Option<Self>, ExportError> {
-        let files = manifest
-            .tree()
-            .map_err(|(path, hazard)| ExportError::Hazard {
-                path: path.to_string(),
-                hazard,
-            })?;
+        let files = tree(manifest)?;
         let folder = std::path::absolute(folder)?;
 
         // An existing folder is not replaced: it may be a mount point or somebody's working directory.
@@ -169,7 +169,19 @@ impl Drop for Export<'_> {
     fn drop(&mut self) {
         // The next export deletes what remains.
         let _ = fs::remove_dir_all(&self.hidden);
+        // A process that another thread is starting shares the descriptor, so closing it is not enough.
+        let _ = self.lock.unlock();
     }
+}
+
+/// Returns the files that a folder gets of `manifest`.
+pub(crate) fn tree(manifest: &Manifest) -> Result<Vec<&ManifestFile>, ExportError> {
+    manifest
+        .tree()
+        .map_err(|(path, hazard)| ExportError::Hazard {
+            path: path.to_string(),
+            hazard,
+        })
 }
 
 /// Creates a new regular file under a name that somebody else has chosen.
@@ -189,10 +201,10 @@ fn create_parents(folder: &Path, path: &SafePath) -> io::Result<()> {
     fs::create_dir_all(path.parent().unwrap_or(folder))
 }
 
-fn lock(folder: &Path) -> Result<File, ExportError> {
+pub(crate) fn lock(folder: &Path) -> Result<File, ExportError> {
     let folder = File::open(folder)?;
     match folder.try_lock() {
-        Err(fs::TryLockError::WouldBlock) => Err(ExportError::Occupied),
+        Err(fs::TryLockError::WouldBlock) => Err(ExportError::Busy),
         // Some network file systems cannot lock a folder.
         Ok(()) | Err(fs::TryLockError::Error(_)) => Ok(folder),
     }
@@ -235,7 +247,11 @@ fn count_files(folder: &Path) -> io::Result<usize> {
 
 /// Copies `source` to `target` and returns the SHA-256 of the copied bytes. Stops after `size + 1`
 /// bytes.
-fn copy_and_hash(source: impl Read, mut target: impl Write, size: u64) -> io::Result<[u8; 32]> {
+pub(crate) fn copy_and_hash(
+    source: impl Read,
+    mut target: impl Write,
+    size: u64,
+) -> io::Result<[u8; 32]> {
     let mut source = source.take(size.saturating_add(1));
     let mut buffer = vec![0; source.limit().min(BUFFER_BYTES) as usize];
     let mut sha256 = Sha256::new();

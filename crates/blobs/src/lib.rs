@@ -3,7 +3,8 @@
 //! A file is identified by its BLAKE3 root and its size ([`Blob`]). [`scan()`] computes both for
 //! the files of a draft. [`BlobStore`] stores complete and partial files. Partial files are filled
 //! from their start in 16 KiB groups, each verified before it is written ([`PartialFile::receive`]). [`accept_manifest`]
-//! validates a manifest from a peer, and [`Export`] writes an asset to a folder. Files are never
+//! validates a manifest from a peer, [`Export`] writes an asset to a folder, and [`SavedFolder`]
+//! brings that folder to another release. Files are never
 //! unpacked or executed.
 //!
 //! The crate depends on `kreisnetz-entries` for manifests, and does no networking.
@@ -41,6 +42,7 @@ mod safe_open;
 mod scan;
 mod scan_error;
 mod store;
+mod update;
 mod write_error;
 
 pub use accept::{InvalidManifest, ManifestSummary, accept_manifest};
@@ -55,4 +57,5 @@ pub use store::{
     Retention, RoomError, SliceError, read_all, read_complete, read_manifest, read_record,
     stored_path,
 };
+pub use update::{Action, SavedFolder, Stage, Step};
 pub use write_error::WriteError;

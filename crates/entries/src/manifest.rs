@@ -296,6 +296,23 @@ impl Manifest {
         self.files.get(index.ok()?)
     }
 
+    /// Returns one bit for each file, the highest first. It is set for those that are `wanted`.
+    pub fn bits(&self, wanted: impl Fn(&ManifestFile) -> bool) -> Vec<u8> {
+        let byte = |files: &[ManifestFile]| {
+            let set = files.iter().enumerate().filter(|(_, file)| wanted(file));
+            set.fold(0, |byte, (index, _)| byte | (0x80 >> index))
+        };
+        self.files.chunks(8).map(byte).collect()
+    }
+
+    /// Returns the files whose [bits](Self::bits) are set.
+    pub fn select(&self, bits: &[u8]) -> impl Iterator<Item = &ManifestFile> {
+        self.files.chunks(8).zip(bits).flat_map(|(files, byte)| {
+            let files = files.iter().enumerate();
+            files.filter_map(move |(index, file)| (byte & (0x80 >> index) != 0).then_some(file))
+        })
+    }
+
     /// Returns the files that a saved folder or an archive gets: all but the copies of pictures.
     ///
     /// # Errors

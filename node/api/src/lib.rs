@@ -60,6 +60,7 @@ pub use response::difference::*;
 pub use response::doctor::*;
 pub use response::fact::*;
 pub use response::fetch::*;
+pub use response::folders::*;
 pub use response::handover::*;
 pub use response::inbox::*;
 pub use response::init::*;

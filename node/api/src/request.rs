@@ -49,6 +49,8 @@ endpoints! {
         CompareRequest => ApiResponse<CompareData>, Route::get("/v1/compare");
         /// Lists this county's adoptions.
         AdoptionsRequest => ApiResponse<AdoptionsData>, Route::get("/v1/adoptions");
+        /// Lists the folders in which releases were saved, with the releases on offer.
+        FoldersRequest => ApiResponse<crate::FoldersData>, Route::get("/v1/folders");
         /// Lists the unread messages.
         InboxRequest => ApiResponse<InboxData>, Route::get("/v1/inbox");
 
@@ -111,6 +113,10 @@ endpoints! {
         /// Ends the warnings about releases that this home has saved or uses.
         ResolveRequest => ApiResponse<crate::ResolveData>, Route::post("/v1/resolve"),
             check: |request| unless_dry_run(request.dry_run, &["inbox"]);
+        /// Records what a client has written to a folder. The node itself never opens that folder.
+        FolderRequest => ApiResponse<crate::FolderData>, Route::post("/v1/folders");
+        /// Returns the encoded list of the files that a recorded folder holds or is getting.
+        FolderManifestRequest => Cbor, Route::post("/v1/folders/manifest");
         /// Vouches for a publisher.
         VouchRequest => ApiResponse<VouchData>, Route::post("/v1/vouch"),
             check: |request| unless_dry_run(request.dry_run, &["vouch"]);
@@ -439,6 +445,9 @@ pub struct ContentRequest {
     /// Whether to ignore a recall, an erasure, a block or an open warning. Only the control socket
     /// accepts this.
     pub despite_recall: bool,
+    /// The files to send, as one bit for each file of the manifest, in hex, the highest bit first. The
+    /// default is all.
+    pub only: Option<String>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
@@ -724,6 +733,34 @@ pub struct ResolveRequest {
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
+pub struct FoldersRequest {}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+#[schemars(extend("required" = ["folder"]))]
+pub struct FolderRequest {
+    /// An absolute path without links.
+    pub folder: String,
+    pub event: crate::FolderEvent,
+    /// For `saved` and `begun`: the entry, `county/slug`.
+    #[serde(rename = "ref")]
+    pub reference: String,
+    /// For `saved` and `begun`: the `manifest` that the fetch has returned.
+    pub manifest: Option<String>,
+    /// Whether the user has named this release, and so declines another that is on offer.
+    pub is_chosen: bool,
+}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+#[schemars(extend("required" = ["manifest"]))]
+pub struct FolderManifestRequest {
+    /// SHA-256 of the list of files.
+    pub manifest: String,
+}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
 pub struct VouchesRequest {}
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
@@ -778,6 +815,9 @@ pub struct FetchRequest {
     pub despite_recall: bool,
     /// Path of a single file to fetch. If absent, all files are fetched.
     pub path: Option<String>,
+    /// Whether the client may not save the files. The release then counts as saved only once
+    /// `POST /v1/folders` says so. With `dry_run`, the node keeps the list, so that it can be asked for.
+    pub is_tentative: bool,
     /// Whether to fetch only the list of files, without their contents.
     pub dry_run: bool,
 }

@@ -18,6 +18,7 @@ pub(super) mod difference;
 pub(super) mod doctor;
 pub(super) mod fact;
 pub(super) mod fetch;
+pub(super) mod folders;
 pub(super) mod handover;
 pub(super) mod inbox;
 pub(super) mod init;

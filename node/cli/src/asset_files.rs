@@ -14,7 +14,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Message, Value, msg};
 use kreisnetz_api::{
     ContentRequest, FetchData, FetchProgress, FetchRequest, File, FileOrigin, FileRequest,
-    ManifestRequest, ShowData, ShowRequest, Warning,
+    FolderEvent, FolderRequest, ManifestRequest, ShowData, ShowRequest, Warning,
 };
 use kreisnetz_blobs::{Export, ExportError};
 use kreisnetz_entries::manifest::Manifest;
@@ -26,6 +26,7 @@ use kreisnetz_web::site::page_of;
 use tokio::sync::watch;
 
 use crate::client::Client;
+use crate::folders;
 use crate::progress::{Progress, Unit, waiting};
 use crate::render::layout::command;
 use crate::render::screen::Screen;
@@ -213,55 +214,97 @@ fn first_to_read<'a>(files: &'a [File], shown: Option<&'a ShowData>) -> Option<&
     saved.find(|path| Path::new(path).starts_with(listed))
 }
 
-/// Saves an asset's files as the folder `to`.
+/// Saves an asset's files as the folder `to`, and has the node record that.
 pub(crate) async fn export(
     session: &mut Session<'_>,
     client: &Client,
     fetched: &FetchData,
     to: &Path,
 ) -> Result<(), Failure> {
-    let client = client.as_owner();
+    let manifest = manifest_of(client, fetched).await?;
+    let source = content(session, client, fetched, None).await?;
+    if let Err(unsaved) = write_folder(session, source, manifest, to).await {
+        return Err(explain_unsaved(session, client, fetched, unsaved).await);
+    }
+    let request = FolderRequest {
+        folder: folders::recorded_path(session, to)?,
+        event: FolderEvent::Saved,
+        reference: fetched.reference.to_string(),
+        manifest: fetched.manifest.clone(),
+        is_chosen: false,
+    };
+    client.call(&request).await.map(drop)
+}
+
+/// Returns the verified list of the `fetched` files.
+pub(crate) async fn manifest_of(client: &Client, fetched: &FetchData) -> Result<Manifest, Failure> {
     let request = ManifestRequest {
         reference: fetched.reference.to_string(),
         manifest: fetched.manifest.clone(),
         despite_recall: fetched.recalled,
     };
-    let Cbor(document) = client.call(&request).await?;
-    let manifest = Manifest::decode(&document)
+    let document = client.as_owner().call(&request).await?;
+    verified_manifest(&document, fetched.manifest.as_deref())
+}
+
+pub(crate) fn verified_manifest(
+    Cbor(document): &Cbor,
+    digest: Option<&str>,
+) -> Result<Manifest, Failure> {
+    let manifest = Manifest::decode(document)
         .map_err(|error| failure!("error-encoding_invalid-node_manifest", why = %error))?;
-    if Some(manifest.digest().to_string()) != fetched.manifest {
+    if Some(manifest.digest().to_string().as_str()) != digest {
         return Err(Failure::from(ErrorCode::HashMismatch));
     }
+    Ok(manifest)
+}
 
-    let content = ContentRequest {
+/// Opens the bytes of the `fetched` files, or of those whose bits are set in `only`.
+pub(crate) async fn content(
+    session: &Session<'_>,
+    client: &Client,
+    fetched: &FetchData,
+    only: Option<Vec<u8>>,
+) -> Result<ChunkReader, Failure> {
+    let request = ContentRequest {
         reference: fetched.reference.to_string(),
         manifest: fetched.manifest.clone(),
         despite_recall: fetched.recalled,
+        only: only.map(hex::encode),
     };
-    let source = client.download(&content, session.time_spent).await?;
-    let Err(Unsaved { failure, path }) = write_folder(session, source, manifest, to).await else {
-        return Ok(());
-    };
+    client
+        .as_owner()
+        .download(&request, session.time_spent)
+        .await
+}
 
+/// Returns the true cause of a file that could not be written.
+pub(crate) async fn explain_unsaved(
+    session: &Session<'_>,
+    client: &Client,
+    fetched: &FetchData,
+    Unsaved { failure, path }: Unsaved,
+) -> Failure {
     // A stream that has begun cannot say what is wrong. When asked for the one file, the node
     // verifies it, and sets a damaged copy aside. It also says if the entry was erased.
-    if let Some(path) = path {
-        let file = FileRequest {
-            reference: content.reference,
-            manifest: content.manifest,
-            despite_recall: content.despite_recall,
-            path,
-        };
-        client.download(&file, session.time_spent).await?;
-    }
-    Err(failure)
+    let Some(path) = path else {
+        return failure;
+    };
+    let file = FileRequest {
+        reference: fetched.reference.to_string(),
+        manifest: fetched.manifest.clone(),
+        despite_recall: fetched.recalled,
+        path,
+    };
+    let opened = client.as_owner().download(&file, session.time_spent).await;
+    opened.err().unwrap_or(failure)
 }
 
 /// Why a folder was not saved.
-struct Unsaved {
-    failure: Failure,
+pub(crate) struct Unsaved {
+    pub(crate) failure: Failure,
     /// The file that was being written, if any.
-    path: Option<String>,
+    pub(crate) path: Option<String>,
 }
 
 impl From<Failure> for Unsaved {
@@ -339,10 +382,15 @@ impl FolderWriter {
     }
 }
 
-fn export_failure(folder: &Path, error: ExportError) -> Failure {
+pub(crate) fn export_failure(folder: &Path, error: ExportError) -> Failure {
     match error {
         ExportError::Occupied => failure!("error-exists-occupied", path = folder.display())
             .hint(msg!("hint-exists-occupied")),
+        ExportError::Busy => failure!("error-exists-busy", folder).hint(msg!("hint-exists-busy")),
+        ExportError::Rights { path, error } => {
+            failure!("error-permission_denied-update", folder, path, why = %error)
+                .hint(msg!("hint-permission_denied-update"))
+        }
         ExportError::Hazard { path, hazard } => hazard_failure(&path, hazard),
         ExportError::Mismatch { path } => failure!("error-hash_mismatch-path", %path),
         ExportError::Name { path, error } => {

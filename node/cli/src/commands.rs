@@ -43,6 +43,7 @@ mod sync;
 mod tests;
 mod trust;
 mod undo;
+mod update;
 mod version;
 mod vouch;
 mod web;
@@ -82,6 +83,7 @@ static COMMANDS: LazyLock<Vec<Command>> = LazyLock::new(|| {
         Command::new(show::run),
         Command::new(download::run),
         Command::new(adopt::run),
+        Command::new(update::run),
         Command::new(adoptions::run),
         Command::new(compare::run),
         Command::new(inbox::run),

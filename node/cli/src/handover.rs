@@ -123,6 +123,7 @@ async fn sync_unless_offline(node: &Node, has_timeout: bool) -> ApiResult<SyncDa
 
 /// Prints a note that the command continues without a sync, with `failure` as the reason.
 fn note_not_compared(session: &mut Session<'_>, failure: &Failure) {
+    session.is_stale = true;
     let note = session.say(msg!("note-not-compared", why = failure.message()));
     session.output.note(&note);
 

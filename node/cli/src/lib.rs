@@ -19,6 +19,7 @@ mod connect;
 mod corrections;
 mod embedded;
 mod fit;
+mod folders;
 mod handover;
 mod interrupt;
 mod invocation;

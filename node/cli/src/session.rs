@@ -37,6 +37,8 @@ pub(super) struct Session<'a> {
     pub(super) line_editor: Option<rustyline::DefaultEditor>,
     /// How long the command has synced and fetched. It counts against the `--timeout` of a download.
     pub(super) time_spent: Duration,
+    /// Whether the command has tried in vain to refresh the catalogs.
+    pub(super) is_stale: bool,
 }
 
 impl<'a> Session<'a> {
@@ -78,6 +80,7 @@ impl<'a> Session<'a> {
                 && screen.layout() == Layout::Terminal,
             line_editor: None,
             time_spent: Duration::ZERO,
+            is_stale: false,
             terminal: (process.terminals.stdin && !global.no_input)
                 .then(|| process.tty_path.clone()),
             has_alternate_screen,

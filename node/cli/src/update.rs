@@ -47,6 +47,7 @@ pub(crate) async fn add_files(
             // Only the list is fetched, and the adopted version may well be recalled.
             despite_recall: true,
             path: None,
+            is_tentative: false,
             dry_run: true,
         };
         Ok::<_, Failure>(fetch(session, client, &request).await?.files)

@@ -9,6 +9,7 @@ mod bundles;
 pub(crate) mod dial_back;
 mod editing;
 mod files;
+mod folders;
 mod forwarding;
 mod handover;
 mod lookups;

@@ -71,12 +71,21 @@ impl Archive {
         })
     }
 
-    /// Writes the bytes of all files with nothing between them. Blocking.
+    /// Writes the bytes of the files with nothing between them. If given, `only` has a bit for each file of
+    /// the manifest. Blocking.
     ///
     /// The files are not verified. The receiver has to do that anyway, before it relies on them.
-    pub fn write_content(&self, mut output: impl Write) -> Result<(), Failure> {
+    pub fn write_content(
+        &self,
+        only: Option<&[u8]>,
+        mut output: impl Write,
+    ) -> Result<(), Failure> {
         let failed = |error| into_failure(error, "sending files");
-        for file in self.tree()? {
+        let files = match only {
+            Some(bits) => self.manifest.select(bits).collect(),
+            None => self.tree()?,
+        };
+        for file in files {
             let opened = self.assets.store.open_unverified(file);
             let mut content = opened.map_err(|error| self.assets.read_failure(&self.set, error))?;
             io::copy(&mut content, &mut output).map_err(failed)?;

@@ -35,11 +35,13 @@ const RETRY_INTERVAL_MAX: Duration = Duration::from_secs(10);
 /// Interval for checking whether the publisher has been blocked during a fetch.
 const BLOCKED_INTERVAL: Duration = Duration::from_secs(1);
 
-/// The files of an asset to fetch: all of them, or one.
+/// The files of an asset to fetch: all of them, one, or none.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum FileSelection {
     All,
     One(String),
+    /// No file, so that only the manifest is stored.
+    List,
 }
 
 impl FileSelection {
@@ -51,6 +53,7 @@ impl FileSelection {
     pub(super) fn includes(&self, file: &ManifestFile) -> bool {
         match self {
             Self::All => true,
+            Self::List => false,
             Self::One(path) => file.path().as_str() == path,
         }
     }

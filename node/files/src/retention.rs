@@ -81,7 +81,7 @@ struct Listing {
     is_served: bool,
 }
 
-/// The files of the entries that this county has adopted.
+/// The files of the entries that this county has adopted, and of each folder's previous release.
 #[derive(Default)]
 struct OwnAdoptions {
     sets: BTreeSet<Digest>,
@@ -436,6 +436,10 @@ impl Assets {
                 found.stored.insert(adoption.target.clone());
             }
         }
+        // The way back is worth no copy of what must no longer be passed on.
+        let previous = derived.local_releases.previous_files();
+        let previous = previous.filter(|set| set.publisher != own && !self.is_erased(set));
+        found.sets.extend(previous.map(|set| set.id()));
         found
     }
 

@@ -117,6 +117,11 @@ impl Home {
         self.root.join(LOCAL_RELEASES_FILE)
     }
 
+    /// Path of the folder with the manifest of each release that a recorded folder holds.
+    pub fn folder_manifests(&self) -> PathBuf {
+        self.root.join("folder-manifests")
+    }
+
     /// Path to which a damaged record of the local releases is moved.
     pub fn damaged_local_releases(&self) -> PathBuf {
         self.root.join("local-releases.damaged")

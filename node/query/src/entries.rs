@@ -4,6 +4,7 @@ pub(crate) mod adoptions;
 pub(crate) mod asset;
 pub(crate) mod bytes;
 pub(crate) mod difference;
+mod folders;
 pub(crate) mod gate;
 pub(crate) mod json;
 pub(crate) mod pictures;

@@ -11,6 +11,7 @@ pub mod difference;
 pub mod entry;
 mod fact;
 pub mod fields;
+pub mod file_changes;
 pub mod findings;
 pub mod heads;
 pub mod labels;

@@ -154,16 +154,21 @@ fn browser_downloads(language: Language, item: &InboxItem) -> impl Iterator<Item
 
 /// Returns how to end the open warning of `item`, if it has one.
 pub fn steps(item: &InboxItem) -> Option<Message> {
-    let unresolved = item.unresolved.as_ref()?;
-    // After a block or a lapse, nothing from that publisher is known to be a fix.
-    let has_fix = unresolved.offered.is_some()
-        && !matches!(item.what(), InboxKind::Blocked | InboxKind::Unavailable);
+    item.unresolved.as_ref()?;
     let affected = item.affected()?;
-    Some(if has_fix {
+    Some(if has_fix(item) {
         msg!("recall-steps", ref = item.reference, affected)
     } else {
         msg!("recall-steps-no-fix", affected)
     })
+}
+
+/// Whether a release is on offer that can replace those of the open warning `item`.
+pub fn has_fix(item: &InboxItem) -> bool {
+    let unresolved = item.unresolved.as_ref();
+    // After a block or a lapse, nothing from that publisher is known to be a fix.
+    unresolved.is_some_and(|open| open.offered.is_some())
+        && !matches!(item.what(), InboxKind::Blocked | InboxKind::Unavailable)
 }
 
 /// Returns the affected versions and a short text for a row that already names the entry. `None`

@@ -1,5 +1,5 @@
-//! `cargo compare software`: two releases of a real source tree, from `download` until they are in
-//! their folder, beside git. Both fetch through the link of [`crate::delay`].
+//! `cargo compare software`: two releases of a real source tree, from `download` or `update` until
+//! they are in their folder, beside git. Both fetch through the link of [`crate::delay`].
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -76,12 +76,13 @@ fn run_once(given: &Software, folder: &Path) -> anyhow::Result<()> {
         // `download` syncs the file system, and must not pay for what the preparation has written.
         rustix::fs::sync();
 
-        let (seconds, _) = timed(adopter.command(&[
-            "download",
-            REFERENCE,
-            "--to",
-            &folder.join(version).to_string_lossy(),
-        ]))?;
+        let saved = folder.join("saved").display().to_string();
+        let words: &[&str] = if Path::new(&saved).exists() {
+            &["update", &saved, "--yes"]
+        } else {
+            &["download", REFERENCE, "--to", &saved]
+        };
+        let (seconds, _) = timed(adopter.command(words))?;
         let clone = folder.join("clone");
         let git_seconds = if clone.exists() {
             git(&clone, &["fetch", "-q"])? + git(&clone, &["reset", "-q", "--hard", "FETCH_HEAD"])?
@@ -101,7 +102,8 @@ fn run_once(given: &Software, folder: &Path) -> anyhow::Result<()> {
             );
         } else {
             println!(
-                "{version}: download {seconds:.2} s, {mb:.2} MB | git {git_seconds:.2} s, {git_mb:.2} MB"
+                "{version}: {} {seconds:.2} s, {mb:.2} MB | git {git_seconds:.2} s, {git_mb:.2} MB",
+                words[0]
             );
         }
     }

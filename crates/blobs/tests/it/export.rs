@@ -86,7 +86,7 @@ fn concurrent_export_is_refused() {
     let _first = Export::begin(folder.path(), &asset).unwrap();
     assert!(matches!(
         Export::begin(folder.path(), &asset),
-        Err(ExportError::Occupied)
+        Err(ExportError::Busy)
     ));
 }
 

@@ -10,3 +10,4 @@ mod retention;
 mod scan;
 mod store;
 mod support;
+mod update;

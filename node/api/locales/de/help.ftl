@@ -446,6 +446,22 @@ help-command-undo =
 
     Neue Einträge werden als Irrtum zurückgezogen, geänderte und zurückgezogene
     wiederhergestellt. Andere Kreise können die Angaben bereits gelesen haben.
+help-command-update =
+    kreisnetz aktualisieren [ORDNER]: nennt oder aktualisiert gespeicherte Ordner
+
+    Ohne ORDNER wird nichts geändert. Endet mit Code 3 bei einer Warnung, wenn kein
+    Ordner eines Eintrags aktuell ist oder der Abgleich misslingt. Mit -q erscheinen
+    nur diese Zeilen.
+
+    Mit ORDNER wird dieser auf die angebotene Version gebracht. Eigene Dateien und
+    Änderungen bleiben. Ändert die Version eine Datei, die Sie geändert haben, wird
+    nichts geschrieben. Nach einem Abbruch einfach erneut aufrufen.
+
+      --keep PFAD          Ihre Fassung dieser Datei oder dieses Ordners behalten
+      --version V          diese Version nehmen und das jetzige Angebot ablehnen
+      --despite-recall     diese Version trotz eines Rückrufs nehmen
+      --from EINTRAG@V     angeben, was ein noch nicht vermerkter Ordner enthält
+      --forget             ORDNER aus der Liste streichen; die Dateien bleiben
 help-command-version =
     kreisnetz version: Version von Programm und Formaten
 help-command-vouch =
@@ -581,6 +597,10 @@ help-examples-trust =
     { $kreisnetz } vertrauen coesfeld --block
 help-examples-undo =
     { $kreisnetz } rückgängig --dry-run
+help-examples-update =
+    { $kreisnetz } aktualisieren
+    { $kreisnetz } aktualisieren /srv/heidehelfer --keep config.ini
+    { $kreisnetz } aktualisieren /srv/heidehelfer --version 2.0.0
 help-examples-version =
     kreisnetz version --json
 help-examples-vouch =
@@ -823,6 +843,7 @@ help-topic-all =
       seite, web                     die Seiten für den Browser
     Nachnutzen
       nachnutzen, adopt              die Nachnutzung durch Ihren Kreis melden
+      aktualisieren, update          gespeicherte Ordner aktuell halten
       nachnutzungen, adoptions       Ihre Nachnutzungen
       posteingang, inbox             Neues für Ihren Kreis
       erledigen, resolve             die Warnung vor einer Version beenden

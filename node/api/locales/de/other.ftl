@@ -92,6 +92,7 @@ command-name =
         [show] zeige
         [compare] vergleiche
         [adopt] nachnutzen
+        [update] aktualisieren
         [adoptions] nachnutzungen
         [inbox] posteingang
         [help] hilfe
@@ -576,12 +577,48 @@ tasks-title = Aufgaben
 undo = Rückgängig: { $command }
 
 update-added = neu
+update-affected = Betroffen: { $folder }
+update-ahead = In { $folder } bleibt { $version }. Angeboten wird { $offered }; sie ist nicht neuer.
 update-changed = geändert
+update-command = Ordner aktualisieren: { $kreisnetz } aktualisieren { QUOTE($folder) }
+update-compared = Dateien von { $release }: { $equal } gleich, { $count } geändert oder nicht vorhanden.
+update-conflict-added = { $path }: Die Version fügt diese Datei hinzu, aber an ihrer Stelle liegt etwas von Ihnen.
+update-conflict-changed = { $path }: Sie haben die Datei geändert, und die Version ändert Folgendes:
+update-conflict-mode = { $path }: Sie haben die Datei geändert. Die Version ändert nur ihren Typ oder ob sie ausführbar ist.
+update-conflict-more = Weitere Zeilen, nicht angezeigt: { $count }
+update-conflict-removed = { $path }: Sie haben die Datei geändert, und die Version entfernt sie.
+update-conflict-uncompared = { $path }: Sowohl Sie als auch die Version haben die Datei geändert. Sie ist binär, zu groß oder nicht abrufbar; daher fehlt der Zeilenvergleich.
+update-declined = In { $folder } bleibt { $version }. Sie haben sie gewählt, als bereits { $offered } angeboten wurde.
+update-done = { $folder } enthält nun { $ref }, { $after }
 update-files = Dateien: { $added } neu, { $changed } geändert, { $removed } entfernt.
 update-files-unknown = Die Dateien lassen sich nicht vergleichen, weil eine der beiden Listen nicht erreichbar ist.
+update-forget = Aus dieser Liste streichen: { $kreisnetz } aktualisieren { QUOTE($folder) } --forget
+update-forgotten = { $folder } wird nicht mehr aufgeführt. Vor einem Rückruf von { $ref }, { $version }, werden Sie weiterhin gewarnt
+update-from-go-on = Enthält { $folder } die Version { $release }? [j/n]
+update-go-on = Den Ordner aktualisieren? [j/n]
+update-holds = { $folder } enthält noch { $version }
+update-is-current = { $folder } enthält bereits die angebotene { $version }.
+update-kept = { $path } bleibt wie bei Ihnen, ohne die Änderungen der Version
+update-no-folder = ohne Ordner
+update-no-offer = In { $folder } bleibt { $version }. Derzeit wird nichts angeboten.
+update-no-way-back = Die Dateien der { $before } liegen auf diesem Knoten nicht mehr vor. Um ohne den Herausgeber zurückkehren zu können, kopieren Sie den Ordner vorher
+update-none = Es ist kein Ordner vermerkt. Hier erscheint, was Sie mit herunterladen oder nachnutzen --to speichern.
+update-plan = { $folder }: von { $before } auf { $after }
 update-release = { $version } laut Herausgeber:
 update-release-bare = Zu { $version } gibt es keine Hinweise.
 update-removed = entfernt
+update-restored = { $path } war hier gelöscht und wird neu angelegt
+update-state-current = aktuell
+update-state-declined = Angebot abgelehnt
+update-state-interrupted = Aktualisierung unterbrochen
+update-state-missing = nicht mehr vorhanden
+update-state-no-offer = kein Angebot
+update-state-outdated = Aktualisierung verfügbar
+update-state-unconfirmed = nur aus einer Sicherung bekannt
+update-take = Dennoch wechseln: { $kreisnetz } aktualisieren { QUOTE($folder) } --version { QUOTE($version) }
+update-versions = { $version }, angeboten: { $offer }
+update-warned = Zu dieser Version ist eine Warnung offen. Näheres: { $kreisnetz } posteingang
+update-would-finish = Eine Aktualisierung von { $folder } wurde unterbrochen. Ohne --dry-run wird sie zuerst abgeschlossen.
 use-ended =
     { $count ->
         [one] 1 Kreis hat

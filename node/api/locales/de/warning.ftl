@@ -99,6 +99,7 @@ warning-saved_instead = Gespeichert haben Sie die { $saved }, als genutzt vermer
 warning-setting_hidden = Eine Einstellung im Datenordner verdeckt einen abweichenden Wert von { $where }. Soll Ihre Einstellung bleiben, löschen Sie die Zeile in dieser Datei. Damit der dortige Wert gilt: { $kreisnetz } config unset NAME
 warning-site_date = Der neueste Katalog auf dieser Website wurde am { $where } signiert.
 warning-site_legal = Der Website fehlt der Link zum Impressum oder zur Datenschutzerklärung. Setzen Sie web.legal_notice und web.privacy_statement und exportieren Sie erneut, bevor sie ins Internet geht.
+warning-stale_folders = Die Kataloge ließen sich nicht abgleichen; in dieser Liste kann eine neue Version oder ein Rückruf fehlen
 warning-sync_left_out = Diese Version von kreisnetz kann nicht alle Kataloge oder nicht die neueste Satzung lesen; bitte eine neuere Version installieren
 warning-sync_undelivered = Diese Kataloge fehlen oder sind veraltet, weil kein Knoten sie geliefert hat: { $where }
 warning-sync_withheld = Sie haben Dateien eines Herausgebers gespeichert, dessen Katalog nicht eingetroffen ist; von einem Rückruf würden Sie nichts erfahren. Verbinden Sie sich mit der Einladung eines anderen Mitglieds

@@ -432,6 +432,22 @@ help-command-undo =
 
     New entries are withdrawn as a mistake, and changed ones get their earlier
     values. Other counties may already have read them.
+help-command-update =
+    kreisnetz update [DIR]: list the saved folders, or update one in place
+
+    Without DIR, changes nothing. Exits with 3 for a warning, for an entry none of
+    whose folders is current, or if the catalogs could not be refreshed. With -q,
+    it prints only those rows.
+
+    With DIR, brings that folder to the release on offer. Your own files and changes
+    stay. If the release changes a file that you have changed, nothing is written.
+    Run it again to finish an interrupted update.
+
+      --keep PATH          leave your version of this file or folder as it is
+      --version V          take this release, and decline the present offer
+      --despite-recall     take that release even though it is recalled
+      --from REF@VERSION   say what a moved or unlisted folder holds
+      --forget             drop DIR from the list; its files stay
 help-command-version =
     kreisnetz version: show the versions of the program and its formats
 help-command-vouch =
@@ -565,6 +581,10 @@ help-examples-trust =
     { $kreisnetz } trust coesfeld --block
 help-examples-undo =
     { $kreisnetz } undo --dry-run
+help-examples-update =
+    { $kreisnetz } update
+    { $kreisnetz } update /srv/heidehelfer --keep config.ini
+    { $kreisnetz } update /srv/heidehelfer --version 2.0.0
 help-examples-version =
     kreisnetz version --json
 help-examples-vouch =
@@ -805,6 +825,7 @@ help-topic-all =
       web           open the pages in a browser
     Reuse
       adopt         declare that your county uses an entry
+      update        keep the saved folders up to date
       adoptions     list your adoptions
       inbox         read news for your county
       resolve       end the warning about a version

@@ -67,6 +67,8 @@ hint-encoding_invalid-entry_files = for the reasons: { $kreisnetz } show { QUOTE
 hint-encoding_invalid-hazard = ask the publisher to publish them without it
 hint-encoding_invalid-node_file = restart the node; if this happens again, somebody may have taken over its user account
 hint-exists = choose another name, or edit what is there
+hint-exists-busy = wait until it has ended, and run this command again
+hint-exists-conflict = carry the release's change over to your file, and add --keep { QUOTE($path) }. To take the release's file instead, move yours away
 hint-exists-occupied = each version needs a new or empty folder: --to DIR
 hint-exists-site = no earlier export wrote this file; move it away, or name another folder
 hint-exists-site_link = the export follows no symbolic link; remove the link, or choose another folder
@@ -268,6 +270,7 @@ hint-not_found-own_catalog =
     start with an empty catalog: --offline
 hint-not_found-pattern = { $kreisnetz } recover --dry-run lists the entries
 hint-not_found-restore_first = restore it first: { $kreisnetz } backup restore --replace { QUOTE($backup) }
+hint-not_found-saved_folder = say what it holds: { $kreisnetz } update { QUOTE($folder) } --from REF@VERSION
 hint-not_found-site_record = the folders of outdated sites are named by: { $kreisnetz } status
 hint-not_found-sync = this machine has data as of { $as_of }; to refresh it: { $kreisnetz } sync
 hint-not_found-task_words = try another keyword, or choose "Other"
@@ -278,6 +281,8 @@ hint-not_found-undo_recall = to give the all-clear, or to recall again, see: kre
 hint-not_found-unlisted = a withdrawn release is named only by its ID; the last one that you withdrew is { $last }
 hint-not_found-unpublished = backups begin after the first: { $kreisnetz } publish
 hint-not_found-unresolved = check the name, or give the public IP address
+hint-not_found-update_folder = name a folder; this lists them: { $kreisnetz } update
+hint-not_found-update_offer = { $folder } keeps { $version } until there is a new offer. To take another, add --version; this lists them: { $kreisnetz } show { QUOTE($ref) } --versions
 hint-not_found-version = for a list: { $kreisnetz } show { QUOTE($ref) } --versions
     .form = The entry's page lists the versions.
 hint-not_found-vouch = your vouches: { $kreisnetz } vouch
@@ -313,6 +318,7 @@ hint-permission_denied-site = the site is written with your own rights, also und
 hint-permission_denied-sudo = under sudo, the files that you name are opened with your own rights, without your supplementary groups: use your home folder. The node's own folders, and backup.dir, must be open to { $runs_as } (chown { $runs_as })
 hint-permission_denied-system = only root can change the system settings: sudo kreisnetz{ $home_flag } config set --system …
 
+hint-permission_denied-update = under sudo, the rights of your own login apply; for a folder of another user, become root with `sudo su -` first. All folders must be on one file system
 hint-quota = { $kreisnetz } config show
 
 hint-recalled = ask its publisher; `show` names the contact

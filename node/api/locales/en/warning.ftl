@@ -99,6 +99,7 @@ warning-saved_instead = you have saved { $saved }, but this records { $release }
 warning-setting_hidden = a setting in the data folder hides a different value of { $where }. To keep yours, delete the line in that file. To use that value: { $kreisnetz } config unset KEY
 warning-site_date = The newest catalog on that site was signed on { $where }.
 warning-site_legal = The site links no legal notice or no privacy statement. Before it goes on the internet, set web.legal_notice and web.privacy_statement, and export again.
+warning-stale_folders = the catalogs could not be refreshed, so this list may lack a new version or a recall
 warning-sync_left_out = this version of kreisnetz cannot read all catalogs or the newest charter; install a newer version
 warning-sync_undelivered = these catalogs are missing or outdated, because nobody delivered them: { $where }
 warning-sync_withheld = you have saved files of a publisher whose catalog has not arrived, so you would not hear of their recall. Connect with another member's invitation

@@ -54,6 +54,9 @@ pub struct InboxItem {
     /// The releases concerned that somebody has downloaded in a browser.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub browser_downloads: Vec<crate::BrowserDownload>,
+    /// The folders that hold a release concerned. Pages and mails do not name them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub folders: Vec<String>,
     /// The services and variants that build on a recalled entry, and that this county publishes or uses.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub dependents: Vec<crate::RefInfo>,

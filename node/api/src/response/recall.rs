@@ -269,6 +269,9 @@ pub struct HeldRelease {
     #[serde(flatten)]
     pub label: ReleaseLabel,
     pub has_warning: bool,
+    /// The recorded folders that hold it. Omitted if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub folders: Vec<String>,
 }
 
 impl HeldRelease {

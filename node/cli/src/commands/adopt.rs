@@ -5,8 +5,8 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Value, msg, size};
 use kreisnetz_api::{
-    AdoptData, AdoptRequest, ApiResponse, ApiResult, FetchData, FetchRequest, HeldRelease,
-    Resolution, ResolveRequest, ShowData, Update, Warning, WarningKind, terminal,
+    AdoptData, AdoptRequest, ApiResponse, ApiResult, FetchData, FetchRequest, ShowData, Update,
+    Warning, WarningKind, terminal,
 };
 use kreisnetz_entries::vocabulary::{OPERATING_MODEL, STAGE, Stage};
 use kreisnetz_wording::adopters;
@@ -26,7 +26,7 @@ use crate::render::preview;
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
 use crate::signing::{Dialogue, Outcome, preview_and_sign};
-use crate::update;
+use crate::{folders, update};
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "adopt", alias = "nachnutzen")]
@@ -186,11 +186,8 @@ impl Dialogue<AdoptRequest> for Adoption {
             }
             response.data.merge_fetch(files);
         }
-        // Only a person knows what is installed, so `--yes` is no answer.
-        if session.needs_confirmation() && session.is_interactive() {
-            let earlier = std::mem::take(&mut response.data.earlier);
-            response.data.earlier = ask_whether_gone(session, client, earlier).await?;
-        }
+        let earlier = std::mem::take(&mut response.data.earlier);
+        response.data.earlier = folders::ask_whether_gone(session, client, earlier).await?;
         Ok(response)
     }
 
@@ -212,31 +209,6 @@ impl Dialogue<AdoptRequest> for Adoption {
         text + &render(data, self.saved.as_ref(), !outcome.was_previewed, screen)
             + &outcome.render_handover(screen)
     }
-}
-
-/// Resolves the `releases` that the user says are gone, and returns the others.
-async fn ask_whether_gone(
-    session: &mut Session<'_>,
-    client: &Client,
-    releases: Vec<HeldRelease>,
-) -> Result<Vec<HeldRelease>, Failure> {
-    let mut present = Vec::new();
-    for release in releases {
-        let version = release.label.name();
-        // The adoption is signed by now, so the end of the input only leaves the question open.
-        let answer = session.ask(Some(false), msg!("adopt-is-gone", version));
-        if answer == Ok(true) {
-            let request = ResolveRequest {
-                reference: release.selector(),
-                resolution: Some(Resolution::Gone),
-                dry_run: false,
-            };
-            client.call(&request).await?;
-        } else {
-            present.push(release);
-        }
-    }
-    Ok(present)
 }
 
 fn build_request(session: &mut Session<'_>, args: AdoptArgs) -> Result<AdoptRequest, Failure> {
@@ -296,6 +268,7 @@ async fn fetch_files(
         manifest: plan.manifest,
         despite_recall: adoption.despite_recall,
         path: None,
+        is_tentative: false,
         dry_run: adoption.dry_run,
     };
     let fetched = fetch(session, client, &request)
@@ -386,19 +359,7 @@ pub(super) fn render(
     {
         out += &command(screen, msg!("adopt-not-saved", ref = adopted));
     }
-    for release in &data.earlier {
-        let version = release.label.name();
-        let message = if release.has_warning {
-            msg!("adopt-earlier-warned", version)
-        } else {
-            msg!("adopt-earlier", version)
-        };
-        out += &marked_line(screen, Mark::Warning, message);
-        out += &command(screen, msg!("adopt-resolve", release = release.selector()));
-    }
-    if data.to.is_none() && !data.files.is_empty() && data.earlier.is_empty() {
-        return out + &next_hint(screen, msg!("next-download", ref = adopted));
-    }
+    out += &folders::render_earlier(&data.earlier, screen);
     out + &next_hint(screen, msg!("adopt-next"))
 }
 

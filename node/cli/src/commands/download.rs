@@ -39,6 +39,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: DownloadArgs) -> Result
         manifest: None,
         despite_recall: args.despite_recall,
         path: None,
+        is_tentative: false,
         dry_run: session.global.dry_run,
     };
 

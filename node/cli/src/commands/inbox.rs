@@ -89,14 +89,14 @@ pub fn render(data: &InboxData, screen: &Screen) -> Page {
 
 /// Returns what to do about `item`, which is one of `items`, unless that is just to look at it.
 pub(super) fn steps(item: &InboxItem, items: &[InboxItem], screen: &Screen) -> String {
-    if let Some(steps) = kreisnetz_wording::recalls::steps(item) {
+    if let Some(steps) = crate::folders::steps(item, screen) {
         // The same steps end all warnings about an entry.
         let mut warnings = items.iter().filter(|other| other.unresolved.is_some());
         let first = warnings.find(|other| other.reference == item.reference);
-        if first.is_some_and(|first| first.id != item.id) {
+        if item.unresolved.is_some() && first.is_some_and(|first| first.id != item.id) {
             return String::new();
         }
-        return command(screen, steps);
+        return steps;
     }
 
     let step = match &item.event {

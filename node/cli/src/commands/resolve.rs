@@ -5,6 +5,7 @@ use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Resolution, ResolveData, ResolveRequest};
 
 use crate::connect::node_or_embedded;
+use crate::folders::render_holders;
 use crate::render::layout::{marked_line, message_line};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
@@ -47,6 +48,7 @@ fn render(data: &ResolveData, screen: &Screen) -> String {
             let reference = &release.reference;
             let version = release.label.name();
             out += &message_line(screen, msg!("resolve-would", ref = reference, version));
+            out += &render_holders(release, screen);
         }
         return out + &message_line(screen, msg!("nothing-written"));
     }
@@ -59,6 +61,9 @@ fn render(data: &ResolveData, screen: &Screen) -> String {
             Resolution::Keep => msg!("resolve-kept", ref = reference, version),
         };
         out += &marked_line(screen, Mark::Success, done);
+        if data.resolution == Resolution::Gone {
+            out += &render_holders(release, screen);
+        }
     }
     for release in &data.recorded {
         let reference = &release.reference;

@@ -337,6 +337,7 @@ async fn fetch_file_list(session: &mut Session<'_>, reference: &str) -> Result<V
         // The names and checksums help to find recalled files in an installation.
         despite_recall: true,
         path: None,
+        is_tentative: false,
         dry_run: true,
     };
     Ok(fetch(session, &client, &request).await?.files)

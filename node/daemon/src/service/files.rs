@@ -89,11 +89,15 @@ impl Node {
             .as_ref()
             .is_some_and(|files| files.summary.files > 1);
         let is_only_read = has_other_files && readme::pick(request.path.as_deref()).is_some();
-        let is_saved = !request.dry_run && !is_only_read;
-        let selection = FileSelection::from_path(request.path);
+        let is_saved = !request.dry_run && !request.is_tentative && !is_only_read;
+        let (selection, dry_run) = if request.dry_run && request.is_tentative {
+            (FileSelection::List, false)
+        } else {
+            (FileSelection::from_path(request.path), request.dry_run)
+        };
         let fetching = self
             .assets
-            .handle_fetch(&asset, selection, request.dry_run, &progress);
+            .handle_fetch(&asset, selection, dry_run, &progress);
         let mut data = fetching.await?;
         // A node that refuses all catalogs may not even know that it is behind.
         let is_foreign = asset.entry_key.publisher != self.store_view.snapshot().own_id();
@@ -213,7 +217,7 @@ impl Node {
     }
 
     /// Looks up an asset by `reference`. If given, `manifest` selects its files.
-    async fn asset(
+    pub(super) async fn asset(
         &self,
         reference: String,
         manifest: Option<String>,

@@ -90,6 +90,7 @@ impl QueryView {
             items.push(InboxItem {
                 title: Some(title(&live.entry, lang)),
                 version_before: saved.version().map(Into::into),
+                folders: self.outdated_folders(&entry_key)?,
                 next: SuggestedCommand::new(["download", &name]),
                 ..self.message(event, &name, Some(live.known), at, &key)
             });
@@ -196,6 +197,7 @@ impl QueryView {
             about: Some(self.name(&adoption.key())),
             title: Some(title(entry, lang)),
             version_before,
+            folders: self.outdated_folders(&live.key())?,
             next,
             ..self.message(event, &name, Some(live.known), at, &key)
         };

@@ -509,6 +509,7 @@ impl QueryView {
             version_before: None,
             unresolved: None,
             browser_downloads: Vec::new(),
+            folders: Vec::new(),
             dependents: Vec::new(),
             more: 0,
             read: false,

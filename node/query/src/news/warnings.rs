@@ -100,6 +100,9 @@ impl QueryView {
 
                 let item = find_or_add(items, message);
                 note_browser_download(item, local_release, &label);
+                item.folders.extend(local_release.folder_paths());
+                item.folders.sort();
+                item.folders.dedup();
 
                 let unresolved = item.unresolved.get_or_insert_default();
                 unresolved.offered = self.offered_release(&current)?;

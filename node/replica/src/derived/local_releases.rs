@@ -78,6 +78,9 @@ pub struct LocalRelease {
     /// The [digest of the facts](kreisnetz_entries::entry::Entry::facts) that the adopted entry stated.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub facts: Option<Digest>,
+    /// The folders that hold the release.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub folders: Vec<Folder>,
     /// `None` if it is unknown, which includes every entry without releases.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub release: Option<Release>,
@@ -105,16 +108,34 @@ pub struct LocalRelease {
     /// The last day on which somebody downloaded files of the release in a browser.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub browser_day: Option<Date>,
+    /// Set for the unknown release to which the county may have updated after a backup. The recalls up to
+    /// this head were known by then, so they do not concern it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) backed_up_at: Option<Sighting>,
     /// The releases that the head `listed_at` listed. Only recorded for an adopted release.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub(crate) listed_beside: BTreeSet<ReleaseId>,
     /// Like `revision`, for the entry of the release.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) release_revision: Option<Digest>,
-    /// Set for the unknown release to which the county may have updated after a backup. The recalls up to
-    /// this head were known by then, so they do not concern it.
+}
+
+/// A folder that holds a [`LocalRelease`].
+#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[serde(default)]
+pub struct Folder {
+    pub path: String,
+    /// The manifest that was on offer when the user chose another release.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) backed_up_at: Option<Sighting>,
+    pub declined: Option<Digest>,
+    /// The entry and the manifest that the folder held before its last update.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) previous: Option<(EntryKey, Digest)>,
+    /// The release to which an update has begun. It is a copy, because the user may resolve its own record.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub unfinished: Option<Box<(EntryKey, LocalRelease)>>,
+    /// Whether only a restored backup knows the folder.
+    pub is_unconfirmed: bool,
 }
 
 /// A warning that the user has not resolved yet.
@@ -325,7 +346,11 @@ impl LocalReleases {
             return;
         }
 
-        all.push(new.clone());
+        // A folder belongs to one record, also if `new` is a copy of another.
+        all.push(LocalRelease {
+            folders: Vec::new(),
+            ..new.clone()
+        });
     }
 
     /// Adds a local release as the one that our adoption means. The earlier one stays until the user says

@@ -48,7 +48,13 @@ impl LocalReleases {
         }
 
         let mut complete = later.unwrap_or_default();
-        for (entry_key, earlier) in restored.unwrap_or_default().0 {
+        for (entry_key, mut earlier) in restored.unwrap_or_default().0 {
+            for held in &mut earlier {
+                held.folders.retain_mut(|folder| {
+                    folder.is_unconfirmed = true;
+                    complete.folder(&folder.path).is_none()
+                });
+            }
             let all = complete.0.entry(entry_key).or_default();
             let knows_adopted = all.iter().any(|known| known.is_adopted);
             let adopted = earlier

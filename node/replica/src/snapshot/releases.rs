@@ -353,6 +353,7 @@ impl Snapshot {
                 reference: self.current_name(entry_key),
                 label: self.label(entry_key, local_release)?,
                 has_warning: local_release.warning.is_some(),
+                folders: local_release.folder_paths().collect(),
             };
             if !releases.contains(&release) {
                 releases.push(release);

@@ -300,6 +300,24 @@ impl StorageHandle {
         .await
     }
 
+    /// Changes the record of a folder. `manifest` is that of a release which it gets.
+    pub async fn change_folder(
+        &self,
+        manifest: Option<Vec<u8>>,
+        change: impl FnOnce(&mut LocalReleases) + Send + 'static,
+    ) -> Result<(), Failure> {
+        self.write(move |storage| {
+            if let Some(manifest) = manifest {
+                storage.keep_manifest(&manifest)?;
+            }
+            storage.change_local_releases(|local_releases, _| {
+                change(local_releases);
+                Ok(())
+            })
+        })
+        .await
+    }
+
     async fn change_local_releases(
         &self,
         change: impl FnOnce(&mut LocalReleases, &Snapshot) -> Result<(), Failure> + Send + 'static,

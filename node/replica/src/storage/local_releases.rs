@@ -1,8 +1,11 @@
 //! Keeps the local releases in step with the catalogs, and writes them to disk.
 
+use std::fs;
 use std::sync::Arc;
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_home::{FOLDER_MODE, SECRET_MODE, create_folder, io_failure, replace};
+use kreisnetz_identity::Digest;
 
 use super::Storage;
 use crate::Snapshot;
@@ -37,7 +40,29 @@ impl Storage {
         let local_releases = Arc::new(local_releases);
         self.save_local_releases(&local_releases)?;
         self.modify_derived(|derived| derived.local_releases = local_releases);
+        self.drop_unused_manifests()?;
         self.unpin_unreferenced()
+    }
+
+    /// Keeps an encoded manifest for as long as a folder holds its release, which may outlast its files.
+    pub(super) fn keep_manifest(&self, manifest: &[u8]) -> Result<(), Failure> {
+        let folder = self.home.folder_manifests();
+        create_folder(&folder, FOLDER_MODE)?;
+        let path = folder.join(Digest::of(manifest).to_string());
+        replace(&path, SECRET_MODE, manifest)
+    }
+
+    fn drop_unused_manifests(&self) -> Result<(), Failure> {
+        let used = self.derived().local_releases.folder_manifests();
+        let files = fs::read_dir(self.home.folder_manifests());
+        for file in files.into_iter().flatten().flatten() {
+            let name = file.file_name().to_string_lossy().parse();
+            if !name.is_ok_and(|digest| used.contains(&digest)) {
+                let path = file.path();
+                fs::remove_file(&path).map_err(|error| io_failure(&path, &error))?;
+            }
+        }
+        Ok(())
     }
 
     pub(super) fn save_local_releases_if_possible(

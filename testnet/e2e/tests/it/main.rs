@@ -97,4 +97,5 @@ mod systemd;
 mod terminal;
 mod terminal_size;
 mod town;
+mod updating;
 mod upgrades;

@@ -104,7 +104,7 @@ fn look(story: &mut Story) -> Result<(), StepError> {
         &Path::new(&guide).join(showcase::GUIDE_FILE),
     )?;
 
-    let program = showcase::FIXED.folder(story, LATECOMER)?;
+    let program = showcase::folder(story, LATECOMER)?;
     story.show_lines(LATECOMER, &[download, PROGRAM, "--to", &program], 0)?;
     require_same_files(Path::new(&showcase::checkout(story)?), Path::new(&program))?;
     showcase::FIXED.run(story, LATECOMER)

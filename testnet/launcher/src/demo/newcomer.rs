@@ -82,7 +82,7 @@ fn adopt(story: &mut Story) -> Result<String, StepError> {
 
     let command = story.text("adopt", "nachnutzen");
     let stage = story.text("operation", "Betrieb");
-    let to = showcase::FAULTY.folder(story, READER)?;
+    let to = showcase::folder(story, READER)?;
     let adopt = [command, PROGRAM, "--stage", stage, "--to", &to, "-y"];
     story.show_lines(READER, &adopt, 1)?;
     showcase::FAULTY.run(story, READER)?;

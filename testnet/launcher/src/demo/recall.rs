@@ -47,8 +47,8 @@ fn recall_and_fix(story: &mut Story) -> Result<String, StepError> {
 
 /// Lets the reader take the release on offer, which must be `expected`, and run it.
 fn take_offered(story: &Story, expected: &Release) -> Result<(), StepError> {
-    let adopt = story.text("adopt", "nachnutzen");
-    let to = expected.folder(story, READER)?;
-    story.show_lines(READER, &[adopt, PROGRAM, "--update", "--to", &to, "-y"], 0)?;
+    let update = story.text("update", "aktualisieren");
+    let folder = showcase::folder(story, READER)?;
+    story.show_lines(READER, &[update, &folder, "-y"], 0)?;
     expected.run(story, READER)
 }

@@ -16,6 +16,7 @@ pub(super) const NAME: &str = "heidehelfer";
 pub(super) const SERVICE_DRAFT: &str = "heidehelfer-hosting.toml";
 pub(super) const GUIDE_FILE: &str = "helfersuche.pdf";
 const SCRIPT: &str = "heidehelfer.sh";
+const FOLDER: &str = "portal";
 /// The lines of the example's draft that describe a release. In the story, git supplies them.
 const RELEASE_LINES: [&str; 4] = [
     "version = ",
@@ -60,15 +61,6 @@ pub(super) const FIXED: Release = Release {
 };
 
 impl Release {
-    /// Returns the folder in which `county` saves it.
-    pub(super) fn folder(&self, story: &Story, county: &str) -> Result<String, Failure> {
-        work_path(story, county, &self.folder_name())
-    }
-
-    fn folder_name(&self) -> String {
-        format!("portal-{}", self.version)
-    }
-
     fn script(&self) -> Result<String, Failure> {
         let example = read(&program_folder().join(SCRIPT))?;
         Ok(example.replace(self.missing, ""))
@@ -106,13 +98,13 @@ impl Release {
 
     /// Runs the copy that `county` has saved, and checks which address it prints.
     pub(super) fn run(&self, story: &Story, county: &str) -> Result<(), StepError> {
-        let program = Path::new(&self.folder(story, county)?).join(SCRIPT);
+        let program = Path::new(&folder(story, county)?).join(SCRIPT);
         // Two releases print the same address, so the output does not tell them apart.
         if read(&program)? != self.script()? {
             return Err(unexpected(self.version, "another release"));
         }
 
-        let command = format!("{}/{SCRIPT} suche Tablet", self.folder_name());
+        let command = format!("{FOLDER}/{SCRIPT} suche Tablet");
         story.show_prompt(county, &command);
         let output = output_of(Command::new(program).args(["suche", "Tablet"]))?;
         story.show_output(&output, 1);
@@ -121,6 +113,11 @@ impl Release {
         }
         Ok(())
     }
+}
+
+/// Returns the folder in which `county` has the program.
+pub(super) fn folder(story: &Story, county: &str) -> Result<String, Failure> {
+    work_path(story, county, FOLDER)
 }
 
 fn program_folder() -> PathBuf {

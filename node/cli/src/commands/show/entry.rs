@@ -12,7 +12,7 @@ use kreisnetz_wording::text::{join_nonempty, line, long_line};
 use kreisnetz_wording::{self as wording, entry, findings, labels, view};
 
 use super::{readme, users};
-use crate::render::layout::{Fact, command, facts, hanging, prose, sources};
+use crate::render::layout::{Fact, facts, hanging, prose, sources};
 use crate::render::page::{self, Page, Row, Window};
 use crate::render::screen::{Mark, Screen};
 
@@ -80,9 +80,9 @@ pub(super) fn heading(data: &ShowData, screen: &Screen) -> String {
     let mut warned = BTreeSet::new();
     for item in &data.unresolved {
         if warned.insert(item.reference.as_str())
-            && let Some(steps) = kreisnetz_wording::recalls::steps(item)
+            && let Some(steps) = crate::folders::steps(item, screen)
         {
-            text += &textwrap::indent(&command(screen, steps), "  ");
+            text += &textwrap::indent(&steps, "  ");
         }
     }
     text

@@ -51,6 +51,7 @@ pub(super) async fn run(
         manifest: None,
         despite_recall: args.despite_recall,
         path: Some(path.clone()),
+        is_tentative: false,
         dry_run,
     };
     let mut fetched = fetch(session, &client, &request).await?;

@@ -335,6 +335,7 @@ fn message(event: InboxEvent, id: &str, reference: &str) -> InboxItem {
         version_before: Some("2.1.0".into()),
         unresolved: None,
         browser_downloads: Vec::new(),
+        folders: Vec::new(),
         dependents: Vec::new(),
         about_title: None,
         contact: None,

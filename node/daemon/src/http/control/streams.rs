@@ -86,9 +86,14 @@ impl Serve<Stream> for ContentRequest {
     async fn serve(node: Node, call: Call) -> Result<Reply, Failure> {
         let request: Self = call.parse()?;
         let requester = call.requester(request.despite_recall)?;
+        let only = request.only.as_ref().map(|value| {
+            hex::decode(value)
+                .map_err(|_| failure!("error-usage-query_value", field = "only", value))
+        });
+        let only = only.transpose()?;
         let archive = node.open_content(request, requester).await?;
         Ok(download::stream((), move |client| {
-            archive.write_content(client)
+            archive.write_content(only.as_deref(), client)
         }))
     }
 }

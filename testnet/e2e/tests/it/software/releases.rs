@@ -107,7 +107,7 @@ fn adopter_gets_the_fix_in_a_folder_of_its_own() {
 fn manual_carries_local_changes_along() {
     let (town, source) = released(1);
     let node = &town.nodes[0];
-    let recipe = Recipe::load("docs/finding.md", "Updating adopted software");
+    let recipe = Recipe::load("docs/finding.md", "Developing adopted software further");
     let [setup, update] = recipe.scripts()[..] else {
         panic!("expected two scripts")
     };
