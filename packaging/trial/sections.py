@@ -77,8 +77,9 @@ def software(text):
 
 @section("Choosing the release on offer")
 def choosing(text):
+    answers = "--title Merkzettel --licence none --yes"
     for version in "1.9.0", "2.0.0":
-        sh(f"echo {version} >merkzettel.txt; kreisnetz publish merkzettel.txt --version {version} --licence none --yes")
+        sh(f"echo {version} >merkzettel.txt; kreisnetz publish merkzettel.txt --version {version} {answers}")
     text.run(heidehelfer="merkzettel")
     assert json.loads(sh("kreisnetz show uelzen/merkzettel --json"))["data"]["version"] == "1.9.0"
 

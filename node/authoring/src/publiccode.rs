@@ -51,6 +51,8 @@ pub struct Publiccode {
     pub problems: Vec<Problem>,
     /// Its `name`. A `localisedName` takes its place in the title.
     pub(crate) name: Option<String>,
+    /// The fields that lack a value because it was refused.
+    pub(crate) left_out: Vec<String>,
     file: String,
 }
 
@@ -96,13 +98,15 @@ impl Publiccode {
             format_of,
         };
 
-        links(&mut reader, &root, "landingURL", "homepage");
-        links(&mut reader, &root, "roadmap", "roadmap");
+        reader.fill("links", |reader| {
+            links(reader, &root, "landingURL", "homepage");
+            links(reader, &root, "roadmap", "roadmap");
+        });
         pictures(&mut reader, &root, "logo", "logo", &folder);
         descriptions(&mut reader, &root, &folder);
-        state(&mut reader, &root);
+        reader.fill("state", |reader| state(reader, &root));
         maintainers(&mut reader, &root);
-        requirements(&mut reader, &root);
+        reader.fill("requirements", |reader| requirements(reader, &root));
         for repeated in document.repeated() {
             reader.warn(&repeated, msg!("problem-publiccode_repeated"));
         }
@@ -113,6 +117,7 @@ impl Publiccode {
         Ok(Self {
             fields: reader.fields,
             problems: reader.problems,
+            left_out: reader.left_out,
             name,
             file: file.to_owned(),
         })

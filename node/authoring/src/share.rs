@@ -53,7 +53,8 @@ const DOCUMENTS: &[&str] = &[
     "jpg", "jpeg", "png",
 ];
 const PACKAGES: &[&str] = &[
-    "zip", "tar", "gz", "tgz", "xz", "bz2", "zst", "deb", "rpm", "jar", "war",
+    "zip", "tar", "gz", "tgz", "xz", "bz2", "zst", "deb", "rpm", "jar", "war", "7z", "apk",
+    "appimage", "exe", "msi", "phar", "whl",
 ];
 /// Number of bytes at the start of a picture by which its format is recognised.
 const FORMAT_BYTES: u64 = 64 << 10;
@@ -96,6 +97,8 @@ pub struct Evidence {
     name: String,
     /// The names in its `publiccode.yml`.
     stated_names: Vec<String>,
+    /// The fields for which that file has a value that was refused.
+    left_out: Vec<String>,
 }
 
 /// The files of the last release.
@@ -475,7 +478,7 @@ impl Share {
     }
 
     fn software_evidence(&self, problems: &mut Vec<Problem>) -> Result<Evidence, Failure> {
-        let (mut stated, original_name) = self.read_publiccode(problems)?;
+        let (mut stated, original_name, left_out) = self.read_publiccode(problems)?;
         let proposed = statements::take_answers(&mut stated);
         let title = text_of(&proposed, "title").map(str::to_owned);
         let stated_names = title.into_iter().chain(original_name).collect();
@@ -504,10 +507,7 @@ impl Share {
             ("type", Some(AssetType::Software.value().to_owned())),
             ("title", evidence::title(&name)),
             ("summary", summary),
-            (
-                "licence",
-                licences::of_files(&self.licence_texts()).map(|file| file.licence),
-            ),
+            ("licence", licences::of_files(&self.licence_texts())),
             (
                 "repository",
                 origin.as_deref().and_then(evidence::web_address),
@@ -523,14 +523,15 @@ impl Share {
             foreign_summary,
             name,
             stated_names,
+            left_out,
         })
     }
 
-    /// Returns the fields of the `publiccode.yml`, and its `name`.
+    /// Returns the fields of the `publiccode.yml`, its `name`, and the fields that were left out.
     fn read_publiccode(
         &self,
         problems: &mut Vec<Problem>,
-    ) -> Result<(Table, Option<String>), Failure> {
+    ) -> Result<(Table, Option<String>, Vec<String>), Failure> {
         let Some(name) = self.top_file(is_publiccode) else {
             return Ok(Default::default());
         };
@@ -543,7 +544,7 @@ impl Share {
         read.problems
             .retain(|problem| !problem.key.as_ref().is_some_and(is_asked));
         problems.extend(read.problems);
-        Ok((statements::for_entry(read.fields), read.name))
+        Ok((statements::for_entry(read.fields), read.name, read.left_out))
     }
 
     fn is_main_file_of(&self, fields: &Table) -> bool {
@@ -580,11 +581,22 @@ impl Share {
         let (_, Some(rest)) = release::split_name(self.stem()) else {
             return None;
         };
-        let is_unclear = self.checkout.is_none() && !release::is_plain_version(rest);
+        let is_unclear = self.checkout.is_none() && release::plain_version(self.stem()).is_none();
         let numbers = rest
             .split(|c: char| !c.is_ascii_digit() && c != '.')
             .next()?;
         is_unclear.then_some([numbers.trim_end_matches('.'), rest])
+    }
+
+    /// Returns the version that the author has `typed`. A script passes its tag on, whose name is no part of it.
+    pub fn typed_version(&self, typed: &str) -> String {
+        let mut tags = self
+            .checkout
+            .iter()
+            .flat_map(|checkout| self.version_tags(checkout));
+        let named =
+            tags.find(|(tag, version)| tag == typed && tag.len() > version.len() + "v".len());
+        named.map_or_else(|| typed.to_owned(), |(_, version)| version)
     }
 
     /// Returns the versions that the commit gives, or the name of software. Among several, the author has to
@@ -596,9 +608,7 @@ impl Share {
         can_be_asked: bool,
     ) -> Vec<String> {
         let Some(checkout) = &self.checkout else {
-            let (_, rest) = release::split_name(self.stem());
-            let version =
-                rest.filter(|rest| is_software(fields) && release::is_plain_version(rest));
+            let version = release::plain_version(self.stem()).filter(|_| is_software(fields));
             return version.into_iter().map(str::to_owned).collect();
         };
 

@@ -2,7 +2,7 @@
 
 use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{UntrustedText, terminal};
-use kreisnetz_entries::markdown::prose::as_text;
+use kreisnetz_entries::markdown::typed::as_text;
 
 /// Sanitises untrusted text into a single line.
 pub fn line(text: &UntrustedText) -> String {

@@ -2,15 +2,15 @@
 
 use std::ops::Range;
 
-use pulldown_cmark::{Event, LinkType, Parser, Tag};
-
-use super::{table_options, typed};
+use pulldown_cmark::{Event, LinkType, Tag};
 
 /// The character references that stand for what a field cannot have as it is. Any other stays as written.
-const ESCAPES: [(&str, &str); 4] = [
+const ESCAPES: [(&str, &str); 6] = [
     ("&lt;", "<"),
     ("&#91;", "["),
     ("&#124;", "|"),
+    ("&#35;", "#"),
+    ("&#62;", ">"),
     ("&#38;", "&"),
 ];
 
@@ -27,28 +27,6 @@ pub(super) fn protect(text: &str) -> String {
     escapes.fold(text.to_owned(), |text, (escape, _)| {
         text.replace(escape, &escape.replace('&', "&#38;"))
     })
-}
-
-/// Returns the lines of a field for a place that shows all text as it is.
-pub fn as_text(source: &str) -> String {
-    let mut edits = Vec::new();
-    for (event, range) in Parser::new_ext(source, table_options(source)).into_offset_iter() {
-        let (start, end, after) = match &event {
-            _ if is_literal(&event, source, &range) => continue,
-            Event::Start(Tag::Emphasis) => (1, 1, String::new()),
-            Event::Start(Tag::Strong) => (2, 2, String::new()),
-            Event::Start(Tag::Link {
-                link_type: LinkType::Inline,
-                dest_url,
-                ..
-            }) => (1, "]()".len() + dest_url.len(), format!(" ({dest_url})")),
-            _ => continue,
-        };
-        edits.push((range.start..range.start + start, String::new()));
-        edits.push((range.end - end..range.end, after));
-    }
-    let text = typed::with_tabs(&edited(source, edits));
-    unescape(&text.lines().map(typed::line).collect::<Vec<_>>().join("\n"))
 }
 
 /// Returns `source` with each range replaced, unless it lies in an earlier one.

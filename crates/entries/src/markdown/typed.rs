@@ -3,9 +3,9 @@
 //! In a form, a line is a line, a tab separates two cells, and `<` is text. The other marks of Markdown pass
 //! through, so that a form can edit an entry that was written by hand.
 
-use pulldown_cmark::{Event, Parser, Tag, TagEnd};
+use pulldown_cmark::{Event, LinkType, Parser, Tag, TagEnd};
 
-use super::prose::{edited, protect, unescape};
+use super::prose::{edited, is_literal, protect, unescape};
 use super::table_options;
 use crate::text::{self, is_forbidden};
 
@@ -109,9 +109,41 @@ fn as_item(line: &str) -> String {
     }
 }
 
+/// Whether `line` begins an item of a list in Markdown.
+fn is_item(line: &str) -> bool {
+    let label = line.trim_start().split_once(' ').map(|(label, _)| label);
+    let is_number = |label: &str| {
+        label
+            .strip_suffix(['.', ')'])
+            .is_some_and(|number| number.parse::<u16>().is_ok())
+    };
+    label.is_some_and(|label| ["-", "*"].contains(&label) || is_number(label))
+}
+
+/// Keeps the sign of `> 500` and `# 5`, which Markdown would read as a quotation and a heading.
+fn with_literal_sign(line: &str) -> String {
+    let is_amount = |rest: &&str| {
+        rest.trim_start_matches([' ', '='])
+            .starts_with(|c: char| c.is_ascii_digit())
+    };
+    let signs = [('>', "&#62;"), ('#', "&#35;")];
+    let escaped = signs.iter().find_map(|(sign, escape)| {
+        let rest = line.strip_prefix(*sign).filter(is_amount)?;
+        Some(format!("{escape}{rest}"))
+    });
+    escaped.unwrap_or_else(|| line.to_owned())
+}
+
 pub fn to_markdown(typed: &str) -> String {
     let escaped = text::escape_markup(&protect(typed), usize::MAX);
-    let lines: Vec<String> = escaped.lines().map(as_item).collect();
+    let mut lines: Vec<String> = Vec::new();
+    for line in escaped.lines() {
+        let is_nested = line.starts_with("o\t")
+            && item(line).is_some()
+            && lines.last().is_some_and(|last| is_item(last));
+        let indent = if is_nested { "   " } else { "" };
+        lines.push(format!("{indent}{}", as_item(&with_literal_sign(line))));
+    }
     let mut markdown = String::new();
     for block in lines.chunk_by(|one, other| has_tab(one) == has_tab(other)) {
         if block.iter().any(|line| has_cells(line)) {
@@ -136,14 +168,17 @@ fn push_line(markdown: &mut String, line: &str) {
     }
 
     let text = line.trim_start();
-    if follows_text && !text.starts_with("- ") {
+    let is_rule = ['=', '-']
+        .iter()
+        .any(|mark| text.chars().all(|c| c == *mark));
+    let follows_item = follows_text && markdown.lines().next_back().is_some_and(is_item);
+    if follows_item && text == line && !is_item(line) && !is_rule {
+        // Otherwise the paragraph would be part of the last item.
+        markdown.push('\n');
+    } else if follows_text && !text.starts_with("- ") {
         markdown.insert_str(markdown.len() - 1, "  ");
     }
-    if follows_text
-        && ['=', '-']
-            .iter()
-            .any(|mark| text.chars().all(|c| c == *mark))
-    {
+    if follows_text && is_rule {
         *markdown += RULE_INDENT;
         *markdown += text;
     } else {
@@ -197,8 +232,30 @@ pub fn from_markdown(source: &str) -> String {
     )
 }
 
+/// Returns the lines of a field for a place that shows all text as it is.
+pub fn as_text(source: &str) -> String {
+    let mut edits = Vec::new();
+    for (event, range) in Parser::new_ext(source, table_options(source)).into_offset_iter() {
+        let (start, end, after) = match &event {
+            _ if is_literal(&event, source, &range) => continue,
+            Event::Start(Tag::Emphasis) => (1, 1, String::new()),
+            Event::Start(Tag::Strong) => (2, 2, String::new()),
+            Event::Start(Tag::Link {
+                link_type: LinkType::Inline,
+                dest_url,
+                ..
+            }) => (1, "]()".len() + dest_url.len(), format!(" ({dest_url})")),
+            _ => continue,
+        };
+        edits.push((range.start..range.start + start, String::new()));
+        edits.push((range.end - end..range.end, after));
+    }
+    let text = with_tabs(&edited(source, edits));
+    unescape(&text.lines().map(line).collect::<Vec<_>>().join("\n"))
+}
+
 /// Returns `source` with tabs between the cells of its tables.
-pub(super) fn with_tabs(source: &str) -> String {
+fn with_tabs(source: &str) -> String {
     let mut edits = Vec::new();
     let mut rows = String::new();
     for (event, range) in Parser::new_ext(source, table_options(source)).into_offset_iter() {
@@ -254,6 +311,14 @@ mod tests {
         ] {
             assert_eq!(from_markdown(&to_markdown(&clean(typed))), typed);
         }
+    }
+
+    #[test]
+    fn lists_and_signs_keep_their_meaning() {
+        let typed = "> 500 Nutzer\n\n•\tEins\no\tTeil\n•\tZwei\nNeuer Absatz.";
+        let markdown = "&#62; 500 Nutzer\n\n- Eins\n   - Teil\n- Zwei\n\nNeuer Absatz.";
+        assert_eq!(to_markdown(typed), markdown);
+        assert_eq!(to_markdown(&from_markdown(markdown)), markdown);
     }
 
     #[test]

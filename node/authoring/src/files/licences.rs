@@ -10,7 +10,7 @@ use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_entries::schema::licence::overlaps;
 
 /// Phrases that identify a licence, in lower case and without punctuation.
-const LICENCES: [(&str, &str); 14] = [
+const LICENCES: [(&str, &str); 21] = [
     ("european union public licence v 1 2", "EUPL-1.2"),
     ("lizenz für die europäische union v 1 2", "EUPL-1.2"),
     ("european union public licence v 1 1", "EUPL-1.1"),
@@ -34,6 +34,28 @@ const LICENCES: [(&str, &str); 14] = [
     (
         "permission is hereby granted free of charge to any person obtaining a copy of this software",
         "MIT",
+    ),
+    (
+        "gnu free documentation license version 1 3",
+        "GFDL-1.3-only",
+    ),
+    ("attribution 4 0 international", "CC-BY-4.0"),
+    ("attribution sharealike 4 0 international", "CC-BY-SA-4.0"),
+    (
+        "attribution noderivatives 4 0 international",
+        "CC-BY-ND-4.0",
+    ),
+    (
+        "attribution noncommercial 4 0 international",
+        "CC-BY-NC-4.0",
+    ),
+    (
+        "attribution noncommercial sharealike 4 0 international",
+        "CC-BY-NC-SA-4.0",
+    ),
+    (
+        "attribution noncommercial noderivatives 4 0 international",
+        "CC-BY-NC-ND-4.0",
     ),
     ("bsd 3 clause license", "BSD-3-Clause"),
     ("bsd 2 clause license", "BSD-2-Clause"),
@@ -76,7 +98,7 @@ pub(crate) fn contradiction(
 }
 
 /// Returns the licence that `files`, as names and texts, seem to grant.
-pub(crate) fn of_files(files: &[(String, String)]) -> Option<LicenceFile> {
+pub(crate) fn of_files(files: &[(String, String)]) -> Option<String> {
     let named: Option<Vec<String>> = files.iter().map(|(_, text)| licence(text)).collect();
     let mut named = named?;
     named.sort();
@@ -89,8 +111,20 @@ pub(crate) fn of_files(files: &[(String, String)]) -> Option<LicenceFile> {
             .next()
             .is_some_and(|name| name.starts_with("license-"))
     });
-    let (path, _) = files.iter().min()?;
-    (is_choice || named.len() == 1).then(|| LicenceFile {
+    (!named.is_empty() && (is_choice || named.len() == 1)).then(|| named.join(" OR "))
+}
+
+/// Returns the main one of the licence `files`, with every licence that an entry can name without
+/// contradicting them. `None` if the main file is not recognised.
+pub(crate) fn granted_by(files: &[(String, String)]) -> Option<LicenceFile> {
+    let (path, text) = files.iter().min_by_key(|(path, _)| (path.len(), path))?;
+    let mut named = vec![licence(text)?];
+    for other in files.iter().filter_map(|(_, text)| licence(text)) {
+        if !named.contains(&other) {
+            named.push(other);
+        }
+    }
+    Some(LicenceFile {
         path: path.clone(),
         licence: named.join(" OR "),
     })

@@ -92,7 +92,7 @@ const PASSWORD_CHARS_MIN: usize = 4;
 static ASSIGNMENT: LazyLock<Regex> = LazyLock::new(|| {
     let pattern = r#"(?ix-u)
         (?: password | passwort | passwd | kennwort | pwd | client_?secret
-          | (?: \b | _ | db | ldap | mail | smtp | bind ) (?: pass | pw )
+          | (?: \b | _ | db | ldap | mail | smtp | bind | root ) (?: pass | pw )
         )
         (?: [_.-]? (?: prod | production | live ) )?
         (?: ["'\]]* [\ \t]* (?: => | := | = | : ) [\ \t]*   # key = value
@@ -218,6 +218,8 @@ fn assignments(bytes: &[u8], syntax: Syntax) -> impl Iterator<Item = Assignment>
         }
         let quoted = found.name("double").or(found.name("single"));
         let value = quoted.or(found.name("bare"))?.as_bytes();
+        // Single quotes expand no variable.
+        let syntax = found.name("single").map_or(syntax, |_| Syntax::Settings);
         let assignment = Assignment::new(offset, value, quoted.is_some(), syntax);
         // Without a sign between them, only a line of two words is no sentence.
         let is_first_word = !key_start.trim_start().contains(char::is_whitespace);
@@ -373,6 +375,8 @@ mod tests {
             ("appsettings.json", "{\"smtpPass\": \"@Elbe77\"}"),
             ("appsettings.json", "{\"ClientSecret\": \"Elbe77\"}"),
             ("db.ini", "db_pw = Elbe77"),
+            ("slapd.conf", "rootpw Elbe77\n"),
+            ("config.php", "$password = '$Elbe77';"),
             ("message-broker.properties", "password_prod=Elbe77"),
             ("dbconfig.php", "$password = 'Heide!Kraut';"),
             ("db.xml", "<password>Elbe77</password>"),

@@ -188,7 +188,7 @@ impl<'a> Staging<'a> {
         }
         tree.copy_to(self.target, &mut self.remarks)?;
         if file.is_main {
-            self.text.licence_file = licences::of_files(&tree.licence_texts());
+            self.text.licence_file = licences::granted_by(&tree.licence_texts());
         }
 
         self.text.verbatim.insert(name.to_owned());

@@ -16,6 +16,8 @@ pub(super) const PROBLEMS_MAX: usize = 100;
 pub(super) struct Reader<'a> {
     pub(super) fields: Table,
     pub(super) problems: Vec<Problem>,
+    /// The fields of a draft for which the file has a value that they do not accept.
+    pub(super) left_out: Vec<String>,
     file: &'a str,
 }
 
@@ -24,7 +26,17 @@ impl<'a> Reader<'a> {
         Self {
             fields: Table::new(),
             problems: Vec::new(),
+            left_out: Vec::new(),
             file,
+        }
+    }
+
+    /// Runs `read`, whose problems are all about `field`.
+    pub(super) fn fill(&mut self, field: &str, read: impl FnOnce(&mut Self)) {
+        let before = self.problems.len();
+        read(self);
+        if self.problems.len() > before {
+            self.left_out.push(field.to_owned());
         }
     }
 
@@ -88,6 +100,8 @@ impl<'a> Reader<'a> {
             reason.level = ProblemLevel::Warning;
             self.record(node, reason);
             self.warn(node, msg!("problem-field_left_out"));
+            self.left_out
+                .extend(field.split('.').next().map(str::to_owned));
             return None;
         }
         Some(text.into())

@@ -77,8 +77,11 @@ impl Share {
                             let message = msg!("problem-tag_encoding");
                             problems.push(Problem::new(ProblemLevel::Warning, tag, message));
                         }
-                        Some(message) => sources.push((tag, message)),
-                        None => {}
+                        // A message that repeats the tag says nothing.
+                        Some(message) if ![tag.as_str(), version].contains(&message.trim()) => {
+                            sources.push((tag, message));
+                        }
+                        _ => {}
                     }
                 }
             }
@@ -114,6 +117,13 @@ impl Share {
         let Some(commit) = commit.filter(|commit| checkout.has_commit(commit)) else {
             return Ok(String::new());
         };
+        // A second tag on a commit names the same changes.
+        if let Some(earlier) = earlier.filter(|_| commit == checkout.commit) {
+            let fields = super::fields::fields_of(earlier);
+            return Ok(super::fields::text_of(&fields, "release_notes")
+                .unwrap_or_default()
+                .to_owned());
+        }
         let subjects = checkout.subjects_since(commit)?.into_iter();
         let items = subjects
             .filter(|subject| !subject.contains(char::REPLACEMENT_CHARACTER))

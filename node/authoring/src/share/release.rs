@@ -53,10 +53,17 @@ pub(super) fn split_name(stem: &str) -> (&str, Option<&str>) {
     }
 }
 
-/// Whether the `rest` of a name is certainly a version: numbers that are no date, perhaps with `rc1`.
-pub(super) fn is_plain_version(rest: &str) -> bool {
-    let found = PLAIN_VERSION.captures(rest);
-    found.is_some_and(|found| !is_date(&found[1])) && is_fit("version", rest)
+/// Returns the end of a name if that is certainly a version: numbers that are no date, perhaps with `rc1`.
+pub(super) fn plain_version(stem: &str) -> Option<&str> {
+    let (name, rest) = split_name(stem);
+    let rest = rest?;
+    // The number in `php8.1` or `ubuntu-22.04` is that of a platform.
+    let is_attached = stem.len() == name.len() + rest.len() && !["", "v", "V"].contains(&name);
+    let numbers = &PLAIN_VERSION.captures(rest)?[1];
+    let is_month = numbers.len() == "22.04".len()
+        && numbers[2..].starts_with(".0")
+        && !numbers.ends_with(".0");
+    (!is_attached && !is_month && !is_date(numbers) && is_fit("version", rest)).then_some(rest)
 }
 
 /// Returns the `1.2` of `v1.2`, and for the folder `app` also that of `app/1.2`, `app@1.2` or `app-v1.2`.

@@ -52,6 +52,10 @@ impl Share {
         }
         let before = latest.and_then(|release| self.stated_in(release));
         let mut before = before.unwrap_or_else(|| assumed_before(fields, &found.stated));
+        // A mistyped value is no deletion.
+        before.retain(|key, _| {
+            found.stated.contains_key(key) || !found.left_out.iter().any(|left| left == key)
+        });
 
         // An answer follows the file only if it was taken from there.
         for (key, old) in take_answers(&mut before) {
@@ -85,7 +89,8 @@ impl Share {
 fn assumed_before(fields: &Table, stated: &Table) -> Table {
     let mut before = fields.clone();
     before.retain(|key, _| {
-        OWN_FIELDS.contains(&key) || (stated.contains_key(key) && key != "description")
+        OWN_FIELDS.contains(&key)
+            || (stated.contains_key(key) && !["description", "requirements"].contains(&key))
     });
     // The date may have been written by hand, unless the file speaks of the maintenance.
     if !stated.contains_key("maintenance") {
@@ -110,7 +115,9 @@ fn apply(fields: &mut Table, before: &Table, stated: &Table) {
         let [old, new] = [before, stated].map(|file| file.get(key));
         let lacks_german = |value: &Value| value.get("de").is_none();
         match (key.as_str(), new) {
-            _ if old == new || key == "licence" || keeps_published(fields, key) => {}
+            _ if old == new || key == "licence" => {}
+            _ if keeps_published(fields, key)
+                && !old.is_some_and(|old| is_same(&fields[key], old)) => {}
             // An English text can only accompany a German one. The README is shown in its place.
             ("description", Some(texts))
                 if lacks_german(texts) && text_of(fields, key).is_none() => {}

@@ -8,6 +8,7 @@ use kreisnetz_api::{ApiResult, PublishData, PublishRequest, SyncRequest};
 use kreisnetz_entries::{EntryKey, Slug};
 use kreisnetz_files::FileSelection;
 use kreisnetz_home::blocking::spawn_blocking;
+use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::files::{AssetFiles, Demand, OwnFiles, file_sets};
 use tokio::sync::watch;
 
@@ -32,9 +33,18 @@ pub(super) async fn run(
     }
 
     // Our copy of the old catalog may come from a backup, and lack later erasures and recalls.
-    let membership = node.store_view.snapshot().membership;
+    let Snapshot {
+        membership,
+        derived,
+        ..
+    } = node.store_view.snapshot();
     let is_other = |id| id != membership.own && planned.iter().all(|(key, _)| key.publisher != id);
-    if !request.offline && !planned.is_empty() && membership.admission.members().any(is_other) {
+    // A restored home has its vouches, but not the identities that they admit.
+    let has_vouched =
+        |(key, _): &(EntryKey, _)| derived.vouches.by_author(&key.publisher).next().is_some();
+    let has_others =
+        membership.admission.members().any(is_other) || planned.iter().any(has_vouched);
+    if !request.offline && !planned.is_empty() && has_others {
         SyncRequest {}
             .handle(node)
             .await

@@ -313,7 +313,14 @@ fn is_list(name: &str) -> bool {
     let parts: Vec<&str> = name.split([',', ';']).map(str::trim).collect();
     let is_word = |part: &&str| part.starts_with(char::is_uppercase) && !part.contains(['.', '@']);
     let is_person = parts.len() == 2 && parts.iter().all(is_word);
-    name.starts_with('[') || (parts.len() > 1 && !is_person && !name.contains('='))
+    let is_quoted = name.starts_with(['[', '"', '\'', '„', '“']);
+    let logins = name
+        .split_whitespace()
+        .filter(|word| word.trim_end_matches('.').contains(['.', '@']));
+    is_quoted
+        || name.contains(char::is_control)
+        || (logins.count() > 1 && !name.contains('='))
+        || (parts.len() > 1 && !is_person && !name.contains('='))
 }
 
 impl Key {

@@ -12,7 +12,7 @@ use kreisnetz_api::{
 };
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::markdown::prose::as_text;
+use kreisnetz_entries::markdown::typed::as_text;
 use kreisnetz_entries::text::shorten;
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, RECOMMENDATION, STATE, Stage, Vocabulary};
 use kreisnetz_identity::PublisherId;

@@ -61,13 +61,17 @@ pub(crate) fn page(ui: &Ui<'_>, file: &TextFile) -> Result<Response, Failure> {
         title = entry.title,
         name
     );
-    let download = format!("/entries/{}/files/{}", entry.reference, file.path);
+    let download = format!(
+        "{}/files/{}",
+        super::files::release_path(ui, &entry.reference),
+        encode_segments(&file.path)
+    );
     Response::html(&Page {
         ui,
         title: file_label(ui, &data, &file.path).unwrap_or_else(|| line(&entry.title)),
         origin: ui.say(origin),
         entry_href: ui.entry_href(&entry.reference),
-        download_href: ui.to(&encode_segments(&download)),
+        download_href: ui.to(&download),
         note: note.map(|note| ui.say(note)),
         tokens: content.tokens,
     })

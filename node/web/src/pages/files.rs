@@ -91,7 +91,7 @@ impl<'a> FileList<'a> {
         list.files
             .splice(..0, folders.into_iter().map(|link| (link, None)));
         if listed.is_empty() || listed.len() < data.files.len() {
-            let path = format!("/entries/{reference}/files");
+            let path = format!("{}/files", release_path(ui, reference));
             list.push(msg!("web-download-all"), &path, String::new());
         }
         let counts = data.entry.files.unwrap_or_default();
@@ -129,7 +129,7 @@ impl<'a> FileList<'a> {
 
     fn with_archive(mut self, reference: &str, count: u64, bytes: u64) -> Self {
         if count > 1 || self.files.iter().any(|(link, _)| link.href.is_empty()) {
-            let path = format!("/entries/{reference}/files.zip");
+            let path = format!("{}/files.zip", release_path(self.ui, reference));
             self.push(
                 msg!("web-download-archive"),
                 &path,
@@ -163,8 +163,20 @@ fn top_level_folders(ui: &Ui<'_>, data: &ShowData, limit: usize) -> Vec<Link> {
     links.collect()
 }
 
+/// Returns the path of the entry `reference`. If this page is about one of its releases, so is the path.
+pub(super) fn release_path(ui: &Ui<'_>, reference: &str) -> String {
+    let shown = from_page_url(&ui.path)
+        .unwrap_or_default()
+        .replacen("%40", "@", 1);
+    let slug = |name: &str| Some(name.split_once('/')?.1.to_owned());
+    match shown.split_once('@') {
+        Some((name, pin)) if slug(name) == slug(reference) => format!("/entries/{reference}@{pin}"),
+        _ => format!("/entries/{reference}"),
+    }
+}
+
 pub(super) fn list_href(ui: &Ui<'_>, reference: &str) -> String {
-    ui.to(&format!("/entries/{reference}/files"))
+    ui.to(&format!("{}/files", release_path(ui, reference)))
 }
 
 /// Returns `None` if an exported site has the file only in its archive.
@@ -174,7 +186,7 @@ pub(super) fn download_href(ui: &Ui<'_>, reference: &str, file: &File) -> Option
         return None;
     }
     let path = encode_segments(path);
-    Some(ui.to(&format!("/entries/{reference}/files/{path}")))
+    Some(ui.to(&format!("{}/files/{path}", release_path(ui, reference))))
 }
 
 /// Returns `None` if the file cannot be read in the browser.
@@ -184,7 +196,7 @@ pub(super) fn read_href(ui: &Ui<'_>, reference: &str, file: &File) -> Option<Str
         return None;
     }
     let path = encode_segments(path);
-    Some(ui.to(&format!("/entries/{reference}/read/{path}")))
+    Some(ui.to(&format!("{}/read/{path}", release_path(ui, reference))))
 }
 
 /// Returns the button for [`FileList::download`]. It promises a download only if `link` is one.
@@ -277,8 +289,13 @@ pub(crate) fn page(ui: &Ui<'_>, list: Result<FetchData, Failure>) -> Result<Resp
     };
 
     let reference = from_page_url(&ui.path).unwrap_or_default();
-    let entry = ui.entry_link(&reference);
-    let name = entry.as_ref().map_or(&reference, |entry| &entry.text);
+    let (entry_name, pin) = reference.split_once('@').unzip();
+    let entry = ui.entry_link(entry_name.unwrap_or(&reference));
+    let title = entry.as_ref().map_or(&reference, |entry| &entry.text);
+    let release = pin
+        .and(list.as_ref().ok())
+        .map(|list| ui.say(list.release.name()));
+    let name = &join_nonempty([Some(title.clone()), release], ", ");
     let explanation = ui.say(case.text());
     let asked = list
         .as_ref()

@@ -70,6 +70,23 @@ fn mirror_lists_the_entries_with_its_repository() {
 }
 
 #[test]
+fn page_of_an_earlier_release_links_to_its_own_files() {
+    let mut town = Town::started(2);
+    for version in ["1.0", "2.0"] {
+        crate::compromised_keys::publish_asset(&town.nodes[0], "kuubu", version);
+    }
+    crate::compromised_keys::wait_version(&town.nodes[1], "uelzen/kuubu", "2.0");
+    let port = crate::portals::restart_with_web(&mut town.nodes[1]);
+    town.nodes[1].wait("status", |status| status["peers"]["connected"] == 1);
+
+    let link = "/entries/uelzen/kuubu@1.0/files/data.txt";
+    let (_, _, page) = crate::portals::get(port, "/entries/uelzen/kuubu@1.0/files", &[]);
+    assert!(page.contains(link), "{page}");
+    let (status, _, body) = crate::portals::get(port, link, &[]);
+    assert_eq!((status, body.as_str()), (200, "1.0"));
+}
+
+#[test]
 fn terminal_shows_text_and_no_markup() {
     let town = Town::founded(1);
     let node = &town.nodes[0];

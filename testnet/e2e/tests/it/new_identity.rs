@@ -217,6 +217,24 @@ fn old_catalog_is_copied_only_after_a_member_has_answered() {
 }
 
 #[test]
+fn restored_home_knows_from_its_vouches_that_there_is_somebody_to_ask() {
+    let mut town = Town::started(1);
+    town.join("03351", "celle");
+    let line = format!("vouch {}", id(&town.nodes[1]));
+    wait_for("the vouch", || run_line(&town.nodes[0], &line).code == 0);
+    town.nodes[0].publish_service("bus", "Rufbus");
+    let (old_id, backup) = (id(&town.nodes[0]), crate::releases::back_up(&town.nodes[0]));
+    for node in &mut town.nodes {
+        node.stop();
+    }
+
+    let node = &town.nodes[0];
+    data(node, &format!("backup restore --replace {backup}"));
+    replace_identity(node, &old_id, "neu.html");
+    assert_refused(node, "publish --from uelzen --timeout 1s", "--offline");
+}
+
+#[test]
 fn restored_identity_can_be_replaced_again() {
     let mut town = Town::started(1);
     let node = &mut town.nodes[0];

@@ -708,7 +708,7 @@ impl<'a> Interview<'a> {
             .unclear_versions()
             .filter(|_| is_software(&self.fields));
         let candidates = match (&self.answers.version, unclear) {
-            (Some(version), _) => vec![version.clone()],
+            (Some(version), _) => vec![self.share.typed_version(version)],
             (None, Some(offered)) if session.is_interactive() => {
                 vec![choose_text(
                     session,

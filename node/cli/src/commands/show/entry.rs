@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use kreisnetz_api::i18n::{Language, Message, msg};
 use kreisnetz_api::{Admission, Related, ReportInfo, ShowData};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::markdown::prose::as_text;
+use kreisnetz_entries::markdown::typed::as_text;
 use kreisnetz_entries::task;
 use kreisnetz_entries::vocabulary::{RECOMMENDATION, State};
 use kreisnetz_wording::text::{join_nonempty, line, long_line};

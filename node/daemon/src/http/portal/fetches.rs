@@ -73,12 +73,13 @@ impl Fetches {
         }
 
         let manifest = list.manifest.ok_or(ErrorCode::NotFound)?;
-        if !self.try_charge(manifest, list.total_bytes, Instant::now()) {
+        if !self.try_charge(manifest.clone(), list.total_bytes, Instant::now()) {
             return Err(ErrorCode::Quota.into());
         }
 
         let request = FetchRequest {
             reference: list.reference.to_string(),
+            manifest: Some(manifest),
             path: path.map(str::to_owned),
             ..FetchRequest::default()
         };

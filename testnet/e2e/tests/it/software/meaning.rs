@@ -220,3 +220,49 @@ fn wait_counts_those_who_have_the_files() {
     let copy = &show(&town.nodes[1], REF)["files"];
     assert!(copy["held_bytes"].as_u64() > Some(30_000_000), "{copy}");
 }
+
+#[test]
+fn number_of_a_platform_is_no_version() {
+    let project = Project::new("");
+    for name in [
+        "app-php8.1.zip",
+        "app-ubuntu-22.04.tar.gz",
+        "app-2.0-x64.msi",
+    ] {
+        project.sh(&format!("echo x >../{name}"));
+        let line = format!("publish ../{name} --title App --summary Programm --licence MIT --yes");
+        assert_refused(&project.run(&line), &["--version"]);
+    }
+}
+
+#[test]
+fn tag_as_a_version_loses_its_name() {
+    let project = Project::new("");
+    project.sh("git remote add origin https://git.example/deich; git tag deich-2.0");
+    project.run(&format!("{FIRST} --version deich-2.0")).ok();
+    assert_eq!(project.field("version"), "2.0");
+}
+
+#[test]
+fn requirements_follow_their_file_and_a_mistyped_value_deletes_nothing() {
+    let project = Project::new(&described(
+        "dependsOn: {open: [{name: PHP, version: 7.4}]}\\nmaintenance: {type: contract, contractors: [{name: Deichsoft, until: 2039-12-31}]}",
+    ));
+    project.run(FIRST).ok();
+    project.commit("sed -i 's/7.4/8.3/; s/2039-12-31/bald/' publiccode.yml");
+    project.run(NEXT).ok();
+    let text = project.text();
+    assert!(text.contains("PHP 8.3") && text.contains("2039"), "{text}");
+
+    project.commit("sed -i 's/^dependsOn.*/dependsOn: Perl/' publiccode.yml");
+    project.run(NEXT).ok();
+    assert!(project.text().contains("PHP 8.3"));
+}
+
+#[test]
+fn second_licence_file_does_not_end_the_check() {
+    let project = Project::new(
+        "echo 'GNU General Public License, Version 3' >LICENSE; echo Fremdes >LICENSE-THIRD-PARTY",
+    );
+    assert_refused(&project.run(FIRST), &["--allow licence:LICENSE"]);
+}

@@ -74,3 +74,15 @@ fn linked_changelog_is_read_and_a_missing_section_is_named() {
         &["CHANGELOG.md", "no section for version 2.1"],
     );
 }
+
+#[test]
+fn second_version_of_a_commit_keeps_its_notes() {
+    let project = with_history();
+    project.sh("git tag -f -m v2.0 v2.0");
+    for version in ["2.0", "2.0.1"] {
+        project
+            .run(&format!("{NEXT} --notes-from-commits --version {version}"))
+            .ok();
+        assert!(notes(&project).contains("Druckt"), "{version}");
+    }
+}
