@@ -6,6 +6,7 @@ Started by testnet/e2e/tests/it/openapi.rs, which publishes the entries named be
 """
 
 import asyncio
+import hashlib
 import json
 import sys
 import threading
@@ -61,6 +62,8 @@ def valid_requests(url, peer):
     entry = requests.get(f"{url}/v1/entries/uelzen/kuubu").json()["data"]
     charter = requests.get(f"{url}/v1/charter?contents=true").json()["data"]["contents"]
     kuubu = {"county": "uelzen", "slug": "kuubu"}
+    requests.post(f"{url}/v1/fetch", json={"ref": "uelzen/kuubu"}).raise_for_status()
+    manifest = hashlib.sha256(requests.get(f"{url}/v1/entries/uelzen/kuubu/manifest").content).hexdigest()
     return {
         "GET /v1/bytes/{digest}": {"path_parameters": {"digest": entry["digest"]}},
         "GET /v1/compare": {"query": {"ref": ["uelzen/kuubu", "uelzen/software"]}},
@@ -69,6 +72,8 @@ def valid_requests(url, peer):
         "POST /v1/adopt": {"body": {"ref": "uelzen/software", "stage": "interest", "cost_year": "1200"}},
         "POST /v1/charter/file": {"body": {"examine": charter}},
         "POST /v1/fetch": {"body": {"ref": "uelzen/kuubu"}},
+        "POST /v1/folders": {"body": {"folder": "/srv/kuubu", "ref": "uelzen/kuubu", "manifest": manifest}},
+        "POST /v1/folders/manifest": {"body": {"manifest": manifest}},
         "POST /v1/import": {"body": requests.get(f"{url}/v1/export").content},
         "POST /v1/draft": {"body": {"slug": "county"}},
         "POST /v1/latest": {"body": {"slug": "leitfaden@1.0", "dry_run": True}},

@@ -447,6 +447,7 @@ pub struct ContentRequest {
     pub despite_recall: bool,
     /// The files to send, as one bit for each file of the manifest, in hex, the highest bit first. The
     /// default is all.
+    #[schemars(pattern("^([0-9a-fA-F]{2})*$"))]
     pub only: Option<String>,
 }
 
@@ -740,6 +741,7 @@ pub struct FoldersRequest {}
 #[schemars(extend("required" = ["folder"]))]
 pub struct FolderRequest {
     /// An absolute path without links.
+    #[schemars(pattern("^/"))]
     pub folder: String,
     pub event: crate::FolderEvent,
     /// For `saved` and `begun`: the entry, `county/slug`.

@@ -25,6 +25,8 @@ const SETTINGS: &[&str] = &[
     "yaml",
     "yml",
 ];
+/// Those of them in which programs rarely keep their texts.
+const UNTRANSLATED: &[&str] = &["cfg", "cnf", "conf", "env", "ini", "tfvars", "toml"];
 /// Extensions of the scripts in which a value needs no quotes.
 const SCRIPTS: &[&str] = &["bat", "cmd", "sh"];
 const CODE: &[&str] = &[
@@ -141,6 +143,8 @@ pub(super) enum Strictness {
 /// Settings name only variables of the environment, in capitals. A program has variables of its own.
 #[derive(Clone, Copy, Eq, PartialEq)]
 enum Syntax {
+    /// Settings in which several words are a password rather than a label.
+    Untranslated,
     Settings,
     Program,
 }
@@ -152,6 +156,7 @@ struct Assignment {
     is_quoted: bool,
     /// Whether the value begins with `$`, and the file would take it for a variable.
     is_variable: bool,
+    may_be_label: bool,
 }
 
 impl Assignment {
@@ -162,6 +167,7 @@ impl Assignment {
             value: lowercase(value),
             is_quoted,
             is_variable: value.starts_with(b"$") && (could_be_name || !is_quoted),
+            may_be_label: syntax != Syntax::Untranslated,
         }
     }
 
@@ -173,7 +179,7 @@ impl Assignment {
     fn is_sentence(&self) -> bool {
         let mentions = |word: &&str| self.value.contains(word);
         self.value.contains(char::is_whitespace)
-            && (!self.has_digit() || HINT_WORDS.iter().any(mentions))
+            && ((self.may_be_label && !self.has_digit()) || HINT_WORDS.iter().any(mentions))
     }
 
     /// Whether the value is neither a variable, a path, a call nor a placeholder.
@@ -219,7 +225,10 @@ fn assignments(bytes: &[u8], syntax: Syntax) -> impl Iterator<Item = Assignment>
         let quoted = found.name("double").or(found.name("single"));
         let value = quoted.or(found.name("bare"))?.as_bytes();
         // Single quotes expand no variable.
-        let syntax = found.name("single").map_or(syntax, |_| Syntax::Settings);
+        let syntax = match syntax {
+            Syntax::Program if found.name("single").is_some() => Syntax::Settings,
+            syntax => syntax,
+        };
         let assignment = Assignment::new(offset, value, quoted.is_some(), syntax);
         // Without a sign between them, only a line of two words is no sentence.
         let is_first_word = !key_start.trim_start().contains(char::is_whitespace);
@@ -275,10 +284,12 @@ pub(super) fn in_settings(path: &str, bytes: &[u8], strictness: Strictness) -> O
     });
     let is_default =
         |found: &Assignment| strictness == Strictness::Committed && users.contains(&found.value);
-    let syntax = if has_extension(SETTINGS) && !has_extension(CODE) {
-        Syntax::Settings
-    } else {
+    let syntax = if has_extension(CODE) || !has_extension(SETTINGS) {
         Syntax::Program
+    } else if has_extension(UNTRANSLATED) {
+        Syntax::Untranslated
+    } else {
+        Syntax::Settings
     };
     let password = assignments(bytes, syntax).find(|found| counts(found) && !is_default(found))?;
     Some(password.offset)
@@ -375,6 +386,7 @@ mod tests {
             ("appsettings.json", "{\"smtpPass\": \"@Elbe77\"}"),
             ("appsettings.json", "{\"ClientSecret\": \"Elbe77\"}"),
             ("db.ini", "db_pw = Elbe77"),
+            ("app.toml", "password = \"zwei Worte hier\""),
             ("slapd.conf", "rootpw Elbe77\n"),
             ("config.php", "$password = '$Elbe77';"),
             ("message-broker.properties", "password_prod=Elbe77"),
