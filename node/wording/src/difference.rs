@@ -97,6 +97,9 @@ fn resolve(language: Language, kind: &str, path: &str) -> Option<(String, Shape)
     if first == "files" && path.ends_with("].label.de") {
         return Some((language.say(msg!("change-file-label")), TEXT));
     }
+    if first == "files" && path.ends_with("].path") {
+        return Some((language.say(msg!("change-item-file")), TEXT));
+    }
     // The number of an item follows the singular: "Node 1", not "Nodes 1".
     let mut label = match path.split_once('[') {
         Some(("nodes", _)) => language.say(msg!("change-item-node")),
@@ -202,6 +205,7 @@ mod tests {
         for (kind, path, expected) in [
             ("node", "nodes[0].addresses", "Node 1, addresses"),
             ("asset", "files[1]", "File 2"),
+            ("asset", "files[1].path", "File"),
         ] {
             let label = resolve(Language::English, kind, path).map(|(label, _)| label);
             assert_eq!(label.as_deref(), Some(expected));

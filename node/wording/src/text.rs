@@ -9,7 +9,7 @@ pub fn line(text: &UntrustedText) -> String {
     terminal::line(text.as_untrusted())
 }
 
-/// Like [`line`], for a text that may be Markdown.
+/// Like [`line()`], for a text that may be Markdown.
 pub fn long_line(text: &UntrustedText) -> String {
     terminal::line(&as_text(text.as_untrusted()))
 }

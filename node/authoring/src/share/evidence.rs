@@ -135,7 +135,7 @@ pub(super) fn without_extension(name: &str) -> &str {
     match name.rsplit_once('.') {
         // The end of `app-1.2` is no extension.
         Some((stem, end)) if !stem.is_empty() && end.parse::<u64>().is_err() => {
-            stem.trim_end_matches(".tar")
+            stem.trim_end_matches(".tar").trim_end_matches(".TAR")
         }
         _ => name,
     }

@@ -3,7 +3,7 @@
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_authoring::editing::{Action, Edit, Proposal, Suggestions};
+use kreisnetz_authoring::editing::{Action, Edit, Proposal, Suggestions, Values};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::State;
 
@@ -11,6 +11,7 @@ use super::editor::{Editor, Outcome};
 use super::preview::confirmation_href;
 use super::wording;
 use crate::done::Done;
+use crate::links::encode_segments;
 use crate::ui::Ui;
 
 #[derive(Template)]
@@ -29,15 +30,23 @@ pub(super) fn page(editor: &Editor<'_>, slug: &str) -> Result<Outcome, Failure> 
 /// Publishes the change, or leads to its preview if this user may not approve it.
 pub(super) fn close(editor: &Editor<'_>, slug: &str) -> Result<Outcome, Failure> {
     let service = editor.service;
-    let Proposal { summary, base, .. } = start(editor, slug)?;
-    // A second click leads to the proposal of the first.
+    let Proposal {
+        summary,
+        base,
+        values,
+        ..
+    } = start(editor, slug)?;
+    // A second click leads to the closed question, or to the proposal of the first.
+    if is_closed(&values) {
+        return Ok(Outcome::SeeOther(
+            editor
+                .ui
+                .to(&format!("/entries/self/{}", encode_segments(slug))),
+        ));
+    }
     for open in service.list()? {
         if open.action == summary.action
-            && service
-                .load(&open.id)?
-                .values
-                .get("state")
-                .is_some_and(|state| state == State::Closed.value())
+            && is_closed(&service.load(&open.id)?.values)
             && service.user().is_author_of(&open)
         {
             return Ok(Outcome::SeeOther(editor.preview_href(&open.id, false)));
@@ -64,6 +73,12 @@ pub(super) fn close(editor: &Editor<'_>, slug: &str) -> Result<Outcome, Failure>
         _ => editor.preview_href(&id, false),
     };
     Ok(Outcome::SeeOther(href))
+}
+
+fn is_closed(values: &Values) -> bool {
+    values
+        .get("state")
+        .is_some_and(|state| state == State::Closed.value())
 }
 
 fn start(editor: &Editor<'_>, slug: &str) -> Result<Proposal, Failure> {

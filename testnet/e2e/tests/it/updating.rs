@@ -194,6 +194,10 @@ fn moved_folder_needs_its_release_named() {
     assert_eq!(listed(user), (0, json!([["1.0", "missing"]])));
 
     assert_refused(&run_line(user, "update moved"), &["--from"]);
+    fs::create_dir(path(user, "other")).unwrap();
+    fs::write(path(user, "other/README"), "Hallo\n").unwrap();
+    let unrelated = run_line(user, "update other --from uelzen/app@1.0");
+    assert_refused(&unrelated, &["1 equal, 3 changed"]);
     data(user, "update app --forget");
     assert_says(
         &run_line(user, "update moved --from uelzen/app@1.0").ok(),

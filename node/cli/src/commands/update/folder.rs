@@ -152,12 +152,15 @@ impl<'c> Updater<'c> {
         let manifest = manifest_of(self.client, &listed).await?;
         let [equal, different] = self.disk.with(|folder| folder.compare(&manifest))?;
         let folder = &self.disk.named;
-        if equal.is_empty() {
-            return Err(failure!("error-usage-from_unrelated", folder, release)
-                .hint(msg!("hint-not_found-version", ref = listed.reference)));
+        let (equal, count) = (equal.len(), different.len());
+        // Only a person who has seen the list can know that a folder is that far from its release.
+        let is_asked = session.needs_confirmation() && session.is_interactive();
+        if equal == 0 || (equal < count && !is_asked && !session.global.dry_run) {
+            let hint = msg!("hint-not_found-version", ref = listed.reference);
+            let failure = failure!("error-usage-from_unrelated", folder, release, equal, count);
+            return Err(failure.hint(hint));
         }
 
-        let (equal, count) = (equal.len(), different.len());
         let mut text = message_line(
             session.screen,
             msg!("update-compared", release, equal, count),

@@ -187,12 +187,17 @@ fn closing_a_question_twice_makes_one_proposal() {
         "kind = 'request'\ntitle = 'Wer hilft?'\ntasks = ['rufbus']",
     );
     node.publish();
-    let close = || {
+    let close = |user| {
         let form = Form::default().with("_op", "close");
-        let response = expect(node, EDITOR, "/edit/entries/frage/close", Some(&form), 303);
+        let response = expect(node, user, "/edit/entries/frage/close", Some(&form), 303);
         after(&response, "location: ").to_owned()
     };
-    assert_eq!(close(), close());
+    assert_eq!(close(EDITOR), close(EDITOR));
+
+    close(APPROVER);
+    let question = close(APPROVER);
+    assert!(!question.contains("proposals"), "{question}");
+    assert!(get(node, question.trim()).contains("Wer hilft?"));
 }
 
 #[test]
