@@ -130,7 +130,7 @@ fn backups_and_charters_can_be_files_of_the_sudo_user() {
         assert_eq!(fs::read_dir(folder).unwrap().count(), 1);
         sudo(&format!("backup verify {file}")).ok();
         sudo(&format!("backup restore --replace {file}")).ok();
-        sudo(&format!("recover --sheet {sheet} --from {file}")).ok();
+        sudo(&format!("recover --sheet {sheet} --from {file} --offline")).ok();
     }
     sudo("export bundle -o all.bundle").ok();
     sudo(&format!("recover --sheet {sheet} --from all.bundle")).ok();
