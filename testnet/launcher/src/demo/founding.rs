@@ -45,7 +45,10 @@ fn publish_solution(story: &mut Story) -> Result<String, StepError> {
 
     let publish = story.text("publish", "veröffentlichen");
     story.show_lines(AUTHOR, &[publish, &description, "-y"], 0)?;
-    showcase::EARLIER.publish(story, &["--licence", "EUPL-1.2"])?;
+    showcase::EARLIER.publish(
+        story,
+        &["--replace", showcase::NAME, "--licence", "EUPL-1.2"],
+    )?;
     showcase::FAULTY.publish(story, &[])?;
     story.show_lines(
         AUTHOR,
