@@ -61,7 +61,7 @@ impl<'p> Place<'p> {
 
     /// Whether the whole path has the type and the content of `file`.
     pub(super) fn holds(&self, file: &ManifestFile) -> io::Result<bool> {
-        let Some(stat) = self.stat.as_ref().filter(|_| self.is_whole) else {
+        let (true, Some(stat)) = (self.is_whole, &self.stat) else {
             return Ok(false);
         };
         Ok(match (file.mode(), FileType::from_raw_mode(stat.st_mode)) {

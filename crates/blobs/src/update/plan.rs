@@ -36,7 +36,11 @@ pub struct Step {
 impl Step {
     /// Returns the file that this step writes.
     pub fn written(&self) -> Option<&ManifestFile> {
-        self.new.as_ref().filter(|_| self.changes_disk())
+        if self.changes_disk() {
+            self.new.as_ref()
+        } else {
+            None
+        }
     }
 
     pub const fn changes_disk(&self) -> bool {

@@ -118,7 +118,7 @@ pub(crate) fn of_files(files: &[(String, String)]) -> Option<String> {
 /// contradicting them. `None` if the main file is not recognised.
 pub(crate) fn granted_by(files: &[(String, String)]) -> Option<LicenceFile> {
     let (path, text) = files.iter().min_by_key(|(path, _)| (path.len(), path))?;
-    let mut named = vec![licence(text)?];
+    let mut named = vec![licence(text).or_else(|| unnamed_terms(text))?];
     for other in files.iter().filter_map(|(_, text)| licence(text)) {
         if !named.contains(&other) {
             named.push(other);
@@ -130,23 +130,40 @@ pub(crate) fn granted_by(files: &[(String, String)]) -> Option<LicenceFile> {
     })
 }
 
+/// Returns the first words of `text`, in lower case and without punctuation.
+fn opening(text: &str) -> String {
+    let words = text.split(|c: char| !c.is_alphanumeric());
+    let words: Vec<&str> = words.filter(|word| !word.is_empty()).take(150).collect();
+    words.join(" ").to_lowercase()
+}
+
+fn reserves_rights(words: &str) -> bool {
+    words.contains("rechte vorbehalten") || words.contains("rights reserved")
+}
+
+/// Recognises terms that can contradict a licence, but are too vague to suggest one.
+fn unnamed_terms(text: &str) -> Option<String> {
+    let opening = opening(text);
+    if opening.contains("redistribution and use in source and binary forms") {
+        return Some("BSD-2-Clause OR BSD-3-Clause".to_owned());
+    }
+    // A longer text may go on to grant rights, and a short one may point to a licence.
+    let is_only_notice = opening.split(' ').count() < 30
+        && !["licen", "lizenz"]
+            .iter()
+            .any(|word| opening.contains(word));
+    (is_only_notice && reserves_rights(&opening)).then(|| "LicenseRef-Proprietary".to_owned())
+}
+
 /// Returns the licence that `text` names first. Many name compatible ones further down.
 fn licence(text: &str) -> Option<String> {
-    let words: Vec<&str> = text
-        .split(|c: char| !c.is_alphanumeric())
-        .filter(|word| !word.is_empty())
-        .take(150)
-        .collect();
-    let opening = words.join(" ").to_lowercase();
+    let opening = opening(text);
     let found = LICENCES
         .iter()
         .filter_map(|(phrase, id)| Some((opening.find(phrase)?, id)));
     let (at, id) = found.min()?;
     // After such words, a licence is often that of a bundled library.
-    let is_reserved = ["rechte vorbehalten", "rights reserved"]
-        .iter()
-        .any(|words| opening[..at].contains(words));
-    (!is_reserved).then(|| (*id).to_owned())
+    (!reserves_rights(&opening[..at])).then(|| (*id).to_owned())
 }
 
 /// Returns a licence text without the years and the punctuation in its copyright notices.

@@ -204,7 +204,7 @@ impl<'c> Updater<'c> {
     ) -> Result<UpdateData, Failure> {
         let dry_run = session.global.dry_run;
         let mut updates = Vec::new();
-        if let Some(next) = item.unfinished.clone().filter(|_| !dry_run) {
+        if !dry_run && let Some(next) = item.unfinished.clone() {
             updates.push(self.resume(session, &mut item, next).await?);
         }
 

@@ -266,3 +266,14 @@ fn second_licence_file_does_not_end_the_check() {
     );
     assert_refused(&project.run(FIRST), &["--allow licence:LICENSE"]);
 }
+
+#[test]
+fn terms_without_a_name_contradict_a_licence_too() {
+    for text in [
+        "All rights reserved. Redistribution and use in source and binary forms are permitted",
+        "Alle Rechte vorbehalten. Die Weitergabe ist untersagt.",
+    ] {
+        let project = Project::new(&format!("echo '{text}' >LICENSE"));
+        assert_refused(&project.run(FIRST), &["--allow licence:LICENSE"]);
+    }
+}
