@@ -143,6 +143,12 @@ mod tests {
     }
 
     #[test]
+    fn package_keeps_its_name() {
+        let path = "/entries/uelzen/app/files/app-1.0.0.tar.gz";
+        assert_eq!(file_of(path), path[1..]);
+    }
+
+    #[test]
     fn names_suit_iis() {
         assert!(file_of("/pictures/uelzen/kuubu/a.webp").ends_with(".png"));
         for reserved in ["bin", "NUL", "com1", "App_Data"] {

@@ -408,7 +408,9 @@ fn is_misnamed(path: &Path) -> bool {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     let lower = name.to_lowercase();
     let endings = [".toml", ".toml.txt", ".conf", ".cfg", ".ini"];
-    !name.ends_with(".toml") && endings.iter().any(|ending| lower.ends_with(ending))
+    let lacks_ending = !name.contains(['.', '~']) && lower != "readme" && path.is_file();
+    lacks_ending
+        || (!name.ends_with(".toml") && endings.iter().any(|ending| lower.ends_with(ending)))
 }
 
 /// Lists the files of a folder, sorted by name.

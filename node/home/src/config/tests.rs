@@ -272,6 +272,26 @@ fn system_config_is_ignored_with_custom_data_directory() {
 }
 
 #[test]
+fn misnamed_files_in_conf_d_are_named() {
+    let home = home("");
+    let folder = home.path().join("etc/conf.d");
+    fs::create_dir_all(&folder).unwrap();
+    let misnamed = ["a.conf", "b.toml.txt", "c.TOML", "d"];
+    let copies = ["e.toml", "e.toml.old", "e.toml~", "README"];
+    for name in misnamed.iter().chain(&copies) {
+        fs::write(folder.join(name), "").unwrap();
+    }
+    let mut sources = sources(home.path(), &[]);
+    sources.location.explicit = false;
+
+    let doubts = load(sources).unwrap().doubts();
+    let names = doubts
+        .iter()
+        .map(|doubt| doubt.file.rsplit('/').next().unwrap());
+    assert_eq!(names.collect::<Vec<_>>(), misnamed);
+}
+
+#[test]
 fn unreadable_conf_d_is_an_error() {
     use std::os::unix::fs::symlink;
 

@@ -133,3 +133,14 @@ fn comparison_sets_the_source_below_the_price() {
     let price = cells.iter().find(|cell| cell.text.contains("1.000"));
     assert_eq!(price.unwrap().one("small").text, "Uelzen");
 }
+
+#[test]
+fn ended_use_shows_its_price_outside_the_range() {
+    use kreisnetz_testworld::entries::adoption;
+
+    let mut world = World::with_kuubu();
+    let kuubu = world.entry_ref(UELZEN, "kuubu");
+    world.publish(COESFELD, vec![adoption("nutzung", &kuubu, "ended")]);
+    let page = Site::new(&world, 1).page("/entries/uelzen/kuubu", "de");
+    assert_eq!(page.text.matches("3.900").count(), 1, "{}", page.text);
+}

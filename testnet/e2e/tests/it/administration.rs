@@ -232,7 +232,7 @@ fn guest_does_not_hide_that_no_member_is_connected() {
         unreachable!()
     };
     uelzen.start();
-    uelzen.wait_ready();
+    let port = crate::portals::restart_with_web(uelzen);
     uelzen.publish();
     guest.run(&["connect", &invitation(uelzen)]).ok();
     guest.listen();
@@ -246,6 +246,9 @@ fn guest_does_not_hide_that_no_member_is_connected() {
             .contains("no other member is connected")
     };
     assert!(is_cut_off());
+    let (_, _, page) = crate::portals::get(port, "/status?lang=en", &[]);
+    assert!(!page.contains("Connection to another node"), "{page}");
+    assert!(page.contains("</b> no other member is connected"), "{page}");
     member.start();
     wait_for("the member", || !is_cut_off());
 }

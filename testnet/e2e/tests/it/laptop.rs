@@ -155,3 +155,18 @@ fn county_publishes_files_without_a_server() {
     assert_eq!(status, 200);
     third.wait_ready();
 }
+
+#[test]
+fn second_web_names_the_address_of_the_first() {
+    let town = Town::founded(1);
+    let node = &town.nodes[0];
+    let mut command = node.command(&["web"]);
+    let mut first = crate::town::Running(command.stdout(Stdio::piped()).spawn().unwrap());
+    let mut url = String::new();
+    BufReader::new(first.stdout.take().unwrap())
+        .read_line(&mut url)
+        .unwrap();
+
+    assert!(url.starts_with("http://127.0.0.1:"), "{url}");
+    assert_eq!(node.data("web")["url"], url.trim());
+}

@@ -209,3 +209,30 @@ fn slow_readers_block_no_other_download() {
         stalled.push(stream);
     }
 }
+
+#[test]
+fn live_page_of_a_reader_names_its_contact() {
+    let town = Town::started(1);
+    let mut portal = town.visitor("portal");
+    let invitation = crate::connecting::invitation(&town.nodes[0]);
+    portal.run(&["connect", &invitation]).ok();
+    let port = free_port();
+    for (key, value) in [
+        ("node.contact", "portal@kreis.example"),
+        ("web.legal_notice", "https://kreis.example/impressum"),
+        ("web.privacy_statement", "https://kreis.example/datenschutz"),
+        ("web.public", "https://kreis.example/katalog/"),
+        ("web.public_listen", &format!("127.0.0.1:{port}")),
+    ] {
+        portal.set(key, value);
+    }
+    portal.listen();
+    portal.start();
+    portal.wait_responsive();
+
+    let (_, page) = get(port, "/katalog/accessibility", "Host: kreis.example");
+    assert!(page.contains("portal@kreis.example"), "{page}");
+    // The web server passes this path on from the root of its host.
+    let (_, rules) = get(port, "/robots.txt", "Host: kreis.example");
+    assert!(rules.contains("Disallow: /katalog/compare"), "{rules}");
+}

@@ -539,3 +539,23 @@ fn mistyped_folder_does_not_forget_the_site_of_an_earlier_release() {
     node.line("export site --forget").ok();
     assert!(!record.exists());
 }
+
+#[test]
+fn site_lists_its_questions_and_keeps_the_name_of_a_package() {
+    let town = Town::founded(1);
+    let node = &town.nodes[0];
+    node.write_draft(
+        "frage",
+        "kind = 'request'\ntitle = 'Wer hilft?'\ntasks = ['rufbus']",
+    );
+    node.publish();
+    crate::software::sh(town.folder(), "echo x > a; tar czf app-1.0.0.tar.gz a");
+    let line = "publish app-1.0.0.tar.gz --title Wattkarte --summary Programm --licence MIT --yes";
+    crate::software::run(node, town.folder(), line).ok();
+
+    let files = export(node, &town.folder().join("www"));
+    let questions = &files[Path::new("questions/index.html")];
+    assert!(questions.contains("Wer hilft?") && !questions.contains("Wattkarte"));
+    let package = Path::new("entries/uelzen/wattkarte/files/app-1.0.0.tar.gz");
+    assert!(files.contains_key(package), "{:?}", files.keys());
+}
