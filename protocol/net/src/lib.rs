@@ -37,6 +37,7 @@ pub mod limits;
 pub mod listening;
 pub mod memory;
 mod metered_gossip;
+mod muxer;
 mod pings;
 pub mod probe;
 pub mod proxy;

@@ -33,6 +33,10 @@ pub const IDLE_CONNECTION: Duration = Duration::from_secs(600);
 /// Maximum total number of streams per connection. Beyond it, yamux closes the connection.
 pub const CONNECTION_STREAMS_MAX: usize = 32;
 
+/// How much the receive windows of one connection may grow together, beyond 256 KiB for each stream. A
+/// download requests no more than this ahead.
+pub const WINDOW_GROWTH_MAX: usize = 4 * 1024 * 1024;
+
 /// Number of streams per connection that are set aside for gossipsub, identify and ping.
 pub const SERVICE_STREAMS_MAX: usize = 6;
 

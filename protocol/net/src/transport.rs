@@ -11,7 +11,7 @@ use libp2p::core::transport::timeout::{TransportTimeout, TransportTimeoutError};
 use libp2p::core::transport::{Boxed, OrTransport};
 use libp2p::core::upgrade::Version;
 use libp2p::identity::Keypair;
-use libp2p::{PeerId, Transport, tcp, tls, yamux};
+use libp2p::{PeerId, Transport, tcp, tls};
 use tokio_util::compat::TokioAsyncReadCompatExt;
 
 use super::close_timeout::CloseTimeout;
@@ -19,7 +19,8 @@ use super::coalescing::Coalesced;
 use super::dial_filter::DialFilter;
 use super::dial_rules::DialRules;
 use super::https::{HttpTransport, WebServers};
-use super::limits::{CLOSE_MAX, CONNECTION_STREAMS_MAX, HANDSHAKE_IN_MAX, HANDSHAKE_OUT_MAX};
+use super::limits::{CLOSE_MAX, HANDSHAKE_IN_MAX, HANDSHAKE_OUT_MAX};
+use super::muxer::Yamux;
 use super::socket::buffered;
 use super::staggered_dial::StaggeredDial;
 use super::tls::Tls;
@@ -54,7 +55,7 @@ pub(super) fn build(
         .map_err(|error| NotOpened(error.into_inner()))
         .upgrade(Version::V1Lazy)
         .authenticate(Tls::new(key)?)
-        .multiplex(Coalesced(yamux_config()))
+        .multiplex(Coalesced(Yamux))
         .map(|(peer, connection), _| {
             let connection = CloseTimeout::new(connection, CLOSE_MAX);
             (peer, StreamMuxerBox::new(connection))
@@ -74,11 +75,4 @@ fn flatten_timeout(error: TransportTimeoutError<io::Error>) -> io::Error {
         TransportTimeoutError::Timeout => ErrorKind::TimedOut.into(),
         TransportTimeoutError::TimerError(error) | TransportTimeoutError::Other(error) => error,
     }
-}
-
-/// Returns the yamux configuration. Its stream limit also bounds the total receive window.
-fn yamux_config() -> yamux::Config {
-    let mut config = yamux::Config::default();
-    config.set_max_num_streams(CONNECTION_STREAMS_MAX);
-    config
 }

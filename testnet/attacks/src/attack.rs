@@ -42,6 +42,7 @@ mod strangers_heads;
 mod unread_catalogs;
 mod unread_gossip;
 mod unwanted_files;
+mod wide_windows;
 
 use kreisnetz_testnet::cli::Attack as Arguments;
 use kreisnetz_testnet::failure::Failure;
@@ -106,6 +107,11 @@ const ATTACKS: &[Attack] = &[
         name: "unread-gossip",
         description: "500 members that join the mesh and never read, while 20 of them gossip",
         run: unread_gossip::run,
+    },
+    Attack {
+        name: "wide-windows",
+        description: "guests that make the node widen its receive windows, and then fill them",
+        run: wide_windows::run,
     },
     Attack {
         name: "newer-head",

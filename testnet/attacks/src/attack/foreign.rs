@@ -11,6 +11,7 @@ pub(crate) mod sync;
 
 use std::io;
 use std::net::{Ipv4Addr, SocketAddr};
+use std::time::Duration;
 
 use libp2p::core::Negotiated;
 use libp2p::identity::Keypair;
@@ -40,6 +41,8 @@ pub(crate) struct Visitor {
     key: Keypair,
     /// Whether the peer leaves the node's gossip unread.
     is_deaf: bool,
+    /// How long the peer reads nothing after the handshake.
+    delay: Duration,
 }
 
 impl Visitor {
@@ -55,6 +58,7 @@ impl Visitor {
             from,
             key: transport_key(&format!("attacker {number}")),
             is_deaf: false,
+            delay: Duration::ZERO,
         }
     }
 
@@ -64,6 +68,11 @@ impl Visitor {
             is_deaf: true,
             ..self
         }
+    }
+
+    /// Returns the same peer, which answers the node's first yamux ping only after `delay`.
+    pub(crate) fn late(self, delay: Duration) -> Self {
+        Self { delay, ..self }
     }
 
     /// Opens a TCP connection from this peer's address.
@@ -93,6 +102,7 @@ impl Visitor {
             from: Ipv4Addr::new(127, 100 + number, 0, 1),
             key: transport_key(&format!("newcomer {number}")),
             is_deaf: false,
+            delay: Duration::ZERO,
         }
     }
 }

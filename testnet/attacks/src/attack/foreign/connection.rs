@@ -25,7 +25,7 @@ const TIMEOUT: Duration = Duration::from_secs(10);
 /// Timeout for the first frame of a response.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);
 const PING: &str = "/ipfs/ping/1.0.0";
-pub(super) const FILE_PROTOCOL: &str = "/kreisnetz/files/2";
+pub(crate) const FILE_PROTOCOL: &str = "/kreisnetz/files/2";
 /// Offset that distinguishes the type codes of file requests from those of sync requests.
 pub(super) const FILE_REQUESTS: u64 = 1_000;
 const FILE_ABSENT: u64 = 3;
@@ -77,6 +77,7 @@ impl Connection {
                 .await
         };
         let muxer = timeout(TIMEOUT, connecting).await??;
+        tokio::time::sleep(visitor.delay).await;
 
         let (open_requests, wished) = mpsc::unbounded_channel();
         tokio::spawn(drive(muxer, wished, handler, visitor.is_deaf));

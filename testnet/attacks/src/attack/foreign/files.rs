@@ -21,7 +21,7 @@ pub(crate) const PATH: &str = "daten.csv";
 
 const MANIFEST: u64 = 0;
 const HAVE: u64 = 1;
-const GROUPS: u64 = 2;
+pub(crate) const GROUPS: u64 = 2;
 /// Interval at which the attacker reconnects. Each new connection makes the nodes retry fetching
 /// its files.
 const RECONNECT_AFTER: Duration = Duration::from_secs(10);
