@@ -54,6 +54,10 @@ const _: () = assert!(
     "full send queues must fit into the node's memory"
 );
 
+/// How long a message may wait in a send queue. Through a slow tunnel, it waits for the file data before it.
+/// This costs no memory, because [`QUEUE_MAX`] bounds the queue.
+const QUEUED_MAX: Duration = Duration::from_secs(30);
+
 const MESSAGES_PER_RPC_MAX: usize = 32;
 
 /// How long gossipsub remembers a message to detect duplicates. A longer time would let untrusted
@@ -124,6 +128,8 @@ fn config(topic: &Topic) -> Result<Config, libp2p::gossipsub::ConfigBuilderError
         .max_control_messages_sent(IDS_SENT_MAX)
         .max_publish_messages(MESSAGES_PER_RPC_MAX)
         .connection_handler_queue_len(QUEUE_MAX)
+        .publish_queue_duration(QUEUED_MAX)
+        .forward_queue_duration(QUEUED_MAX)
         // Never send IDONTWANT. gossipsub would send it to the whole mesh before we have validated
         // the message, through a second queue of 20,000 items that cannot be made shorter.
         .idontwant_message_size_threshold(usize::MAX)

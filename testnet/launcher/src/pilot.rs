@@ -85,6 +85,7 @@ pub(crate) fn run(terminal: Terminal, arguments: &Arguments) -> Result<(), Failu
     blackout::run(&mut scenario, &mut checks)?;
     idle::print_reachable_nodes(&scenario);
     idle::measure(&scenario, idle_time, &mut checks)?;
+    blackout::recall_when_settled(&scenario, &mut checks)?;
 
     checks.finish()?;
     scenario.finish();

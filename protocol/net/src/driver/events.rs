@@ -157,13 +157,17 @@ impl Driver {
     }
 
     fn gossip_event(&mut self, event: gossipsub::Event) {
-        if let gossipsub::Event::Message {
-            propagation_source,
-            message_id,
-            message,
-        } = event
-        {
-            self.gossiped(propagation_source, message_id, message.data);
+        match event {
+            gossipsub::Event::Message {
+                propagation_source,
+                message_id,
+                message,
+            } => self.gossiped(propagation_source, message_id, message.data),
+            // Gossip begins two round trips after the first greeting. A change in between is in neither.
+            gossipsub::Event::Subscribed { peer_id, .. } if self.peers.is_dialled(&peer_id) => {
+                self.feed(Input::ReconcileNow { peer: peer_id });
+            }
+            _ => {}
         }
     }
 

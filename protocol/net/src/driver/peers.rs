@@ -91,6 +91,11 @@ impl PeerTable {
         self.connected.get(peer).map(|state| &state.address)
     }
 
+    pub(super) fn is_dialled(&self, peer: &PeerId) -> bool {
+        let state = self.connected.get(peer);
+        state.is_some_and(|state| state.direction == Direction::Outbound)
+    }
+
     pub(super) fn connected(
         &mut self,
         peer: PeerId,

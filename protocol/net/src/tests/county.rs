@@ -173,11 +173,15 @@ impl County {
         let mut drawn = 0;
         let settings = DriverSettings {
             network: settings(name, &["/ip4/127.0.0.1/tcp/0"]),
-            engine: Config::new(
-                network(),
-                Some(signer.delegation().clone()),
-                signer.publisher().as_bytes()[0].into(),
-            ),
+            engine: Config {
+                // No test may pass only because of the periodic greeting.
+                reconcile_every_ms: 3_600_000,
+                ..Config::new(
+                    network(),
+                    Some(signer.delegation().clone()),
+                    signer.publisher().as_bytes()[0].into(),
+                )
+            },
             view: View {
                 charter: Some(Arc::new(Chain::unfounded(network(), "driver-tests"))),
                 ..View::new(

@@ -197,6 +197,38 @@ async fn sync_starts_after_both_sides_dial() {
     assert_eq!(coesfeld.stop().await.anchors().len(), 1);
 }
 
+/// A change between the first greeting and the subscription would reach the county in neither way.
+#[tokio::test]
+async fn dialled_peer_is_greeted_again_once_it_gossips() {
+    let mut dialled = Node::tcp("Uelzen");
+    let address = dialled.address().await;
+    let _coesfeld = County::start("Coesfeld", vec![Contact::new(dialled.id(), vec![address])]);
+
+    let (sender, mut greetings) = tokio::sync::mpsc::unbounded_channel();
+    let mut nodes = [&mut dialled];
+    let serving = until(&mut nodes, |_, _, event| {
+        if let SwarmEvent::Behaviour(Event::Stream(StreamEvent::Arrived { stream, .. })) = event {
+            tokio::spawn(echo_greeting(stream, sender.clone()));
+        }
+        None::<()>
+    });
+    tokio::select! {
+        () = serving => {}
+        () = async { greetings.recv().await; greetings.recv().await; } => {}
+    }
+}
+
+async fn echo_greeting(mut stream: SyncStream, greeted: tokio::sync::mpsc::UnboundedSender<()>) {
+    let soon = Instant::now() + PATIENCE;
+    let frame = frames::read(&mut stream, 64 * 1024, soon).await.unwrap();
+    if let Ok(Request::Hello(hello)) = Request::decode(&frame.unwrap()) {
+        let response = Response::Hello(hello).encode();
+        let _ = frames::write(&mut stream, &response, response.len(), soon).await;
+        let _ = frames::finish(&mut stream, soon).await;
+        let _ = greeted.send(());
+    }
+}
+
 #[tokio::test]
 async fn dropping_handle_stops_task() {
     let uelzen = County::start("Uelzen", Vec::new());

@@ -1,5 +1,6 @@
 //! Takes all reachable nodes away and brings one back, which must then carry a recall to everyone.
 
+use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
 use super::checks::Checks;
@@ -7,6 +8,7 @@ use super::ledger::arrival_ms;
 use super::scenario::{Scenario, now_ms};
 use crate::failure::Failure;
 use crate::measure::propagation::{sleep, sleep_with_progress};
+use crate::measure::samples::Samples;
 use crate::measurement::Measurement;
 use crate::progress::Progress;
 use crate::wait::STALL_MAX;
@@ -32,8 +34,26 @@ pub(super) fn run(scenario: &mut Scenario, checks: &mut Checks) -> Result<(), Fa
 
     let back = wait_until_back(scenario, started)?;
     checks.report(Measurement::time("all nodes back", back, RETURN_MAX));
-    let recalled = recall(scenario)?;
-    checks.report(Measurement::time("recall everywhere", recalled, RECALL_MAX));
+    let recalled = recall(scenario, scenario.roles.proxied().end - 1)?;
+    checks.report(Measurement::time(
+        "recall after the outage",
+        recalled,
+        RECALL_MAX,
+    ));
+    Ok(())
+}
+
+/// Has another county recall its file, once the network has been idle.
+pub(super) fn recall_when_settled(scenario: &Scenario, checks: &mut Checks) -> Result<(), Failure> {
+    let Some(author) = scenario.roles.unreachable().rev().nth(1) else {
+        return Ok(());
+    };
+    let recalled = recall(scenario, author)?;
+    checks.report(Measurement::time(
+        "recall when settled",
+        recalled,
+        RECALL_MAX,
+    ));
     Ok(())
 }
 
@@ -57,10 +77,9 @@ fn wait_until_back(scenario: &Scenario, started: Instant) -> Result<Option<Durat
     Ok(None)
 }
 
-/// Recalls the file of a node behind a proxy. Returns the time until the last running node has
+/// Recalls the file of `author`. Returns the time until the last running node has
 /// stored the recall, or `None` if that takes far too long.
-fn recall(scenario: &Scenario) -> Result<Option<Duration>, Failure> {
-    let author = scenario.roles.proxied().end - 1;
+fn recall(scenario: &Scenario, author: usize) -> Result<Option<Duration>, Failure> {
     scenario.log(&format!("{} recalls its file", scenario.slug(author)));
     let deadline = Instant::now() + STALL_MAX;
     let started_ms = now_ms();
@@ -81,7 +100,7 @@ fn recall(scenario: &Scenario) -> Result<Option<Duration>, Failure> {
         })?;
 
     let mut lacking = scenario.network.running();
-    let mut last_ms = started_ms;
+    let mut delays = BTreeMap::new();
     while Instant::now() < deadline {
         // The nodes note the time themselves. Asking them earlier would slow the recall down.
         sleep_with_progress(scenario.terminal, "Recalling", RECALL_MAX)?;
@@ -93,12 +112,12 @@ fn recall(scenario: &Scenario) -> Result<Option<Duration>, Failure> {
         lacking.clear();
         for (node, arrival) in arrivals {
             match arrival {
-                Some(stored_ms) => last_ms = last_ms.max(stored_ms),
+                Some(stored_ms) => drop(delays.insert(node, stored_ms.saturating_sub(started_ms))),
                 None => lacking.push(node),
             }
         }
         let Some(first) = lacking.first() else {
-            return Ok(Some(Duration::from_millis(last_ms - started_ms)));
+            return Ok(Some(report_delays(scenario, author, &delays)));
         };
         scenario.log(&format!(
             "{} nodes lack the recall, such as {}",
@@ -107,4 +126,18 @@ fn recall(scenario: &Scenario) -> Result<Option<Duration>, Failure> {
         ));
     }
     Ok(None)
+}
+
+/// Logs when the nodes have stored a recall, from their `delays` in milliseconds. Returns the longest.
+fn report_delays(scenario: &Scenario, author: usize, delays: &BTreeMap<usize, u64>) -> Duration {
+    let samples: Samples = delays.values().copied().collect();
+    let slowest = delays.iter().max_by_key(|(_, delay)| **delay);
+    scenario.log(&format!(
+        "stored by its author after {} ms, by the reachable node after {} ms, by half of all after {} ms, last by {}",
+        delays[&author],
+        delays[&SURVIVOR],
+        samples.percentile(50),
+        scenario.slug(slowest.map_or(author, |(node, _)| *node))
+    ));
+    Duration::from_millis(samples.max())
 }
