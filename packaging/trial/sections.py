@@ -9,6 +9,7 @@ from unittest.mock import patch
 from urllib.parse import urljoin
 
 import centre
+import updating
 from county import FOUNDERS, HOST, INTRANET, OUTSIDE, founder, invitation
 from manual import REPOSITORY
 from service import pid, restart
@@ -215,6 +216,17 @@ def tasks(text):
     sh("kreisnetz adopt verzeichnis-dorffunk --stage operation --task terminvergabe --yes")
     text.run(TASK="terminvergabe")
 
+@section("A folder of the web server")
+def web_folder(text):
+    updating.follow_releases("/srv/example", updating.example_program(), "config.ini")
+
+@section("When something that you have is recalled")
+def recalled(text):
+    """The release that "Recalling a version" has recalled is in no folder, so this uses another."""
+    text.commands = [command.replace("/srv/heidehelfer", "/tmp/adopted") for command in text.commands]
+    type_in("sudo kreisnetz download coesfeld/heidehelfer --to /tmp/adopted")
+    text.run()
+
 @section("Questions")
 def questions(text):
     # The sections before have used up the ten announcements that a node accepts in a row. A human is slower.
@@ -293,6 +305,7 @@ def public_page(text):
         sh("sed -i s/:8482/:8582/ /etc/nginx/conf.d/public.conf; systemctl reload nginx")
         text.run(INVITATION=invitation())
         expect("celle/heidehelfer", f"{CURL} {address}/katalog/entries")
+        expect("Disallow: /katalog/compare", f"{CURL} {address}/robots.txt", seconds=0)
         sh("! ls /var/lib/kreisnetz@portal/keys/*; systemctl start kreisnetz-backup@portal")
         for path, status in ("", 200), ("join", 200), ("sitemap.xml", 200), ("status", 404):
             expect(f"HTTP/1.1 {status}", f"{CURL} {address}/katalog/{path}")

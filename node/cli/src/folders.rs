@@ -25,7 +25,7 @@ pub(crate) fn is_missing(folder: &str) -> bool {
     matches!(Path::new(folder).try_exists(), Ok(false))
 }
 
-fn present(folders: &[String]) -> impl Iterator<Item = &String> {
+pub(crate) fn present(folders: &[String]) -> impl Iterator<Item = &String> {
     folders.iter().filter(|folder| !is_missing(folder))
 }
 

@@ -99,10 +99,10 @@ pub(crate) async fn catch_up(session: &mut Session<'_>, node: &Node) {
     };
 
     // After Ctrl-C the node is stopping, and the command does not continue.
-    if let Err(failure) = result
-        && failure.code() != ErrorCode::NodeStarting
-    {
-        note_not_compared(session, &failure);
+    match result {
+        Ok(response) => session.is_stale = !response.data.withheld.is_empty(),
+        Err(failure) if failure.code() == ErrorCode::NodeStarting => {}
+        Err(failure) => note_not_compared(session, &failure),
     }
 }
 

@@ -1,6 +1,6 @@
 //! `sync`: fetches newer catalogs once, and hands over the own one.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Message, Value, msg};
@@ -11,6 +11,7 @@ use kreisnetz_home::config::LoadedConfig;
 use super::import;
 use crate::bundle_file::Download;
 use crate::connect::{self, Node};
+use crate::folders::present;
 use crate::handover;
 use crate::progress::{Progress, Unit};
 use crate::render::layout::marked_line;
@@ -44,12 +45,19 @@ pub(super) async fn run(session: &mut Session<'_>, _: SyncArgs) -> Result<u8, Fa
 
     let items = node.call(&InboxRequest::default()).await?.data.items;
     let unresolved = items.into_iter().filter(|item| item.unresolved.is_some());
-    let references: BTreeSet<_> = unresolved.map(|item| item.reference.to_string()).collect();
-    for reference in references {
+    let mut folders: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+    for item in unresolved {
+        let of_entry = folders.entry(item.reference.to_string()).or_default();
+        of_entry.extend(present(&item.folders).cloned());
+    }
+    for (reference, folders) in folders {
         let message = msg!("warning-unresolved", where = reference);
         response
             .warnings
             .push(Warning::of_kind(WarningKind::Unresolved, message));
+        for folder in folders {
+            response = response.warn(msg!("update-command", folder));
+        }
     }
     if response.data.withheld.is_empty() {
         return handover::print(session, node, response, render).await;
@@ -57,6 +65,25 @@ pub(super) async fn run(session: &mut Session<'_>, _: SyncArgs) -> Result<u8, Fa
     let response = response.warn(msg!("warning-sync_withheld"));
     handover::print(session, node, response, render).await?;
     Ok(ErrorCode::Partial.exit())
+}
+
+/// Imports the catalogs of `network.site`. Returns whether that has brought all which our county depends on.
+pub(super) async fn refresh_from_site(
+    session: &mut Session<'_>,
+    node: &Node,
+) -> Result<bool, Failure> {
+    let site = &session.loaded.config.network.site;
+    let bundle = Download::of_site(session.loaded, site).await?;
+    if import::send(session, node, bundle.path())
+        .await?
+        .data
+        .is_failed()
+    {
+        return Ok(false);
+    }
+    let response = node.call(&SyncProgressRequest {}).await?;
+    let response = name_omitted(response, node, &bundle).await?;
+    Ok(response.data.withheld.is_empty())
 }
 
 /// Downloads the bundle of the site at `url`. If that fails too, the error has both causes.

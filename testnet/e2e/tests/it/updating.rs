@@ -279,3 +279,80 @@ fn node_that_runs_only_for_the_command_fetches_the_release() {
     data(&town.nodes[1], "update app");
     assert_eq!(read(&town.nodes[1], "app/VERSION"), "1.1");
 }
+
+#[test]
+fn way_back_needs_no_other_node() {
+    let mut town = adopted();
+    town.nodes[1].stop();
+    town.nodes[1].set("assets.keep_copies", "false");
+    town.nodes[1].start();
+    release(&town, "1.1", "true");
+    data(&town.nodes[1], "update app");
+    data(&town.nodes[1], "resolve uelzen/app@1.0 --gone");
+    // Another release makes the node decide once more what it keeps.
+    release(&town, "1.2", "true");
+    crate::town::wait_for("both releases to be kept like adopted ones", || {
+        crate::compromised_keys::retained_for(&town.nodes[1], "Adopted").len() == 2
+    });
+    for node in &mut town.nodes {
+        node.stop();
+    }
+
+    // By then, what a user has merely requested is gone.
+    town.advance_days(40);
+    let user = &mut town.nodes[1];
+    user.start();
+    user.wait_responsive();
+    let back = run_line(user, "update app --version 1.0");
+    assert_eq!(read(user, "app/VERSION"), "1.0", "{back:?}");
+}
+
+#[test]
+fn sync_names_the_folder_with_a_recalled_release() {
+    let town = adopted();
+    let [maker, user] = &town.nodes[..] else {
+        unreachable!()
+    };
+    release(&town, "1.1", "true");
+    data(maker, "recall app@1.0 --reason Unsicher");
+    settle(&town);
+    let command = format!("update {}", path(user, "app").display());
+    assert_says(&run_line(user, "sync"), &["RECALLED", &command]);
+}
+
+#[test]
+fn list_refreshes_the_catalogs_from_the_site() {
+    let mut town = adopted();
+    town.nodes[1].stop();
+    let source = town.folder().join("source");
+    sh(
+        &source,
+        "echo 1.1 > VERSION; git commit -qam x; git tag v1.1",
+    );
+    let line = "publish . --title App --licence none --yes";
+    run(&town.nodes[0], &source, line).ok();
+    let site = town.folder().join("www");
+    crate::site::export(&town.nodes[0], &site);
+    town.nodes[0].stop();
+
+    let server = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let user = &town.nodes[1];
+    let address = server.local_addr().unwrap();
+    user.set("network.site", &format!("http://{address}/"));
+    let bundle = fs::read(site.join("catalogs.bin")).unwrap();
+    std::thread::spawn(move || {
+        use std::io::{Read, Write};
+        for mut client in server.incoming().flatten() {
+            let head = format!(
+                "HTTP/1.1 200 OK\r\nContent-Length: {}\r\n\r\n",
+                bundle.len()
+            );
+            let _ = client.read(&mut [0; 4096]);
+            let _ = client.write_all(&[head.as_bytes(), &bundle].concat());
+        }
+    });
+
+    let output = run_line(user, "update --json --timeout 2s").json();
+    assert_eq!(output["data"]["items"][0]["state"], "outdated", "{output}");
+    assert!(!output.to_string().contains("could not be refreshed"));
+}

@@ -6,6 +6,7 @@ use kreisnetz_api::{FolderItem, FolderState, FoldersRequest, ReleaseLabel, Warni
 use kreisnetz_wording::recalls::short_name;
 
 use super::exit_code;
+use crate::commands::sync::refresh_from_site;
 use crate::folders::is_missing;
 use crate::handover::connect_for_files;
 use crate::render::layout::{command, message_line};
@@ -15,6 +16,11 @@ use crate::session::Session;
 
 pub(super) async fn run(session: &mut Session<'_>) -> Result<u8, Failure> {
     let node = connect_for_files(session).await?;
+    let has_site = !session.config().network.site.is_empty();
+    if session.is_stale && has_site && !session.global.dry_run {
+        // The list says so if this fails too.
+        session.is_stale = refresh_from_site(session, &node).await != Ok(true);
+    }
     let mut response = node.call(&FoldersRequest {}).await?;
     let mut items = std::mem::take(&mut response.data.items);
     for item in &mut items {
