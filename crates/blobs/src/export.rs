@@ -3,6 +3,8 @@
 //! They are written to a hidden folder, which is renamed at the end. Nothing is ever overwritten, and
 //! archives are not unpacked.
 
+use std::collections::BTreeSet;
+use std::ffi::{OsStr, OsString};
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read, Write};
 use std::os::unix::fs::{OpenOptionsExt, PermissionsExt, symlink};
@@ -16,6 +18,8 @@ use crate::hash::Sha256;
 
 /// Ends the name of the hidden folder.
 pub(crate) const UNFINISHED: &str = ".kreisnetz-unfinished";
+/// The file in it that names both releases of an update. It is there only while every remaining step is staged.
+pub(crate) const SEAL: &str = "sealed";
 const BUFFER_BYTES: u64 = 256 * 1024;
 
 #[derive(Debug, thiserror::Error)]
@@ -48,26 +52,32 @@ pub struct Export<'m> {
     files: Vec<&'m ManifestFile>,
     folder: PathBuf,
     hidden: PathBuf,
+    /// What an interrupted export has moved into `folder` already.
+    present: BTreeSet<OsString>,
     /// The hidden folder, locked against another export to the same place.
     lock: File,
 }
 
 impl<'m> Export<'m> {
     /// Begins an export to a new or empty `folder`. Returns `None` if it already has exactly these files.
+    ///
+    /// A folder that has some of them and nothing else is completed, since an export may have been killed.
     pub fn begin(folder: &Path, manifest: &'m Manifest) -> Result<Option<Self>, ExportError> {
         let files = tree(manifest)?;
         let folder = std::path::absolute(folder)?;
 
         // An existing folder is not replaced: it may be a mount point or somebody's working directory.
+        let mut present = BTreeSet::new();
         let hidden = match fs::read_dir(&folder) {
-            Ok(mut entries) => {
-                if entries.all(|entry| entry.is_ok_and(|entry| entry.file_name() == UNFINISHED)) {
-                    folder.join(UNFINISHED)
-                } else if is_saved(&folder, &files).unwrap_or(false) {
-                    return Ok(None);
-                } else {
-                    return Err(ExportError::Occupied);
+            Ok(entries) => {
+                for entry in entries {
+                    present.insert(entry?.file_name());
                 }
+                present.remove(OsStr::new(UNFINISHED));
+                if is_complete(&folder, &present, &files)? {
+                    return Ok(None);
+                }
+                folder.join(UNFINISHED)
             }
             Err(error) if error.kind() == ErrorKind::NotFound => {
                 fs::create_dir_all(folder.parent().unwrap_or(&folder))?;
@@ -91,6 +101,7 @@ impl<'m> Export<'m> {
             files,
             folder,
             hidden,
+            present,
         }))
     }
 
@@ -150,9 +161,10 @@ impl<'m> Export<'m> {
         Ok(syncfs(&self.lock).map_err(io::Error::from)?)
     }
 
-    /// Moves the content of the hidden folder into the existing one, or else leaves that empty.
+    /// Moves the content of the hidden folder into the existing one, or else leaves that as it was.
     fn move_up(&self) -> io::Result<()> {
-        let entries: Vec<_> = fs::read_dir(&self.hidden)?.collect::<io::Result<_>>()?;
+        let mut entries: Vec<_> = fs::read_dir(&self.hidden)?.collect::<io::Result<_>>()?;
+        entries.retain(|entry| !self.present.contains(&entry.file_name()));
         for (index, entry) in entries.iter().enumerate() {
             if let Err(error) = fs::rename(entry.path(), self.folder.join(entry.file_name())) {
                 for moved in &entries[..index] {
@@ -210,7 +222,35 @@ pub(crate) fn lock(folder: &Path) -> Result<File, ExportError> {
     }
 }
 
-/// Whether `folder` holds `files` and nothing else.
+/// Whether `folder`, whose entries are `present`, has all `files`. Fails unless it has nothing else, and
+/// each entry is whole, as a rename leaves it.
+fn is_complete(
+    folder: &Path,
+    present: &BTreeSet<OsString>,
+    files: &[&ManifestFile],
+) -> Result<bool, ExportError> {
+    let top = |file: &ManifestFile| OsString::from(file.path().parts().next().unwrap_or_default());
+    let mut moved = files.to_vec();
+    moved.retain(|file| present.contains(&top(file)));
+    let tops: BTreeSet<OsString> = moved.iter().map(|file| top(file)).collect();
+
+    let is_complete = moved.len() == files.len() && !present.is_empty();
+    if !(is_complete || tops == *present) || !is_saved(folder, &moved).unwrap_or(false) {
+        return Err(ExportError::Occupied);
+    }
+    let hidden = folder.join(UNFINISHED);
+    // The staged files of an interrupted update are needed to finish it.
+    if hidden.join(SEAL).exists() && !tops.is_empty() {
+        return Err(ExportError::Occupied);
+    }
+    if is_complete && hidden.is_dir() {
+        let _lock = lock(&hidden)?;
+        fs::remove_dir_all(&hidden)?;
+    }
+    Ok(is_complete)
+}
+
+/// Whether `folder` holds `files` and nothing else, apart from the hidden folder.
 fn is_saved(folder: &Path, files: &[&ManifestFile]) -> io::Result<bool> {
     for file in files {
         let path = folder.join(file.path().as_str());
@@ -236,7 +276,9 @@ fn count_files(folder: &Path) -> io::Result<usize> {
     let mut count = 0;
     for entry in fs::read_dir(folder)? {
         let entry = entry?;
-        count += if entry.file_type()?.is_dir() {
+        count += if entry.file_name() == UNFINISHED {
+            0
+        } else if entry.file_type()?.is_dir() {
             count_files(&entry.path())?
         } else {
             1

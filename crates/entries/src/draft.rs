@@ -107,7 +107,7 @@ impl Draft {
     ///
     /// # Errors
     ///
-    /// Returns all syntax errors. Also fails if the file name is not a valid slug or if `text`
+    /// Returns the first syntax errors. Also fails if the file name is not a valid slug or if `text`
     /// exceeds [`DRAFT_BYTES_MAX`].
     pub fn parse(file: &str, text: &str) -> Result<Self, Vec<Problem>> {
         let name = file.rsplit(['/', '\\']).next().unwrap_or(file);

@@ -120,11 +120,11 @@ fn resolve_source<'v>(
             .as_ref()
             .is_ok_and(|(id, _)| *id == snapshot.own_id());
     if is_own_name {
-        return previous_identity(snapshot, own, name);
+        return previous_identity(snapshot, name);
     }
 
     let (_, old) = resolved.map_err(|error| naming_failure(name, error))?;
-    if is_earlier_identity(snapshot, own, old) {
+    if is_earlier_identity(snapshot, old) {
         return Ok(old);
     }
 
@@ -139,10 +139,9 @@ fn resolve_source<'v>(
 /// Returns our earlier identity, if there is exactly one.
 fn previous_identity<'v>(
     snapshot: &'v Snapshot,
-    own: &KnownPublisher,
     name: &str,
 ) -> Result<&'v KnownPublisher, Failure> {
-    let earlier: Vec<_> = earlier_identities(snapshot, own).collect();
+    let earlier: Vec<_> = earlier_identities(snapshot).collect();
     match earlier[..] {
         [only] => Ok(only),
         [] => Err(no_old_catalog(name)),
@@ -156,19 +155,14 @@ fn previous_identity<'v>(
     }
 }
 
-pub(crate) fn earlier_identities<'v>(
-    snapshot: &'v Snapshot,
-    own: &KnownPublisher,
-) -> impl Iterator<Item = &'v KnownPublisher> {
+pub(crate) fn earlier_identities(snapshot: &Snapshot) -> impl Iterator<Item = &KnownPublisher> {
     let publishers = snapshot.derived.publishers.values();
-    publishers.filter(move |known| is_earlier_identity(snapshot, own, known))
+    publishers.filter(move |known| is_earlier_identity(snapshot, known))
 }
 
 /// Whether `known` is another identity of our county, and has a catalog.
-fn is_earlier_identity(snapshot: &Snapshot, own: &KnownPublisher, known: &KnownPublisher) -> bool {
-    let ags = own.identity.ags();
-    ags.is_some()
-        && known.identity.ags() == ags
+fn is_earlier_identity(snapshot: &Snapshot, known: &KnownPublisher) -> bool {
+    snapshot.is_of_own_county(known)
         && known.identity.publisher() != snapshot.own_id()
         && known.head.is_some()
 }

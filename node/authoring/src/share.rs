@@ -23,7 +23,7 @@ use kreisnetz_blobs::open_beneath;
 use kreisnetz_entries::draft::{DRAFT_BYTES_MAX, is_excluded};
 use kreisnetz_entries::encoding::{decode, decode_lossy};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::manifest::FileMode;
+use kreisnetz_entries::manifest::{FILE_BYTES_MAX, FileMode};
 use kreisnetz_entries::markdown::is_markdown;
 use kreisnetz_entries::path::{PICTURE_COPIES, SafePath, WHOLE_FOLDER};
 use kreisnetz_entries::readme;
@@ -60,6 +60,8 @@ const PACKAGES: &[&str] = &[
 const FORMAT_BYTES: u64 = 64 << 10;
 /// Maximum size of a file that is compared with the published one.
 const COMPARED_BYTES_MAX: u64 = 128 << 20;
+/// Number of bytes that are read of a README, a changelog, a licence or a `publiccode.yml`.
+const DESCRIPTION_BYTES_MAX: u64 = 4 << 20;
 const README_PICTURES_MAX: usize = 2;
 /// The label by which the next release tells the README's pictures from those that the author chose.
 const README_LABEL: &str = "Bild aus der README";
@@ -136,6 +138,12 @@ impl Share {
             return Err(
                 failure!("error-import_invalid-document_link", file = path.display())
                     .hint(msg!("hint-import_invalid-document_link")),
+            );
+        }
+        if metadata.len() > FILE_BYTES_MAX {
+            return Err(
+                failure!("error-too_large-file", file = label, limit = FILE_BYTES_MAX)
+                    .hint(msg!("hint-too_large-file")),
             );
         }
         let name = absolute.file_name().unwrap_or_default().to_string_lossy();
@@ -236,7 +244,7 @@ impl Share {
         }
         let checkout = Checkout::open(home, folder)?;
         Ok(checkout.is_some_and(|checkout| {
-            checkout.file(name).is_some() || home.as_user(folder, || git::is_top(folder))
+            checkout.has_file(name) || home.as_user(folder, || git::is_top(folder))
         }))
     }
 
@@ -393,7 +401,15 @@ impl Share {
 
     fn bytes(&self, name: &str) -> Option<Vec<u8>> {
         let tree = self.tree.as_ref()?;
-        tree.read(&tree.follow(name)?, COMPARED_BYTES_MAX)
+        let mut bytes = tree.read(&tree.follow(name)?, DESCRIPTION_BYTES_MAX)?;
+        // A character that is cut in two would look like another encoding.
+        if let Err(error) = str::from_utf8(&bytes)
+            && error.error_len().is_none()
+            && bytes.len() as u64 == DESCRIPTION_BYTES_MAX
+        {
+            bytes.truncate(error.valid_up_to());
+        }
+        Some(bytes)
     }
 
     /// Returns the text of a README or a changelog, or says that it is not UTF-8.

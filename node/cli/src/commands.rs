@@ -37,7 +37,7 @@ mod resolve;
 mod run;
 pub mod search;
 pub mod show;
-mod status;
+pub(crate) mod status;
 mod sync;
 #[cfg(test)]
 mod tests;

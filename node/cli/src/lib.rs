@@ -143,7 +143,8 @@ fn greet_or_fail(process: &mut Process<'_>, error: &clap::Error) -> Result<u8, F
     let words = process.args.clone();
     let mut output = Output::fallback(process);
     if !parse_errors::lacks_command(error, &words) || output.format == OutputFormat::Json {
-        return Err(parse_errors::failure(error, &words, &output));
+        let failure = parse_errors::failure(error, &words, &output);
+        return commands::status::report_usage(&words, failure, &mut output);
     }
     output
         .wrapped_text(&output.say(msg!("greeting")))

@@ -29,6 +29,9 @@ impl OutputFormat {
     }
 }
 
+/// Maximum number of problems below an error. JSON has them all.
+const PROBLEMS_SHOWN_MAX: usize = 20;
+
 /// Age in seconds at which a read-only home's data counts as stale and triggers a warning.
 const OLD_AFTER_SECONDS: i64 = 24 * 60 * 60;
 
@@ -193,8 +196,23 @@ impl<'a> Output<'a> {
             lines.push(self.say(line));
         }
 
-        for problem in failure.problems() {
+        // Errors are what has to be corrected, so remarks must not crowd them out.
+        let problems = failure.problems();
+        let is_error = |problem: &&Problem| problem.level == ProblemLevel::Error;
+        let mut shown: Vec<&Problem> = problems.iter().collect();
+        if shown.len() > PROBLEMS_SHOWN_MAX {
+            shown.sort_by_key(|problem| !is_error(problem));
+            shown.truncate(PROBLEMS_SHOWN_MAX);
+        }
+        for problem in &shown {
             lines.push(format!("  {}", self.problem_line(problem)));
+        }
+        if shown.len() < problems.len() {
+            let count = problems.len() - shown.len();
+            lines.push(format!(
+                "  {}",
+                self.say(msg!("failure-more-problems", count))
+            ));
         }
         for hint in failure.hints() {
             for text in self.say(hint).lines() {

@@ -46,9 +46,9 @@ const PAUSE_MIN: Duration = Duration::from_millis(500);
 const PAUSE_MAX: Duration = Duration::from_secs(5);
 /// How long the summary mail, and the first alert after a restore, wait for the sync after startup.
 const SYNC_TIMEOUT: Duration = Duration::from_secs(120);
-/// Time limit of one delivery.
+/// Time limit for connecting to the relay. Naming a recipient may take half as long.
 const DELIVERY_TIMEOUT: Duration = Duration::from_secs(180);
-/// Timeout for sending a test message with the `doctor` command.
+/// The same for a test message of the `doctor` command.
 const TEST_TIMEOUT: Duration = Duration::from_secs(45);
 /// How long a delivery in progress may continue after shutdown has begun.
 const SHUTDOWN_GRACE: Duration = Duration::from_secs(3);

@@ -1,24 +1,22 @@
 //! Streams all files of an asset as a zip archive, or one after the other.
 
-use std::collections::{BTreeSet, VecDeque};
-use std::fs::File;
+use std::collections::BTreeSet;
 use std::io::{self, Read, Write};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
-use std::vec::IntoIter;
+use std::sync::Arc;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_blobs::Blob;
-use kreisnetz_entries::manifest::{FileMode, Manifest, ManifestFile};
+use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_identity::Digest;
 use kreisnetz_query::PermittedAsset;
 use kreisnetz_replica::bundle::chunks::into_failure;
 use kreisnetz_replica::files::hazard_failure;
-use zip::write::{SimpleFileOptions, StreamWriter};
-use zip::{CompressionMethod, DateTime, ZipWriter};
+use zip::DateTime;
 
 use super::Assets;
 use crate::api::not_stored;
+use crate::zip_stream::ZipStream;
 
 /// A fully stored asset that can be written as a zip archive.
 pub struct Archive {
@@ -57,18 +55,22 @@ impl Archive {
         self.manifest.files().len()
     }
 
-    /// Returns the zip archive. Each file is verified when it is reached, so reading blocks.
-    pub fn zip(self) -> Result<impl Read + Send, Failure> {
-        let files: Vec<ManifestFile> = self.tree()?.into_iter().cloned().collect();
-        let output = Output::default();
-        Ok(Zip {
-            writer: Some(ZipWriter::new_stream(output.clone())),
-            output,
-            names: folders(files.iter().map(|file| file.path().as_str())),
-            files: files.into_iter(),
-            current: None,
-            archive: self,
-        })
+    /// Returns the zip archive and its length. Each file is verified when it is reached, so reading blocks.
+    pub fn zip(self) -> Result<(impl Read + Send, u64), Failure> {
+        let files = self.tree()?;
+        let mut taken = folders(files.iter().map(|file| file.path().as_str()));
+        let members = files.into_iter().map(|file| {
+            let name = portable_name(file.path().as_str(), &mut taken);
+            (format!("{}/{name}", self.name), file.clone())
+        });
+        let members = members.collect();
+
+        let day = self.today().unwrap_or_default();
+        let open = move |file: &ManifestFile| {
+            let content = self.assets.read_verified(&self.set, file);
+            content.map_err(io::Error::other)
+        };
+        ZipStream::new(members, day, open).map_err(Failure::internal)
     }
 
     /// Writes the bytes of the files with nothing between them. If given, `only` has a bit for each file of
@@ -104,97 +106,6 @@ impl Archive {
         let month = day.month().unsigned_abs();
         let date = day.day().unsigned_abs();
         DateTime::from_date_and_time(day.year().unsigned_abs(), month, date, 0, 0, 0).ok()
-    }
-}
-
-/// A zip archive that is written as it is read, so that a slow reader holds no thread.
-struct Zip {
-    archive: Archive,
-    /// `None` once the archive is complete.
-    writer: Option<ZipWriter<StreamWriter<Output>>>,
-    output: Output,
-    /// The keys of the names that are taken.
-    names: BTreeSet<Digest>,
-    files: IntoIter<ManifestFile>,
-    current: Option<File>,
-}
-
-impl Zip {
-    /// Writes the next `bytes` of the current file, or the next header, or the end of the archive.
-    fn advance(&mut self, bytes: u64) -> io::Result<()> {
-        let Some(mut writer) = self.writer.take() else {
-            return Ok(());
-        };
-        if let Some(file) = &mut self.current {
-            if io::copy(&mut file.take(bytes), &mut writer)? == 0 {
-                self.current = None;
-            }
-        } else if let Some(file) = self.files.next() {
-            self.start(&file, &mut writer)?;
-        } else {
-            writer.finish()?;
-            return Ok(());
-        }
-        self.writer = Some(writer);
-        Ok(())
-    }
-
-    fn start(
-        &mut self,
-        file: &ManifestFile,
-        writer: &mut ZipWriter<StreamWriter<Output>>,
-    ) -> io::Result<()> {
-        let archive = &self.archive;
-        let content = archive.assets.read_verified(&archive.set, file);
-        let content = content.map_err(io::Error::other)?;
-        let name = portable_name(file.path().as_str(), &mut self.names);
-        let name = format!("{}/{name}", archive.name);
-
-        // Compression would let anonymous clients keep a core busy.
-        let options = SimpleFileOptions::default()
-            .compression_method(CompressionMethod::Stored)
-            .last_modified_time(archive.today().unwrap_or_default());
-        let options = match file.mode() {
-            FileMode::Regular => options,
-            FileMode::Executable => options.unix_permissions(0o755),
-            FileMode::Link(target) => return Ok(writer.add_symlink(name, target, options)?),
-        };
-        writer.start_file(name, options.large_file(file.size() >= u64::from(u32::MAX)))?;
-        self.current = Some(content);
-        Ok(())
-    }
-}
-
-impl Read for Zip {
-    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        while self.writer.is_some() && self.output.bytes().is_empty() {
-            if let Err(error) = self.advance(buffer.len().max(1) as u64) {
-                // A dropped `ZipWriter` completes the archive, which must not look whole.
-                self.output.bytes().clear();
-                return Err(error);
-            }
-        }
-        self.output.bytes().read(buffer)
-    }
-}
-
-/// The bytes that have been written and not read. `ZipWriter` gives no access to its output.
-#[derive(Clone, Default)]
-struct Output(Arc<Mutex<VecDeque<u8>>>);
-
-impl Output {
-    fn bytes(&self) -> MutexGuard<'_, VecDeque<u8>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-}
-
-impl Write for Output {
-    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        self.bytes().write(bytes)
-    }
-
-    fn flush(&mut self) -> io::Result<()> {
-        Ok(())
     }
 }
 

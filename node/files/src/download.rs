@@ -19,6 +19,7 @@ use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 
+use super::lanes::Urgency;
 use super::session::{self, FileStream, PeerError};
 
 /// Number of groups in one request: 256 KiB, which take 32 seconds at the minimum rate.
@@ -27,7 +28,11 @@ const REQUEST_GROUPS: u64 = 16;
 /// 4 MiB of a large file, or 256 small files.
 const IN_FLIGHT_GROUPS: u64 = 256;
 /// After this time the next holder gets its turn, so that one cannot keep a download slow.
-const TURN_MAX: Duration = Duration::from_secs(60);
+pub(super) const TURN_MAX: Duration = Duration::from_secs(60);
+/// After this time a background copy requests nothing more, and gives up its stream to the next one.
+const BACKGROUND_TURN: Duration = Duration::from_secs(3);
+/// Number of groups that a background copy requests ahead before it knows the rate of the link.
+const BACKGROUND_GROUPS_MIN: u64 = 2;
 /// Received data is synced to disk after this many bytes, or after [`SYNC_FILES`] files.
 const SYNC_BYTES: u64 = 64 * 1024 * 1024;
 const SYNC_FILES: usize = 1_024;
@@ -43,48 +48,90 @@ impl Missing {
     pub(super) fn bytes(&self) -> u64 {
         self.gaps.bytes(&self.blob)
     }
+}
 
-    fn requests(&self, groups_max: u64) -> impl Iterator<Item = Range<u64>> {
-        self.gaps.ranges().iter().flat_map(move |gap| {
-            let starts = gap.clone().step_by(groups_max as usize);
-            starts.map(move |start| start..gap.end.min(start + groups_max))
-        })
-    }
+/// Why a holder's turn has ended without an error.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub(super) enum TurnEnd {
+    Over,
+    /// A background copy has more to ask of this holder, once the others have had the stream.
+    GivesWay,
 }
 
 /// The requests of one holder's turn, each as the index of a file and a range of its groups.
 struct Pipeline {
+    /// The gaps that have not been requested.
     queued: VecDeque<(usize, Range<u64>)>,
     /// The requests that were sent. The responses arrive in the same order.
     in_flight: VecDeque<(usize, Range<u64>)>,
+    groups_max: u64,
+    urgency: Urgency,
+    started: Instant,
+    answered_groups: u64,
 }
 
 impl Pipeline {
-    fn new(files: &[Missing], groups_max: u64) -> Self {
+    fn new(files: &[Missing], groups_max: u64, urgency: Urgency) -> Self {
         let mut queued = VecDeque::new();
         for (index, file) in files.iter().enumerate() {
-            queued.extend(file.requests(groups_max).map(|groups| (index, groups)));
+            queued.extend(file.gaps.ranges().iter().map(|gap| (index, gap.clone())));
         }
         Self {
             queued,
             in_flight: VecDeque::new(),
+            groups_max,
+            urgency,
+            started: Instant::now(),
+            answered_groups: 0,
         }
     }
 
-    /// Sends queued requests until [`IN_FLIGHT_GROUPS`] are unanswered.
+    /// Returns the number of groups that may be unanswered.
+    ///
+    /// Whatever the holder has sent lies in front of a user's download on the same connection. A background
+    /// copy therefore requests only as much ahead as arrives in a second.
+    fn window(&self) -> u64 {
+        let elapsed = self.started.elapsed();
+        match self.urgency {
+            Urgency::User => IN_FLIGHT_GROUPS,
+            Urgency::Background if elapsed >= BACKGROUND_TURN => 0,
+            Urgency::Background => {
+                let per_second = self.answered_groups * 1_000 / (elapsed.as_millis() as u64 + 1);
+                // The first response may come from a buffer, so the window at most doubles with each round.
+                let earned = per_second.min(2 * self.answered_groups);
+                IN_FLIGHT_GROUPS.min(BACKGROUND_GROUPS_MIN + earned)
+            }
+        }
+    }
+
+    /// Sends queued requests until the [window](Self::window) is full.
     async fn fill(
         &mut self,
         stream: &mut FileStream<impl AsyncWrite + Unpin>,
         set: Digest,
         files: &[Missing],
     ) -> Result<(), PeerError> {
-        while self.groups_in_flight() < IN_FLIGHT_GROUPS
-            && let Some((index, groups)) = self.queued.pop_front()
+        let window = self.window();
+        // With two requests in the window, the link is busy while the next one is on its way.
+        let groups_max = self.groups_max.min(window / 2);
+        while self.groups_in_flight() < window
+            && let Some((index, gap)) = self.queued.pop_front()
         {
+            let groups = gap.start..gap.end.min(gap.start + groups_max);
+            if groups.end < gap.end {
+                self.queued.push_front((index, groups.end..gap.end));
+            }
             session::request_slice(stream, set, &files[index].blob, &groups).await?;
             self.in_flight.push_back((index, groups));
         }
         Ok(())
+    }
+
+    /// Returns the request whose response comes next.
+    fn next_response(&mut self) -> Option<(usize, Range<u64>)> {
+        let (index, groups) = self.in_flight.pop_front()?;
+        self.answered_groups += groups.end - groups.start;
+        Some((index, groups))
     }
 
     fn groups_in_flight(&self) -> u64 {
@@ -117,6 +164,7 @@ pub(super) struct Download<'a> {
     /// holder may lack a different one.
     pub(super) is_stalled: bool,
     idle_timeout: Duration,
+    urgency: Urgency,
 }
 
 impl<'a> Download<'a> {
@@ -125,6 +173,7 @@ impl<'a> Download<'a> {
         set: Digest,
         files: Vec<Missing>,
         progress: &'a watch::Sender<FetchProgress>,
+        urgency: Urgency,
     ) -> Self {
         Self {
             store,
@@ -137,6 +186,7 @@ impl<'a> Download<'a> {
             syncing: JoinSet::new(),
             is_stalled: false,
             idle_timeout: session::IDLE_TIMEOUT,
+            urgency,
         }
     }
 
@@ -149,16 +199,20 @@ impl<'a> Download<'a> {
     pub(super) async fn receive_from(
         &mut self,
         stream: &mut FileStream<impl AsyncRead + AsyncWrite + Unpin>,
-    ) -> Result<Result<(), PeerError>, Failure> {
+    ) -> Result<Result<TurnEnd, PeerError>, Failure> {
         let groups_max = if self.is_stalled { 1 } else { REQUEST_GROUPS };
-        let mut pipeline = Pipeline::new(&self.files, groups_max);
+        let mut pipeline = Pipeline::new(&self.files, groups_max, self.urgency);
+        let missing = self.missing_bytes();
         let started = Instant::now();
         let mut last_progress = Instant::now();
         while started.elapsed() < TURN_MAX && last_progress.elapsed() < session::IDLE_TIMEOUT {
             if let Err(error) = pipeline.fill(stream, self.set, &self.files).await {
                 return Ok(Err(error));
             }
-            let Some((index, groups)) = pipeline.in_flight.pop_front() else {
+            let Some((index, groups)) = pipeline.next_response() else {
+                if !pipeline.queued.is_empty() && self.missing_bytes() < missing {
+                    return Ok(Ok(TurnEnd::GivesWay));
+                }
                 break;
             };
 
@@ -176,7 +230,7 @@ impl<'a> Download<'a> {
                 Err(error) => return Ok(Err(error)),
             }
         }
-        Ok(Ok(()))
+        Ok(Ok(TurnEnd::Over))
     }
 
     /// Verifies and writes the next groups of a file. Returns whether they are valid.
@@ -370,7 +424,13 @@ mod tests {
                 gaps: Gaps::all(&blob),
             })
             .to_vec();
-        let mut download = Download::new(Arc::clone(&target), Digest::of(b"set"), files, &progress);
+        let mut download = Download::new(
+            Arc::clone(&target),
+            Digest::of(b"set"),
+            files,
+            &progress,
+            Urgency::User,
+        );
         // The holders below answer at once or never.
         download.idle_timeout = Duration::from_millis(10);
         let total = download.missing_bytes();
@@ -380,11 +440,14 @@ mod tests {
         assert_eq!(done + download.missing_bytes(), total);
 
         let mut honest = holder(&source, |_, slice| follows(slice));
-        assert_eq!(download.receive_from(&mut honest).await.unwrap(), Ok(()));
+        assert_eq!(
+            download.receive_from(&mut honest).await.unwrap(),
+            Ok(TurnEnd::Over)
+        );
         download.finish().await.unwrap();
         assert_eq!(progress.borrow().done, total, "nothing is fetched twice");
         assert!(blobs.iter().all(|blob| target.is_complete(blob)));
-        (result.unwrap(), done)
+        (result.unwrap().map(drop), done)
     }
 
     fn holder<F: Fn(usize, Vec<u8>) -> Answer>(

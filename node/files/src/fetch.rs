@@ -17,9 +17,9 @@ use libp2p::PeerId;
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 
-use super::download::{Download, Missing};
+use super::download::{Download, Missing, TURN_MAX, TurnEnd};
 use super::holders::{Dials, Holder, Search, first_answer};
-use super::session::PeerError;
+use super::session::{FileStream, PeerError};
 use super::{Assets, session};
 
 /// Minimum number of fruitless rounds before a fetch fails. Hostile holders can stretch one round
@@ -29,7 +29,7 @@ const STALLED_ROUNDS_MIN: u32 = 3;
 /// keeps a fetch waiting no longer than a slow holder could.
 const REPORTED_STEP_BYTES: u64 = 256 * 1024;
 /// Pause after a round that yielded nothing.
-const RETRY_INTERVAL: Duration = Duration::from_secs(2);
+pub(super) const RETRY_INTERVAL: Duration = Duration::from_secs(2);
 /// Longest pause between two attempts to fetch files that have just been published.
 const RETRY_INTERVAL_MAX: Duration = Duration::from_secs(10);
 /// Interval for checking whether the publisher has been blocked during a fetch.
@@ -298,7 +298,8 @@ impl Assets {
             progress.done = resumed;
             progress.total = total;
         });
-        let mut download = Download::new(self.store.clone(), id, missing, progress);
+        let mut download =
+            Download::new(self.store.clone(), id, missing, progress, search.urgency());
         let holders = tokio::select! {
             holders = self.download(search, &mut download) => holders?,
             () = self.wait_blocked(&publisher), if missing_bytes > 0 => return Err(ErrorCode::Blocked.into()),
@@ -447,7 +448,7 @@ impl Assets {
     ) -> Result<(), Failure> {
         let asset = search.asset;
         let ask = |holder: Holder| async move {
-            let mut stream = session::open(self, &holder.contact).await?;
+            let mut stream = search.open(&holder).await?;
             let answer = session::have(&mut stream, asset.id()).await?;
             Some((stream, search.record(&holder, answer)?))
         };
@@ -457,14 +458,14 @@ impl Assets {
 
         let mut missing = download.missing_bytes();
         while missing > 0
-            && let Some((holder, (mut stream, have))) = first_answer(&mut holders, ask).await
+            && let Some((holder, (stream, have))) = first_answer(&mut holders, ask).await
         {
             if have.bytes < asset.summary.bytes {
                 senders.reported_bytes = senders.reported_bytes.max(have.bytes);
             }
 
             let peer = holder.contact.peer();
-            let error = download.receive_from(&mut stream).await?.err();
+            let error = receive(search, download, &holder, stream).await?.err();
             if error == Some(PeerError::Corrupt) {
                 let county = self
                     .store_view
@@ -516,6 +517,28 @@ impl Assets {
                 .map_err(|error| write_failure(&error))?;
         }
         Ok(())
+    }
+}
+
+/// Receives from `holder` until it has nothing more or its time is up. In between, a background copy lets
+/// the others use the stream.
+async fn receive(
+    search: &Search<'_>,
+    download: &mut Download<'_>,
+    holder: &Holder,
+    mut stream: FileStream,
+) -> Result<Result<(), PeerError>, Failure> {
+    let deadline = Instant::now() + TURN_MAX;
+    loop {
+        let end = download.receive_from(&mut stream).await?;
+        if end != Ok(TurnEnd::GivesWay) || Instant::now() >= deadline {
+            return Ok(end.map(drop));
+        }
+        drop(stream);
+        stream = match search.open(holder).await {
+            Some(stream) => stream,
+            None => return Ok(Ok(())),
+        };
     }
 }
 

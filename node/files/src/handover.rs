@@ -119,6 +119,7 @@ impl Upload {
             Answer::Has(have) => return Some(Held::Bytes(have.bytes.min(summary.bytes))),
             Answer::Lacks => return Some(Held::Bytes(0)),
             Answer::NoRoom => return Some(Held::NoRoom),
+            Answer::Busy => return None,
         }
 
         if let Some((blob, groups)) = &self.piece {

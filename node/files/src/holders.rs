@@ -8,8 +8,8 @@ use futures::StreamExt;
 use futures::stream::FuturesUnordered;
 use kreisnetz_address::Contact;
 use kreisnetz_api::FetchProgress;
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
+use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_net::handle::Link;
@@ -20,7 +20,8 @@ use tokio::time::sleep;
 
 use super::Assets;
 use super::keepers::{FIRST_KEEPERS, keepers_of};
-use super::session::Answer;
+use super::lanes::Urgency;
+use super::session::{self, Answer, FileStream};
 
 /// How long to wait for a holder's answer before also asking the next one.
 const HEDGE_DELAY: Duration = Duration::from_secs(1);
@@ -45,6 +46,7 @@ pub(super) enum Dials {
     Nobody,
     /// The first keepers, the adopters and the publisher.
     Few,
+    /// Only a user's request dials everybody.
     All,
 }
 
@@ -67,6 +69,27 @@ impl<'a> Search<'a> {
             dials,
             progress: watch::Sender::default(),
             answers: Mutex::default(),
+        }
+    }
+
+    pub(super) const fn urgency(&self) -> Urgency {
+        match self.dials {
+            Dials::All => Urgency::User,
+            Dials::Few | Dials::Nobody => Urgency::Background,
+        }
+    }
+
+    /// Opens a stream to `holder`, or records that it is busy.
+    pub(super) async fn open(&self, holder: &Holder) -> Option<FileStream> {
+        match session::open(self.assets, &holder.contact, self.urgency()).await {
+            Some(Answer::Has(stream)) => Some(stream),
+            Some(other) => self.record(holder, other),
+            None => {
+                // It is no longer busy, but gone.
+                let mut answers = self.answers();
+                answers.retain(|id, answer| *id != holder.publisher || *answer != Answer::Busy);
+                None
+            }
         }
     }
 
@@ -123,6 +146,7 @@ impl<'a> Search<'a> {
             Answer::Has(held) => (Answer::Has(()), Some(held)),
             Answer::Lacks => (Answer::Lacks, None),
             Answer::NoRoom => (Answer::NoRoom, None),
+            Answer::Busy => (Answer::Busy, None),
         };
         let mut answers = self.answers();
         answers.insert(holder.publisher, kind);
@@ -147,8 +171,21 @@ impl<'a> Search<'a> {
                 .all(|keeper| answers[&keeper.member] == Answer::NoRoom)
     }
 
+    /// Returns the names of the members whose latest answer was that they are busy.
+    pub(super) fn busy(&self) -> Vec<String> {
+        let answers = self.answers();
+        let busy = answers
+            .iter()
+            .filter(|(_, answer)| **answer == Answer::Busy);
+        self.names(busy.map(|(member, _)| *member))
+    }
+
     /// Returns the failure for files of which nobody has sent anything.
     pub(super) fn no_holder(&self) -> Failure {
+        let busy = self.busy();
+        if !busy.is_empty() {
+            return failure!("error-node_busy-holders", names = Value::list(&busy));
+        }
         let progress = self.progress.borrow();
         if progress.asked.is_empty() {
             return ErrorCode::NoHolder.into();

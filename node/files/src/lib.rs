@@ -15,6 +15,7 @@ mod handover;
 mod holders;
 mod housekeeping;
 mod keepers;
+mod lanes;
 mod manifest;
 pub mod pictures;
 mod recent_manifests;
@@ -22,6 +23,7 @@ mod retention;
 mod scrub;
 mod serving;
 mod session;
+mod zip_stream;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::AtomicU64;
@@ -47,6 +49,7 @@ use tokio_util::sync::CancellationToken;
 pub struct Assets {
     store: Arc<BlobStore>,
     manifests: Arc<recent_manifests::RecentManifests>,
+    lanes: Arc<lanes::Lanes>,
     pub net: NetworkHandle,
     pub store_view: StoreView,
     pub book: AddressBook,
@@ -107,6 +110,7 @@ impl Assets {
             lacking: server.lacking,
             serves_pages: tokio::sync::watch::Sender::default(),
             manifests: Arc::default(),
+            lanes: Arc::default(),
             picture_error: tokio::sync::watch::Sender::default(),
             offers_files: false,
             unoffered: tokio::sync::watch::Sender::default(),

@@ -7,9 +7,11 @@ use kreisnetz_blobs::{InvalidManifest, accept_manifest};
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_protocol::{Offence, Reason};
-use tokio::time::timeout;
+use tokio::time::{Instant, sleep, timeout};
 
+use super::fetch::RETRY_INTERVAL;
 use super::holders::{Dials, Holder, Search, first_answer};
+use super::lanes::Urgency;
 use super::{Assets, session};
 use kreisnetz_replica::files::{AssetFiles, checksum_mismatch, write_failure};
 
@@ -37,20 +39,25 @@ impl Assets {
         &self,
         search: &Search<'_>,
     ) -> Result<(Manifest, Option<Holder>), Failure> {
-        let holders = search.all_holders().await;
-        let has_dials = holders.iter().any(|holder| !holder.is_connected);
-        if let Some(found) = self.manifest(search, holders).await? {
-            return Ok(found);
-        }
-        if !has_dials {
-            return Err(search.no_holder());
-        }
+        let mut holders = search.all_holders().await;
+        let deadline = Instant::now() + self.timing.fetch_timeout;
+        loop {
+            let has_dials = holders.iter().any(|holder| !holder.is_connected);
+            if let Some(found) = self.manifest(search, holders).await? {
+                return Ok(found);
+            }
 
-        // Dialling the others takes seconds. A connected node may have been busy or just
-        // reconnecting when it was asked.
-        let connected = self.connected_nodes().await;
-        let found = self.manifest(search, connected).await?;
-        found.ok_or_else(|| search.no_holder())
+            // Dialling takes seconds, in which a node may have reconnected. Background work comes back to
+            // a busy node in its next round.
+            if !has_dials {
+                let waits = search.urgency() == Urgency::User && Instant::now() < deadline;
+                if !waits || search.busy().is_empty() {
+                    return Err(search.no_holder());
+                }
+                sleep(RETRY_INTERVAL).await;
+            }
+            holders = self.connected_nodes().await;
+        }
     }
 
     /// Loads an asset's manifest from the store or from one of `holders`. Also returns the sender,
@@ -92,10 +99,8 @@ impl Assets {
         holder: Holder,
         search: &Search<'_>,
     ) -> Option<Result<Manifest, InvalidManifest>> {
-        let request = async {
-            let mut stream = session::open(self, &holder.contact).await?;
-            session::manifest(&mut stream, search.asset.id()).await
-        };
+        let mut stream = search.open(&holder).await?;
+        let request = session::manifest(&mut stream, search.asset.id());
         let answer = timeout(REQUEST_TIMEOUT, request).await.ok()??;
         let document = search.record(&holder, answer)?;
         match accept_manifest(&document, &search.asset.summary) {

@@ -32,6 +32,8 @@ use tokio::sync::{Mutex, watch};
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 
 use super::holders::{Dials, Holder};
+use super::lanes::Urgency;
+use super::session::Answer;
 use super::{Assets, session};
 use crate::conversion::{Role, convert};
 
@@ -568,7 +570,7 @@ impl Assets {
 
         for index in 0..holders.len().min(HOLDERS_MAX) {
             let request = self.request_file(&holders[index], set, Blob::from(file));
-            if let Ok(Some(bytes)) = timeout(FILE_TIMEOUT, request).await {
+            if let Some(bytes) = request.await {
                 holders.swap(0, index);
                 return Ok(bytes);
             }
@@ -578,14 +580,16 @@ impl Assets {
 
     /// Downloads and verifies a file that fits into one request.
     async fn request_file(&self, holder: &Holder, set: Digest, blob: Blob) -> Option<Vec<u8>> {
-        let mut stream = session::open(self, &holder.contact).await?;
+        let opened = session::open(self, &holder.contact, Urgency::Background).await?;
+        let Answer::Has(mut stream) = opened else {
+            return None;
+        };
         let groups = blob.groups();
         session::request_slice(&mut stream, set, &blob, &groups)
             .await
             .ok()?;
-        let slice = session::read_slice(&mut stream, &blob, &groups, session::IDLE_TIMEOUT)
-            .await
-            .ok()??;
+        let reading = session::read_slice(&mut stream, &blob, &groups, session::IDLE_TIMEOUT);
+        let slice = timeout(FILE_TIMEOUT, reading).await.ok()?.ok()??;
 
         let content = blob.decode(&slice);
         if content.is_none() {

@@ -9,7 +9,7 @@
 //! | erased | deleted | hidden | deleted |
 //! | blocked | deleted | hidden | hidden |
 //!
-//! Copies are kept only while there is space. Own files outlast any head that this machine did not
+//! Copies are kept only while there is space, and while `assets.keep_copies` is set. Own files outlast any head that this machine did not
 //! sign until it is acknowledged, since `recover` needs them.
 //!
 //! A user's request only stamps a set. For a week, such a set is neither evicted nor dropped, unless
@@ -540,6 +540,12 @@ impl Assets {
         if kept.retention.purpose == Purpose::Unassigned {
             return standing.requested_since.map(|_| Purpose::Unassigned);
         }
+        if !self.keeps_copies
+            && standing.requested_since.is_none()
+            && !self.is_our_countys(&kept.set)
+        {
+            return None;
+        }
         if standing.listing.is_none() && !standing.is_unsigned && self.went_with_erasure(&kept.set)
         {
             return None;
@@ -576,6 +582,15 @@ impl Assets {
                 tracing::error!(event = "files_not_collected", %error, "failed to delete unreferenced files")
             }
         }
+    }
+
+    /// Whether our county has published `set`, perhaps under an earlier identity.
+    fn is_our_countys(&self, set: &FileSet) -> bool {
+        let snapshot = self.store_view.snapshot();
+        // A new identity starts with an empty store, so the earlier one may not be known yet.
+        let known = snapshot.derived.publisher(&set.publisher);
+        set.publisher == snapshot.own_id()
+            || known.is_none_or(|known| snapshot.is_of_own_county(known))
     }
 
     fn is_erased(&self, set: &FileSet) -> bool {

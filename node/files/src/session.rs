@@ -14,10 +14,12 @@ use kreisnetz_protocol::compression::{self, Dictionary};
 use kreisnetz_protocol::limits::{IDLE_MS_MAX, TRANSFER_FRAME_BYTES_MAX, TRANSFER_RATE_MIN};
 use kreisnetz_protocol::{Have, MessageError, Offence, Reason, TransferRequest, TransferResponse};
 use libp2p::PeerId;
+use tokio::sync::OwnedSemaphorePermit;
 use tokio::time::{Instant, sleep, timeout_at};
 use tracing::Span;
 
 use super::Assets;
+use super::lanes::Urgency;
 
 /// How long a peer may send nothing.
 pub(super) const IDLE_TIMEOUT: Duration = Duration::from_millis(IDLE_MS_MAX);
@@ -32,6 +34,8 @@ pub(super) struct FileStream<S = SyncStream> {
     io: S,
     dictionary: Dictionary,
     span: Span,
+    /// The turn of a background stream. It ends after `io` is closed.
+    _turn: Option<OwnedSemaphorePermit>,
 }
 
 impl<S> FileStream<S> {
@@ -40,6 +44,7 @@ impl<S> FileStream<S> {
             io,
             dictionary: Dictionary::default(),
             span: tracing::debug_span!("transfer", %peer),
+            _turn: None,
         }
     }
 }
@@ -47,7 +52,7 @@ impl<S> FileStream<S> {
 /// Why a stream can no longer be used.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(super) enum PeerError {
-    /// The peer is busy, has closed the stream, or speaks a later version.
+    /// The peer has become busy, has closed the stream, or speaks a later version.
     Unavailable,
     Stalled,
     /// The response does not match the request.
@@ -73,31 +78,47 @@ impl From<FrameError> for PeerError {
     }
 }
 
-/// Opens a file transfer stream, dialling the peer first if necessary.
-pub(super) async fn open(assets: &Assets, contact: &Contact) -> Option<FileStream> {
+/// Opens a file transfer stream, dialling the peer first if necessary. Returns `None` if it is not reached.
+///
+/// Waiting for a free stream has no time limit, because our other transfers take turns.
+pub(super) async fn open(
+    assets: &Assets,
+    contact: &Contact,
+    urgency: Urgency,
+) -> Option<Answer<FileStream>> {
     let net = &assets.net;
+    let peer = contact.peer();
+    let turn = match urgency {
+        Urgency::User => None,
+        Urgency::Background => Some(assets.lanes.enter(peer).await),
+    };
     let deadline = Instant::now() + assets.timing.dial_timeout;
     let mut dialled: Option<Instant> = None;
 
     loop {
-        let opened = timeout_at(deadline, net.open_files(contact.peer())).await;
-        match opened.ok()?.ok()? {
-            Ok(stream) => return Some(FileStream::new(stream, contact.peer())),
-            Err(OpenError::NotConnected) if Instant::now() < deadline => {
+        match net.open_files(peer).await.ok()? {
+            Ok(stream) => {
+                return Some(Answer::Has(FileStream {
+                    _turn: turn,
+                    ..FileStream::new(stream, peer)
+                }));
+            }
+            Err(OpenError::NotConnected) if Instant::now() >= deadline => return None,
+            Err(OpenError::NotConnected) => {
                 if dialled.is_none_or(|dialled| dialled.elapsed() >= REDIAL_INTERVAL) {
                     dialled = Some(Instant::now());
                     if !net.connect(contact.clone()).await.ok()? {
                         return None;
                     }
                 }
-                sleep(POLL_INTERVAL).await;
             }
-            Err(OpenError::TooMany) if Instant::now() < deadline => sleep(POLL_INTERVAL).await,
-            Err(error) => {
-                tracing::debug!(peer = %contact.peer(), %error, "failed to open a file stream");
-                return None;
+            Err(OpenError::TooMany) => {}
+            Err(error @ (OpenError::Timeout | OpenError::Failed(_))) => {
+                tracing::debug!(%peer, %error, "failed to open a file stream");
+                return Some(Answer::Busy);
             }
         }
+        sleep(POLL_INTERVAL).await;
     }
 }
 
@@ -107,6 +128,8 @@ pub(super) enum Answer<T> {
     Has(T),
     Lacks,
     NoRoom,
+    /// It takes no further request at present, so it may well have the files.
+    Busy,
 }
 
 /// Requests the manifest of `set`, and returns it without verifying it.
@@ -124,6 +147,7 @@ pub(super) async fn have(stream: &mut FileStream, set: Digest) -> Option<Answer<
         TransferResponse::Have(Have { files: 0, bytes: 0 }) => Some(Answer::Lacks),
         TransferResponse::Have(have) => Some(Answer::Has(have)),
         TransferResponse::NoRoom => Some(Answer::NoRoom),
+        TransferResponse::Busy => Some(Answer::Busy),
         _ => None,
     }
 }
@@ -156,6 +180,7 @@ pub(super) async fn read_slice(
         Answer::Has(slice) if slice.len() != bytes => Err(PeerError::Corrupt),
         Answer::Has(slice) => Ok(Some(slice)),
         Answer::Lacks | Answer::NoRoom => Ok(None),
+        Answer::Busy => Err(PeerError::Unavailable),
     }
 }
 
@@ -178,7 +203,7 @@ async fn read_body(
         }
         TransferResponse::Absent => Ok(Answer::Lacks),
         TransferResponse::NoRoom => Ok(Answer::NoRoom),
-        TransferResponse::Busy => Err(PeerError::Unavailable),
+        TransferResponse::Busy => Ok(Answer::Busy),
         _ => Err(PeerError::Corrupt),
     }
 }

@@ -16,7 +16,12 @@ use crate::unreachable_peer;
 pub fn proxy(loaded: &LoadedConfig) -> Result<Proxy, Failure> {
     Ok(loaded.proxy()?.map_or_else(Proxy::none, |proxy| {
         let password = proxy.password.as_deref().map(String::as_str);
-        Proxy::new(&proxy.authority, &proxy.except, password)
+        Proxy::new(
+            proxy.tunnels.as_ref(),
+            proxy.http.as_ref(),
+            &proxy.except,
+            password,
+        )
     }))
 }
 

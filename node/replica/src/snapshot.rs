@@ -79,6 +79,12 @@ impl Snapshot {
         known.ok_or_else(kreisnetz_home::store::needs_identity)
     }
 
+    /// Whether `known` is our present identity as a county, or another one of that county.
+    pub fn is_of_own_county(&self, known: &KnownPublisher) -> bool {
+        let ags = self.own().ok().and_then(|own| own.identity.ags());
+        ags.is_some() && known.identity.ags() == ags
+    }
+
     /// Like [`Self::own`], in the form of a response.
     pub fn own_publisher(&self) -> Result<Publisher, Failure> {
         Ok(self.membership.publisher(self.own()?))

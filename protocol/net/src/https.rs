@@ -14,13 +14,15 @@
 //! `SESSION` is a random 128-bit number in hexadecimal. `N` is the byte offset in that direction,
 //! which lets the node skip duplicate bytes and discard acknowledged ones. An interrupted request
 //! can therefore be retried without corrupting the stream. A long response is the exception: it consists
-//! of many pieces, of which the node keeps only the last, so a cut in it ends the session.
+//! of many pieces, of which the node keeps only the last, so a cut in it ends the session. That client's
+//! address then gets only single pieces for an hour.
 //!
 //! The tunnel carries the same mutually authenticated TLS 1.3 as any other connection, so a proxy
 //! that intercepts the outer TLS can neither read nor modify the data.
 
 mod certificate;
 mod client;
+mod cutters;
 mod download;
 mod forwarded;
 mod listener;
@@ -41,7 +43,9 @@ pub use visit::{TestRequest, Visit};
 use std::io;
 use std::time::Duration;
 
-use bytes::BytesMut;
+use bytes::{Bytes, BytesMut};
+use futures::{Stream, StreamExt, stream};
+use kreisnetz_protocol::limits::TRANSFER_RATE_MIN;
 use tokio::io::{AsyncRead, AsyncReadExt};
 use tokio::time::{Instant, timeout_at};
 
@@ -93,4 +97,28 @@ async fn gather(pipe: &mut (impl AsyncRead + Unpin), kept: &mut BytesMut) -> io:
         }
     }
     Ok(true)
+}
+
+/// Returns how long `bytes` take at the minimum rate.
+const fn slowest(bytes: usize) -> Duration {
+    Duration::from_secs(bytes as u64 / TRANSFER_RATE_MIN)
+}
+
+/// Passes `body` on, but fails once it has been silent for `silence`. It also fails once it is that far behind
+/// the minimum rate, because a peer could otherwise trickle bytes forever.
+fn paced<E: Into<Box<dyn std::error::Error + Send + Sync>>>(
+    body: impl Stream<Item = Result<Bytes, E>> + Send + Unpin,
+    silence: Duration,
+) -> impl Stream<Item = io::Result<Bytes>> + Send {
+    let start = Instant::now();
+    stream::try_unfold((body, 0), move |(mut body, received)| async move {
+        let earned = start + slowest(received);
+        let deadline = earned.min(Instant::now()) + silence;
+        let Some(bytes) = timeout_at(deadline, body.next()).await? else {
+            return Ok(None);
+        };
+        let bytes = bytes.map_err(io::Error::other)?;
+        let received = received + bytes.len();
+        Ok(Some((bytes, (body, received))))
+    })
 }

@@ -1,5 +1,5 @@
 //! HTTP proxy support. Decides which destinations go through the proxy, and opens tunnels to them
-//! with `CONNECT` (RFC 9110 §9.3.6).
+//! with `CONNECT` (RFC 9110 §9.3.6). A request for an `http:` URL is handed to the proxy instead.
 
 use std::io;
 use std::net::SocketAddr;
@@ -12,6 +12,7 @@ use hyper::http::uri::Authority;
 use hyper::{Method, Request, Response, StatusCode, Uri, client, upgrade};
 use hyper_util::client::proxy::matcher::{Intercept, Matcher};
 use hyper_util::rt::TokioIo;
+use kreisnetz_address::WebAddress;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use tokio::net::{TcpStream, lookup_host};
 
@@ -28,6 +29,8 @@ const PORT: u16 = 80;
 pub struct Proxy {
     matcher: Arc<Matcher>,
     address: Option<Arc<str>>,
+    /// The scheme whose proxy is used. All connections between nodes count as `https`.
+    scheme: &'static str,
 }
 
 /// Error opening a tunnel. Dials return it wrapped in an [`io::Error`].
@@ -71,26 +74,40 @@ impl Proxy {
         Self {
             matcher: Arc::new(Matcher::builder().build_lossy()),
             address: None,
+            scheme: "https",
         }
     }
 
-    /// Creates a configuration for the proxy at `authority`.
+    /// Creates a configuration with the proxy for `tunnels`, and that for `http:` URLs.
     ///
-    /// `except` lists the hosts that bypass the proxy, in the syntax of `NO_PROXY`. `password` has
-    /// the form `name:password` and overrides any credentials in `authority`.
-    pub fn new(authority: &Authority, except: &str, password: Option<&str>) -> Self {
-        let host = authority
-            .as_str()
-            .rsplit_once('@')
-            .map_or(authority.as_str(), |(_, host)| host);
-        let url = match password {
-            Some(password) => format!("http://{}@{host}", userinfo(password)),
+    /// `except` lists the hosts that bypass them, in the syntax of `NO_PROXY`. `password` has
+    /// the form `name:password` and overrides any credentials in their addresses.
+    pub fn new(
+        tunnels: Option<&Authority>,
+        http: Option<&Authority>,
+        except: &str,
+        password: Option<&str>,
+    ) -> Self {
+        let url = |authority: &Authority| match password {
+            Some(password) => format!("http://{}@{}", userinfo(password), host_of(authority)),
             None => format!("http://{authority}"),
         };
-        let matcher = Matcher::builder().https(url).no(except).build_lossy();
+        let matcher = Matcher::builder()
+            .https(tunnels.map(url).unwrap_or_default())
+            .http(http.map(url).unwrap_or_default())
+            .no(except);
         Self {
-            matcher: Arc::new(matcher),
-            address: Some(host.into()),
+            matcher: Arc::new(matcher.build_lossy()),
+            address: tunnels.map(|authority| host_of(authority).into()),
+            ..Self::none()
+        }
+    }
+
+    /// Returns the configuration for `http:` URLs.
+    pub(super) fn for_http(self) -> Self {
+        Self {
+            scheme: "http",
+            ..self
         }
     }
 
@@ -114,14 +131,42 @@ impl Proxy {
             .map_err(io::Error::other)
     }
 
+    /// Connects to the proxy, and makes `request` one that the proxy forwards to `address` (RFC 9112 §3.2.2).
+    /// Squid opens tunnels only to port 443.
+    pub(super) async fn forward<B>(
+        &self,
+        address: &WebAddress,
+        request: &mut Request<B>,
+    ) -> io::Result<TcpStream> {
+        let Some(proxy) = self.before(&address.name, address.port) else {
+            return Err(io::ErrorKind::AddrNotAvailable.into());
+        };
+        let origin = destination(&address.name, address.port);
+        let url = format!("http://{}{}", origin.trim_end_matches(":80"), request.uri());
+        *request.uri_mut() = url.parse().map_err(io::Error::other)?;
+        if let Some(login) = proxy.basic_auth() {
+            let headers = request.headers_mut();
+            headers.insert(PROXY_AUTHORIZATION, login.clone());
+        }
+
+        let stream = connect(&proxy).await;
+        stream.map_err(|error| io::Error::other(ProxyError::Unreachable(error)))
+    }
+
     fn before(&self, host: &str, port: u16) -> Option<Intercept> {
-        let uri = format!("https://{}/", destination(host, port));
+        let uri = format!("{}://{}/", self.scheme, destination(host, port));
         self.matcher.intercept(&uri.parse().ok()?)
     }
 }
 
+/// Returns host and port, without credentials.
+fn host_of(authority: &Authority) -> &str {
+    let text = authority.as_str();
+    text.rsplit_once('@').map_or(text, |(_, host)| host)
+}
+
 fn destination(host: &str, port: u16) -> String {
-    if host.contains(':') {
+    if host.contains(':') && !host.starts_with('[') {
         format!("[{host}]:{port}")
     } else {
         format!("{host}:{port}")
@@ -170,24 +215,30 @@ async fn open(proxy: &Intercept, destination: &str) -> Result<TcpStream, ProxyEr
 
 /// Fails unless the proxy has agreed to open the tunnel.
 fn check_status(response: &Response<Incoming>) -> Result<(), ProxyError> {
+    check_login(response)?;
     match response.status() {
         status if status.is_success() => Ok(()),
-        StatusCode::PROXY_AUTHENTICATION_REQUIRED => {
-            // One header may list several challenges, and their parameters (RFC 9110, section 11.6.1).
-            let headers = response.headers().get_all(PROXY_AUTHENTICATE).iter();
-            let schemes: Vec<&str> = headers
-                .filter_map(|value| value.to_str().ok())
-                .flat_map(|value| value.split(','))
-                .filter_map(|challenge| challenge.split_whitespace().next())
-                .filter(|word| !word.contains(['=', '"']))
-                .collect();
-            Err(ProxyError::Password {
-                schemes: schemes.join(", "),
-            })
-        }
         status if status.is_server_error() => Err(ProxyError::NotReached(status)),
         status => Err(ProxyError::Refused(status)),
     }
+}
+
+/// Fails if the proxy asks for a login.
+pub(super) fn check_login(response: &Response<Incoming>) -> Result<(), ProxyError> {
+    if response.status() != StatusCode::PROXY_AUTHENTICATION_REQUIRED {
+        return Ok(());
+    }
+    // One header may list several challenges, and their parameters (RFC 9110, section 11.6.1).
+    let headers = response.headers().get_all(PROXY_AUTHENTICATE).iter();
+    let schemes: Vec<&str> = headers
+        .filter_map(|value| value.to_str().ok())
+        .flat_map(|value| value.split(','))
+        .filter_map(|challenge| challenge.split_whitespace().next())
+        .filter(|word| !word.contains(['=', '"']))
+        .collect();
+    Err(ProxyError::Password {
+        schemes: schemes.join(", "),
+    })
 }
 
 fn connect_request(proxy: &Intercept, destination: &str) -> Request<Empty<Bytes>> {
@@ -214,7 +265,8 @@ mod tests {
     #[test]
     fn excluded_hosts_bypass_the_proxy() {
         let proxy = Proxy::new(
-            &"proxy.intern:3128".parse().unwrap(),
+            Some(&"proxy.intern:3128".parse().unwrap()),
+            None,
             "intern.landkreis-uelzen.de, 10.0.0.0/8",
             None,
         );
@@ -229,7 +281,8 @@ mod tests {
     #[test]
     fn password_may_contain_any_character() {
         let proxy = Proxy::new(
-            &"other:one@proxy:80".parse().unwrap(),
+            Some(&"other:one@proxy:80".parse().unwrap()),
+            None,
             "",
             Some("uelzen:a@b:c/d é"),
         );

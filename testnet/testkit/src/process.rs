@@ -11,8 +11,9 @@ use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicU32, Ordering};
 
 /// Inherited environment variables that would change a node's behaviour.
-const REMOVED_VARIABLES: [&str; 11] = [
+const REMOVED_VARIABLES: [&str; 12] = [
     "ALL_PROXY",
+    "all_proxy",
     "HTTPS_PROXY",
     "HTTP_PROXY",
     "https_proxy",

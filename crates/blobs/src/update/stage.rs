@@ -17,10 +17,8 @@ use rustix::io::Errno;
 use super::SavedFolder;
 use super::place::{Place, open_folder};
 use super::plan::{self, Step};
-use crate::export::{ExportError, UNFINISHED, copy_and_hash};
+use crate::export::{ExportError, SEAL, UNFINISHED, copy_and_hash};
 
-/// The file that names both releases. It is there only while the stage has every remaining step.
-const SEAL: &str = "sealed";
 const SEAL_BYTES_MAX: u64 = 256;
 const ACL: &str = "system.posix_acl_access";
 /// The kernel's limit for the value of an extended attribute.

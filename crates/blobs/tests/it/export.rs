@@ -123,3 +123,21 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn export_that_was_killed_between_two_renames_is_finished() {
+    for moved in [&["a"][..], &["sub"], &["a", "sub"]] {
+        let folder = tempfile::tempdir().unwrap();
+        let hidden = folder.path().join(".kreisnetz-unfinished");
+        export(&hidden, &manifest(FILES), b"right").unwrap();
+        for name in moved {
+            fs::rename(hidden.join(name), folder.path().join(name)).unwrap();
+        }
+
+        // An attempt that fails in between deletes the hidden folder.
+        let _ = export(folder.path(), &manifest(FILES), b"wrong");
+        export(folder.path(), &manifest(FILES), b"right").unwrap();
+        assert_eq!(count(folder.path()), 2);
+        assert!(!export(folder.path(), &manifest(FILES), b"right").unwrap());
+    }
+}

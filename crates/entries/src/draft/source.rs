@@ -7,6 +7,9 @@ use toml::de::{DeTable, DeValue};
 use super::{DRAFT_BYTES_MAX, Problem};
 use crate::schema::{Issue, Path, slug};
 
+/// Maximum number of syntax errors that are explained. Later ones often follow from the first.
+const SYNTAX_ERRORS_MAX: usize = 10;
+
 /// A line and a column, both starting at 1.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(super) struct SourcePosition {
@@ -56,7 +59,7 @@ pub(super) struct Source {
 }
 
 impl Source {
-    /// Parses `text` and collects all syntax errors.
+    /// Parses `text` and collects its first syntax errors.
     pub(super) fn parse(file: &str, text: &str) -> (Self, Vec<Problem>) {
         let mut source = Self {
             file: file.to_owned(),
@@ -87,6 +90,7 @@ impl Source {
         }
         let mut problems: Vec<Problem> = errors
             .iter()
+            .take(SYNTAX_ERRORS_MAX)
             .map(|error| source.syntax_problem(error, text, &lines))
             .collect();
         // The parser may report the same error several times.

@@ -98,6 +98,7 @@ check-mail-timeout = der Mailserver antwortet nicht rechtzeitig
 check-mail-timeout-hint = den Betreiber des Mailservers fragen
 check-mail-tls = die verschlüsselte Verbindung zum Mailserver ist gescheitert ({ $detail })
 check-mail-tls-hint = den Port in mail.relay prüfen: 465 nutzt TLS von Anfang an, alle anderen STARTTLS
+check-mail-unconfirmed = der Mailserver hat eine Nachricht nicht bestätigt, sie aber möglicherweise zugestellt ({ $detail })
 check-mail-unreachable = der Mailserver ist nicht erreichbar ({ $detail })
 check-mail-unreachable-hint = mail.relay und die Firewall prüfen
 check-memory_short = der Arbeitsspeicher ist knapp, Gäste werden abgewiesen; die größten Kataloge sind { $names }

@@ -202,6 +202,7 @@ error-no_holder = Von hier aus ist kein Mitglied erreichbar, das die Dateien hat
 error-no_holder-past = Diese alte Version bewahrt nur { $publisher } auf, und von dort wurden die Dateien nicht geliefert
 error-no_holder-undelivered = Die Dateien wurden nicht geliefert
 error-node_busy = Der Knoten ist ausgelastet
+error-node_busy-holders = Die Knoten, die die Dateien haben könnten, sind ausgelastet: { $names }
 error-node_busy-index = Der Suchindex ist nicht benutzbar; der Knoten legt ihn neu an
 
 error-node_not_running = Der Knoten läuft nicht
@@ -355,6 +356,8 @@ error-too_large = Die zulässige Größe ist überschritten
 error-too_large-catalog = Der Katalog hätte mehr als { $limit } Einträge oder { $kib } KiB. Ziehen Sie Einträge zurück, die Sie nicht mehr brauchen
 error-too_large-entry = { $slug } hat { $actual } Bytes, mehr als ein Eintrag haben darf ({ $limit })
 error-too_large-file = { $file } hat mehr als { $limit } Bytes
+error-too_large-files = Die Dateien haben { $actual } Bytes; eine Version darf höchstens { $limit } haben
+error-too_large-git = git nennt für { $file } mehr als { $mib } MiB an Dateinamen, Tags oder Commits
 error-too_large-limit = Das sind mehr als { $limit } Bytes
 error-too_large-proposal = Der Vorschlag ist zu lang. Bitte kürzen Sie die Texte.
 error-too_large-proposals = Es sind bereits { $limit } Vorschläge offen. Bitte schließen Sie einige ab oder verwerfen Sie sie, und speichern Sie dann erneut.

@@ -890,7 +890,7 @@ help-topic-environment =
     PAGER                          für lange Ausgaben; Vorgabe less -FRX, leer: keiner
     VISUAL EDITOR                  der Editor für „bearbeiten“
     ACCESSIBLE                     1: keine Tabellen, Wörter statt Zeichen
-    HTTPS_PROXY                    Proxy, wenn proxy.url auf env steht
+    https_proxy, HTTPS_PROXY       Proxy, wenn proxy.url auf env steht
     STATE_DIRECTORY XDG_DATA_HOME  wo der Datenordner liegt
     RUNTIME_DIRECTORY              wo die Gruppe des Knotens den Socket zum
                                    Lesen findet; systemd setzt es

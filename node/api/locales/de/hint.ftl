@@ -387,6 +387,7 @@ hint-timeout-web_server =
     falls Ihr Proxy TLS aufbricht, sperrt womöglich er /kreisnetz/; fragen Sie Ihr Rechenzentrum
 hint-too_large = kürzen; große Texte gehören in eine angehängte Datei
 hint-too_large-file = prüfen Sie, ob es die richtige Datei ist
+hint-too_large-files = lassen Sie die größten Dateien weg, und verlinken Sie sie stattdessen
 hint-too_large-response = fragen Sie weniger Einträge auf einmal ab
 hint-unknown_command = kreisnetz hilfe
 hint-unknown_command-actions = kreisnetz hilfe { $parent }

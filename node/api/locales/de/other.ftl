@@ -230,6 +230,7 @@ failure-first = Fehler: { $text }
 failure-help = Hilfe: kreisnetz hilfe { $topic }
 failure-hint = Tipp:  { $text }
 failure-more = {"        "}{ $text }
+failure-more-problems = … und { $count } weitere, die --json nennt
 failure-suggestions =
     { $count ->
         [one] meinten Sie { $refs }?

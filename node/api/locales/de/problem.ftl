@@ -43,6 +43,7 @@ problem-config_wrong_address = „{ $key }“ ist { $value }; erlaubt: IP-Adress
 problem-config_wrong_base_path = „{ $key }“ ist { $value }; erlaubt: ein Pfad wie /katalog
 problem-config_wrong_choice = „{ $key }“ ist { $value }; erlaubt: { $allowed }
 problem-config_wrong_count = „{ $key }“ ist { $value }; erlaubt: eine ganze Zahl von { $least } bis { $limit }
+problem-config_wrong_exception = „{ $key }“ enthält „{ $value }“; das trifft auf keinen Rechner zu. Erlaubt sind ein Name, eine Domain wie *.intern.example, eine IP-Adresse oder ein Bereich wie 10.0.0.0/8, jeweils ohne Port
 problem-config_wrong_external = „{ $key }“ ist { $value }; erlaubt: HOST:PORT, https://HOST oder eine Multiadresse. Ein Name mit Umlaut braucht die ASCII-Schreibweise (Punycode)
 problem-config_wrong_host_name = „{ $key }“ ist { $value }; erlaubt: Hostnamen ohne Punkt am Ende, bei Umlauten in der ASCII-Schreibweise (Punycode)
 problem-config_wrong_host_port = „{ $key }“ ist { $value }; erlaubt: eine Adresse mit Port, wie 127.0.0.1:8480

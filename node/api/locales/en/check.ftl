@@ -98,6 +98,7 @@ check-mail-timeout = the mail server does not respond in time
 check-mail-timeout-hint = ask the operator of the mail server
 check-mail-tls = the encrypted connection to the mail server failed ({ $detail })
 check-mail-tls-hint = check the port in mail.relay: 465 uses TLS from the start, all others use STARTTLS
+check-mail-unconfirmed = the mail server has not confirmed a message, although it may have delivered it ({ $detail })
 check-mail-unreachable = the mail server is unreachable ({ $detail })
 check-mail-unreachable-hint = check mail.relay and the firewall
 check-memory_short = memory is short, so guests are refused; the largest catalogs are { $names }

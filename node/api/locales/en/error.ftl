@@ -202,6 +202,7 @@ error-no_holder = no holder of the files can be reached from here
 error-no_holder-past = only { $publisher } keeps this old version, and its node has not delivered the files
 error-no_holder-undelivered = the files were not delivered
 error-node_busy = the node is too busy
+error-node_busy-holders = the nodes that may have the files are too busy to send them: { $names }
 error-node_busy-index = the search index cannot be used; the node rebuilds it
 
 error-node_not_running = the node is not running
@@ -355,6 +356,8 @@ error-too_large = it is over its limit
 error-too_large-catalog = the catalog would have more than { $limit } entries or { $kib } KiB; withdraw entries that are no longer needed
 error-too_large-entry = { $slug } has { $actual } bytes, more than an entry may have ({ $limit })
 error-too_large-file = { $file } has more than { $limit } bytes
+error-too_large-files = the files have { $actual } bytes; a release may have { $limit }
+error-too_large-git = git lists more than { $mib } MiB of files, tags or commits for { $file }
 error-too_large-limit = it is larger than { $limit } bytes
 error-too_large-proposal = The proposal is too long. Please shorten the texts.
 error-too_large-proposals = { $limit } proposals are already open. Please finish or discard some of them, then save again.

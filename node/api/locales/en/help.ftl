@@ -873,7 +873,7 @@ help-topic-environment =
     PAGER                          shows long output; default less -FRX, empty: none
     VISUAL EDITOR                  the editor of edit
     ACCESSIBLE                     1: no tables, words instead of symbols
-    HTTPS_PROXY                    proxy, if proxy.url is env
+    https_proxy, HTTPS_PROXY       proxy, if proxy.url is env
     STATE_DIRECTORY XDG_DATA_HOME  default location of the data folder
     RUNTIME_DIRECTORY              location of the read-only socket for the
                                    node's group; set by systemd

@@ -387,6 +387,7 @@ hint-timeout-web_server =
     if your proxy inspects TLS, it may refuse /kreisnetz/ itself; ask your data centre
 hint-too_large = make it smaller; large texts belong in a file of an asset
 hint-too_large-file = check that it is the right file
+hint-too_large-files = leave out the largest files, and link to them instead
 hint-too_large-response = request fewer entries at a time
 hint-unknown_command = kreisnetz help
 hint-unknown_command-actions = kreisnetz help { $parent }

@@ -207,6 +207,7 @@ failure-first = error: { $text }
 failure-help = help: kreisnetz help { $topic }
 failure-hint = hint: { $text }
 failure-more = {"       "}{ $text }
+failure-more-problems = … and { $count } more, which --json lists
 failure-suggestions =
     { $count ->
         [one] did you mean { $refs }?

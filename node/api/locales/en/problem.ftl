@@ -43,6 +43,7 @@ problem-config_wrong_address = "{ $key }" is { $value }; allowed: IP addresses w
 problem-config_wrong_base_path = "{ $key }" is { $value }; allowed: a path such as /katalog
 problem-config_wrong_choice = "{ $key }" is { $value }; allowed: { $allowed }
 problem-config_wrong_count = "{ $key }" is { $value }; allowed: a whole number from { $least } to { $limit }
+problem-config_wrong_exception = "{ $key }" has "{ $value }", which matches no host. Give a name, a domain such as *.intern.example, an IP address or a range such as 10.0.0.0/8, without a port
 problem-config_wrong_external = "{ $key }" is { $value }; allowed: HOST:PORT, https://HOST or a multiaddress. A name with an umlaut needs its ASCII form (Punycode)
 problem-config_wrong_host_name = "{ $key }" is { $value }; allowed: host names without a final dot, in their ASCII form (Punycode) if they have an umlaut
 problem-config_wrong_host_port = "{ $key }" is { $value }; allowed: an address with its port, such as 127.0.0.1:8480

@@ -24,6 +24,11 @@ use unicode_normalization::UnicodeNormalization;
 /// Maximum size of a licence text or a `.gitignore` that is read.
 pub(crate) const TEXT_BYTES_MAX: u64 = 256 << 10;
 
+/// Maximum size of git's answer to one command. The names of the most files that a release can have take less.
+const OUTPUT_BYTES_MAX: u64 = 32 << 20;
+/// Number of bytes that are kept of git's error messages.
+const MESSAGE_BYTES_MAX: u64 = 4 << 10;
+
 /// The options with which git writes a complete index into one file, and runs no hook afterwards.
 const SCRATCH_INDEX: [&str; 8] = [
     "-c",
@@ -60,6 +65,10 @@ pub(crate) struct Object {
 impl Object {
     pub(super) fn is_regular_file(&self) -> bool {
         self.mode.starts_with("100")
+    }
+
+    pub(super) fn is_link(&self) -> bool {
+        self.mode == "120000"
     }
 
     pub(super) fn is_submodule(&self) -> bool {
@@ -388,15 +397,9 @@ impl Checkout {
         !answer.is_ok_and(|answer| answer == "false")
     }
 
-    /// Returns a small file of the folder as it is committed.
-    pub(crate) fn file(&self, path: &str) -> Option<Vec<u8>> {
-        self.run(&[
-            "cat-file",
-            "--",
-            "blob",
-            &format!("{}:./{path}", self.commit),
-        ])
-        .ok()
+    pub(crate) fn has_file(&self, path: &str) -> bool {
+        let object = format!("{}:./{path}", self.commit);
+        self.run(&["cat-file", "-e", "--", &object]).is_ok()
     }
 
     /// Passes the content of each blob to `receive`, with the value that came with its id.
@@ -440,18 +443,39 @@ impl Checkout {
     fn output(&self, git: Command, input: &[u8]) -> Result<Vec<u8>, Failure> {
         let mut child = self.spawn(git, Stdio::piped())?;
         let mut stdin = child.stdin.take().expect("stdin is piped");
-        // Git answers while it reads, and would wait forever once the pipe for its answers is full.
-        let output = std::thread::scope(|scope| {
+        let stdout = child.stdout.take().expect("stdout is piped");
+        let mut stderr = child.stderr.take().expect("stderr is piped");
+        let mut answer = Vec::new();
+        let mut message = Vec::new();
+
+        // Git answers while it reads, and would wait forever once one of its pipes is full.
+        let read = std::thread::scope(|scope| {
             // If git stops reading, its exit code says why.
             scope.spawn(move || stdin.write_all(input));
-            child.wait_with_output()
+            scope.spawn(|| {
+                (&mut stderr)
+                    .take(MESSAGE_BYTES_MAX)
+                    .read_to_end(&mut message)?;
+                io::copy(&mut stderr, &mut io::sink())
+            });
+            // Closing the pipe ends a git that has more to say.
+            stdout.take(OUTPUT_BYTES_MAX + 1).read_to_end(&mut answer)
         });
-        let output = output.map_err(|error| self.failure(error))?;
-        if !output.status.success() {
-            let message = String::from_utf8_lossy(&output.stderr);
+        let status = child.wait().map_err(|error| self.failure(error))?;
+        read.map_err(|error| self.failure(error))?;
+
+        if answer.len() as u64 > OUTPUT_BYTES_MAX {
+            let mib = OUTPUT_BYTES_MAX >> 20;
+            return Err(
+                failure!("error-too_large-git", file = self.folder.display(), mib)
+                    .hint(msg!("hint-import_invalid-tree")),
+            );
+        }
+        if !status.success() {
+            let message = String::from_utf8_lossy(&message);
             return Err(self.failure(message.lines().next().unwrap_or_default()));
         }
-        Ok(output.stdout)
+        Ok(answer)
     }
 
     fn spawn(&self, mut git: Command, stderr: Stdio) -> Result<Child, Failure> {

@@ -3,13 +3,13 @@
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
-use kreisnetz_api::failure::Failure;
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{DraftText, Problem};
 use kreisnetz_blobs::{ScanError, open_beneath};
 use kreisnetz_entries::draft::{Draft, ListedFile, is_excluded};
-use kreisnetz_entries::manifest::{FileMode, IMAGE_BYTES_MAX};
-use kreisnetz_entries::path::{PICTURE_COPIES, WHOLE_FOLDER};
+use kreisnetz_entries::manifest::{ASSET_BYTES_MAX, FileMode, IMAGE_BYTES_MAX};
+use kreisnetz_entries::path::{PATH_PARTS_MAX, PICTURE_COPIES, WHOLE_FOLDER};
 use kreisnetz_home::Home;
 use toml_edit::DocumentMut;
 
@@ -60,8 +60,15 @@ pub fn stage(
     }
     // A folder comes before the paths inside it.
     listed.sort_by_key(|file| (file.path.as_str() != WHOLE_FOLDER, file.path.clone()));
+    let source = |file: &ListedFile| if is_in_own(file) { &own } else { folder };
+    check_total(
+        home,
+        listed
+            .iter()
+            .map(|file| source(file).join(file.path.as_str())),
+    )?;
     for file in &listed {
-        let source = if is_in_own(file) { &own } else { folder };
+        let source = source(file);
         staging.add(file, source)?;
         staging.name_ignored(file, source, folder)?;
     }
@@ -80,6 +87,11 @@ pub(crate) fn stage_only(
     let Some(mut staging) = Staging::new(home, text, target) else {
         return Ok(Vec::new());
     };
+    check_total(
+        home,
+        packages.iter().map(|(parent, name)| parent.join(name)),
+    )?;
+
     let files = staging.draft.files();
     let listed = |path: &str| files.iter().find(|file| file.path.as_str() == path);
     if let Some(file) = listed(path) {
@@ -98,6 +110,19 @@ pub(crate) fn stage_only(
         }
     }
     staging.finish()
+}
+
+/// Fails if the files at `paths` are too large for one release together. A folder is checked when it is listed.
+fn check_total(home: &Home, paths: impl Iterator<Item = PathBuf>) -> Result<(), Failure> {
+    let found = paths.filter_map(|path| home.as_user(&path, || path.symlink_metadata().ok()));
+    let actual = found.fold(0, |sum: u64, file| sum.saturating_add(file.len()));
+    if actual > ASSET_BYTES_MAX {
+        return Err(
+            failure!("error-too_large-files", actual, limit = ASSET_BYTES_MAX)
+                .hint(msg!("hint-too_large-files")),
+        );
+    }
+    Ok(())
 }
 
 struct Staging<'a> {
@@ -152,7 +177,10 @@ impl<'a> Staging<'a> {
         }
         let checkout = Checkout::open(self.home, &path)?;
         if checkout.is_none() {
-            for empty in self.home.as_user(&path, || empty_folders(&path)) {
+            for empty in self
+                .home
+                .as_user(&path, || empty_folders(&path, PATH_PARTS_MAX))
+            {
                 let inside = empty.strip_prefix(folder).unwrap_or(&empty);
                 self.remarks
                     .warn(Remark::FilesEmpty, inside.to_string_lossy());
@@ -352,8 +380,12 @@ fn cleaned_picture(bytes: Vec<u8>) -> Option<Vec<u8>> {
     (bytes.len() as u64 <= IMAGE_BYTES_MAX).then_some(bytes)
 }
 
-/// Returns the empty folders at or below `folder`, outside repositories. Copying reports what is unreadable.
-fn empty_folders(folder: &Path) -> Vec<PathBuf> {
+/// Returns the empty folders at or below `folder`, outside repositories. Copying reports what is unreadable,
+/// or more than `levels` deep.
+fn empty_folders(folder: &Path, levels: usize) -> Vec<PathBuf> {
+    if levels == 0 {
+        return Vec::new();
+    }
     let entries = std::fs::read_dir(folder).into_iter().flatten();
     let entries: Vec<_> = entries.flatten().collect();
     if entries.is_empty() {
@@ -363,7 +395,7 @@ fn empty_folders(folder: &Path) -> Vec<PathBuf> {
         entry.file_type().is_ok_and(|kind| kind.is_dir()) && !is_repository(&entry.path())
     });
     folders
-        .flat_map(|entry| empty_folders(&entry.path()))
+        .flat_map(|entry| empty_folders(&entry.path(), levels - 1))
         .collect()
 }
 

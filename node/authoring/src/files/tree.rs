@@ -15,7 +15,7 @@ use kreisnetz_entries::encoding::decode_lossy;
 use kreisnetz_entries::manifest::{
     FILES_MAX, FileMode, Hazard, Manifest, ManifestError, ManifestFile, hazards,
 };
-use kreisnetz_entries::path::SafePath;
+use kreisnetz_entries::path::{PATH_PARTS_MAX, SafePath};
 use kreisnetz_entries::readme;
 use kreisnetz_home::{Home, io_failure, open_file, read_prefix};
 use unicode_normalization::UnicodeNormalization;
@@ -31,6 +31,8 @@ pub(super) const LFS_POINTER: &[u8] = b"version https://git-lfs.github.com/spec/
 
 /// Maximum number of links that are followed one after the other.
 const LINKS_MAX: usize = 8;
+/// Maximum length of a link's target. Linux creates no longer one.
+const TARGET_BYTES_MAX: u64 = 4_095;
 
 /// The files of a folder, listed but not yet read.
 #[derive(Debug)]
@@ -190,6 +192,7 @@ impl Tree {
         let mut uncommitted = checkout.local_paths()?;
         let objects = checkout.objects()?;
         let attributes = Attributes::of(checkout, &objects)?;
+        let targets = link_targets(checkout, &objects)?;
         let mut conversions: BTreeMap<&str, Vec<String>> = BTreeMap::new();
         let mut has_exports = false;
         for object in objects {
@@ -221,12 +224,12 @@ impl Tree {
                     remarks.warn(Remark::FilesSubmodules, path.to_string_lossy());
                     continue;
                 }
-                "120000" => link(
-                    checkout
-                        .file(&path.to_string_lossy())
-                        .unwrap_or_default()
-                        .as_slice(),
-                ),
+                _ if object.is_link() && object.size > TARGET_BYTES_MAX => {
+                    let why =
+                        format!("{name}: a link's target has at most {TARGET_BYTES_MAX} bytes");
+                    return Err(self.unfit(why));
+                }
+                _ if object.is_link() => link(&targets[&object.id]),
                 "100755" => FileMode::Executable,
                 _ => FileMode::Regular,
             };
@@ -275,6 +278,13 @@ impl Tree {
         if home.as_user(&folder, || is_repository(&folder)) {
             remarks.warn(Remark::FilesRepository, at.to_string_lossy());
             return Ok(());
+        }
+        if at.components().count() > PATH_PARTS_MAX {
+            let why = format!(
+                "{}: a path has at most {PATH_PARTS_MAX} parts",
+                at.display()
+            );
+            return Err(self.unfit(why));
         }
 
         for entry in home
@@ -396,6 +406,30 @@ impl Tree {
             _ => false,
         }
     }
+}
+
+/// Reads the targets of the links among `objects`, by their ids, unless they are too long.
+fn link_targets(
+    checkout: &Checkout,
+    objects: &[Object],
+) -> Result<BTreeMap<String, Vec<u8>>, Failure> {
+    let links = objects
+        .iter()
+        .filter(|object| object.is_link() && object.size <= TARGET_BYTES_MAX);
+    let blobs: Vec<_> = links.map(|link| (link.id.as_str(), &link.id)).collect();
+
+    let mut targets = BTreeMap::new();
+    if !blobs.is_empty() {
+        checkout.read_blobs(&blobs, |id, content| {
+            let mut target = Vec::new();
+            content
+                .read_to_end(&mut target)
+                .map_err(Failure::internal)?;
+            targets.insert(String::clone(id), target);
+            Ok(())
+        })?;
+    }
+    Ok(targets)
 }
 
 /// Returns the bytes of `file` except carriage returns, which git may add on checkout.

@@ -346,7 +346,7 @@ impl Planner<'_> {
     ) -> Result<Option<Message>, Failure> {
         let snapshot = &self.snapshot;
         let is_new = self.sources.leaf(slug)?.is_none();
-        for earlier in earlier_identities(snapshot, snapshot.own()?) {
+        for earlier in earlier_identities(snapshot) {
             let asset = EntryKey::new(earlier.identity.publisher(), slug.clone());
             // Our asset would take its place, without its releases and recalls.
             if is_new
@@ -387,7 +387,7 @@ impl Planner<'_> {
 
     fn load_retractions(&self) -> Result<Retractions, Failure> {
         let db = &self.sources.store_view.db;
-        let identities = earlier_identities(&self.snapshot, &self.own).chain([&self.own]);
+        let identities = earlier_identities(&self.snapshot).chain([&self.own]);
         let mut retractions = Retractions::new();
         for known in identities {
             for leaf in db

@@ -3,6 +3,7 @@
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{DraftText, Problem, ProblemLevel};
+use kreisnetz_entries::draft::DRAFT_BYTES_MAX;
 use kreisnetz_entries::encoding::decode;
 use kreisnetz_entries::text;
 
@@ -23,6 +24,12 @@ fn fit_notes(notes: &str) -> String {
 ///
 /// `import_invalid` if they are not UTF-8, and `draft_invalid` if they are too long.
 pub fn notes_of_file(file: &str, bytes: &[u8]) -> Result<String, Failure> {
+    if bytes.len() > DRAFT_BYTES_MAX {
+        return Err(
+            failure!("error-too_large-file", file, limit = DRAFT_BYTES_MAX)
+                .hint(msg!("hint-too_large-file")),
+        );
+    }
     let notes = decode(bytes).map_err(|error| {
         failure!("error-import_invalid-not_text", file, line = %error.line)
             .hint(msg!("hint-import_invalid-not_text"))

@@ -19,6 +19,7 @@ use kreisnetz_wording::{heads, labels};
 use self::monitoring::{Monitor, exit_code, service_name};
 use crate::connect::try_open;
 use crate::invocation::{Invocation, block_on};
+use crate::output::Output;
 use crate::render::layout::{Fact, facts, hanging};
 use crate::render::screen::{Layout, Mark, Screen};
 use crate::session::Session;
@@ -73,19 +74,55 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: StatusArgs) -> Resu
     match (loaded, monitor) {
         // Report early errors, such as unreadable settings, in the monitoring format too.
         (Err(failure), Some(monitor)) => {
-            let service = service_name(Instance::of_home(invocation.home().root()).as_ref());
-            let mut output = invocation.output();
-            let (line, exit) = monitoring::line(
+            let instance = Instance::of_home(invocation.home().root());
+            report(
                 monitor,
-                &service,
-                Err(&failure),
-                output.language,
-                &output.installation,
-            );
-            output.text(&line).map(|()| exit)
+                instance.as_ref(),
+                &failure,
+                &mut invocation.output(),
+            )
         }
         (loaded, _) => invocation.with_settings(&loaded?, |session| block_on(run(session, args))),
     }
+}
+
+/// Reports the `failure` to parse `words` in the monitoring format that they name, if any. The usual exit
+/// code of such a failure means CRITICAL to Nagios.
+pub(crate) fn report_usage(
+    words: &[String],
+    failure: Failure,
+    output: &mut Output<'_>,
+) -> Result<u8, Failure> {
+    // The mistyped word may be the command, or `--format` itself.
+    let is_status = super::find_command(words).is_none_or(|name| name == "status");
+    let monitor = words
+        .iter()
+        .find_map(|word| match word.rsplit('=').next()? {
+            "nagios" => Some(Monitor::Nagios),
+            "checkmk" => Some(Monitor::Checkmk),
+            _ => None,
+        });
+    let is_typed_for_a_monitor = is_status && words.iter().any(|word| word.starts_with('-'));
+    match monitor {
+        Some(monitor) if is_typed_for_a_monitor => report(monitor, None, &failure, output),
+        _ => Err(failure),
+    }
+}
+
+fn report(
+    monitor: Monitor,
+    instance: Option<&Instance>,
+    failure: &Failure,
+    output: &mut Output<'_>,
+) -> Result<u8, Failure> {
+    let (line, exit) = monitoring::line(
+        monitor,
+        &service_name(instance),
+        Err(failure),
+        output.language,
+        &output.installation,
+    );
+    output.text(&line).map(|()| exit)
 }
 
 /// Returns minimal settings for use when the config files cannot be read.

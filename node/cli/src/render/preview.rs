@@ -247,9 +247,10 @@ pub(crate) fn problems(problems: &[Problem], screen: &Screen) -> String {
             ..problem.clone().with_names("")
         };
         // A line number belongs to one file.
-        let group = groups
-            .iter_mut()
-            .find(|(other, _)| *other == common && problem.line.is_none());
+        let group = match problem.line {
+            Some(_) => None,
+            None => groups.iter_mut().find(|(other, _)| *other == common),
+        };
         match group {
             Some((_, members)) => members.push(problem),
             None => groups.push((common, vec![problem])),

@@ -27,13 +27,12 @@ pub(crate) fn reply(
     let range_start = range_start(request_headers, size);
     let offset = range_start.unwrap_or(0);
     let mut reply = match file.seek(SeekFrom::Start(offset)) {
-        Ok(_) => read(file.take(size - offset), permit),
+        Ok(_) => read(file, size - offset, permit),
         Err(_) => return StatusCode::INTERNAL_SERVER_ERROR.into_response(),
     };
 
     let headers = reply.headers_mut();
     headers.insert(header::ACCEPT_RANGES, HeaderValue::from_static("bytes"));
-    headers.insert(header::CONTENT_LENGTH, (size - offset).into());
     if range_start.is_some()
         && let Ok(range) = format!("bytes {offset}-{}/{size}", size - 1).parse()
     {
@@ -43,9 +42,14 @@ pub(crate) fn reply(
     reply
 }
 
-/// Streams `source` as an attachment. It is read one chunk at a time, as the client takes them, so a slow
-/// client occupies no thread. An error truncates the body.
-pub(crate) fn read(source: impl Read + Send + 'static, permit: impl Send + 'static) -> Reply {
+/// Streams `length` bytes of `source` as an attachment. It is read one chunk at a time, as the client takes
+/// them, so a slow client occupies no thread. An error truncates the body, which the length reveals.
+pub(crate) fn read(
+    source: impl Read + Send + 'static,
+    length: u64,
+    permit: impl Send + 'static,
+) -> Reply {
+    let source = source.take(length);
     let chunks = try_unfold((source, permit), |(mut source, permit)| async move {
         let next = spawn_blocking(move || {
             let mut chunk = Vec::with_capacity(CHUNK_BYTES);
@@ -58,7 +62,12 @@ pub(crate) fn read(source: impl Read + Send + 'static, permit: impl Send + 'stat
         next.await.map_err(io::Error::other)?
     });
     let body = Body::from_stream(chunks);
-    attachment(with_type(StatusCode::OK, "application/octet-stream", body))
+    let mut reply = with_type(StatusCode::OK, "application/octet-stream", body);
+    let headers = reply.headers_mut();
+    headers.insert(header::CONTENT_LENGTH, length.into());
+    // nginx would spool up to 1 GiB, and then read nothing for longer than we wait.
+    headers.insert("x-accel-buffering", HeaderValue::from_static("no"));
+    attachment(reply)
 }
 
 /// Streams the output of `write` as an attachment. `write` occupies a thread until the client has it all.

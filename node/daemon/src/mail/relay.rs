@@ -1,7 +1,7 @@
 //! Hands one message for one mailbox to an SMTP relay.
 //!
-//! lettre limits each response (100 kB), but not the duration of a session. So every delivery runs
-//! under a timeout, which closes the connection.
+//! lettre limits each response (100 kB), but not the duration of a session. So each step of a delivery
+//! runs under a timeout, which closes the connection.
 
 use std::error::Error;
 use std::io;
@@ -19,7 +19,8 @@ use lettre::message::header::{ContentType, HeaderName, HeaderValue};
 use lettre::message::{Mailbox, Message as Email};
 use lettre::transport::smtp::authentication::{Credentials, Mechanism};
 use lettre::transport::smtp::client::{AsyncSmtpConnection, TlsParameters};
-use lettre::transport::smtp::extension::ClientId;
+use lettre::transport::smtp::commands::{Data, Mail, Rcpt};
+use lettre::transport::smtp::extension::{ClientId, MailParameter};
 use tokio::time::timeout;
 
 use super::compose;
@@ -30,11 +31,13 @@ const CERTIFICATE_BYTES_MAX: u64 = 64 * 1024;
 /// The SMTP port that uses implicit TLS instead of STARTTLS (RFC 8314).
 const IMPLICIT_TLS_PORT: u16 = 465;
 const QUIT_TIMEOUT: Duration = Duration::from_secs(2);
+/// How long the relay may take to accept a message that it has received (RFC 5321 §4.5.3.2.6). It may scan it
+/// first. Giving up earlier would send the message again and again, although it is delivered each time.
+const ACCEPTANCE_TIMEOUT: Duration = Duration::from_mins(10);
 
-/// Whether `error` is the relay's refusal of one message or recipient, rather than a general
-/// failure.
+/// Whether `error` concerns one message or recipient, rather than the whole relay.
 pub(super) fn is_refusal(error: &MailError) -> bool {
-    error.cause == MailCause::Refused
+    matches!(error.cause, MailCause::Refused | MailCause::Unconfirmed)
 }
 
 pub(super) struct Relay {
@@ -70,6 +73,7 @@ impl Relay {
         Ok(Self { from, smtp })
     }
 
+    /// `limit` is the time for connecting. It does not cover the wait for the relay's last reply.
     pub(super) async fn send(
         &self,
         message: &Message,
@@ -78,16 +82,20 @@ impl Relay {
     ) -> Result<(), MailError> {
         let refused = |why: &dyn std::fmt::Display| MailError::new(MailCause::Refused, why);
         let to: Address = mailbox.parse().map_err(|_| refused(&mailbox))?;
-        let email = self.email(message, to).map_err(|error| refused(&error))?;
+        let email = self
+            .email(message, to.clone())
+            .map_err(|error| refused(&error))?;
 
-        let sending = self.smtp.send(&self.from, &email, limit);
-        match timeout(limit, sending).await {
-            Ok(Err(error)) if is_refusal(&error) => {
-                Err(refused(&format!("{mailbox}: {}", error.detail)))
-            }
-            Ok(result) => result,
-            Err(_) => Err(MailError::new(MailCause::Timeout, "")),
-        }
+        let connected = timeout(limit, self.smtp.connect(&self.from, limit / 3)).await;
+        let mut connection = connected.map_err(|_| MailError::new(MailCause::Timeout, ""))??;
+        let sent = hand_over(&mut connection, [&self.from, &to], &email, limit / 2).await;
+
+        // The result must not wait for QUIT: a timeout now would repeat an accepted message.
+        tokio::spawn(timeout(
+            QUIT_TIMEOUT,
+            async move { connection.abort().await },
+        ));
+        sent.map_err(|error| MailError::new(error.cause, format!("{mailbox}: {}", error.detail)))
     }
 
     fn email(&self, message: &Message, to: Address) -> Result<Email, lettre::error::Error> {
@@ -138,26 +146,6 @@ impl Smtp {
             has_tls: mail.tls,
             login,
         })
-    }
-
-    async fn send(&self, from: &Address, email: &Email, limit: Duration) -> Result<(), MailError> {
-        let mut connection = self.connect(from, limit / 3).await?;
-        // A relay that stalls on one recipient must not hold up the others.
-        let sent = timeout(
-            limit / 2,
-            connection.send(email.envelope(), &email.formatted()),
-        )
-        .await;
-
-        // The result must not wait for QUIT: a timeout now would repeat an accepted message.
-        tokio::spawn(timeout(
-            QUIT_TIMEOUT,
-            async move { connection.abort().await },
-        ));
-
-        let sent = sent.map_err(|elapsed| MailError::new(MailCause::Refused, elapsed))?;
-        sent.map(drop)
-            .map_err(|error| MailError::new(MailCause::Refused, error))
     }
 
     /// Connects, secures the connection and logs in. Never falls back to cleartext.
@@ -216,6 +204,46 @@ impl Smtp {
             .build()
             .map_err(|error| MailError::new(MailCause::Tls, error))?;
         Ok(Some(parameters))
+    }
+}
+
+/// Sends one message. A relay that stalls on its recipient for longer than `limit` must not hold up the others.
+///
+/// lettre's `send` would take all steps under one timeout.
+async fn hand_over(
+    connection: &mut AsyncSmtpConnection,
+    [from, to]: [&Address; 2],
+    email: &Email,
+    limit: Duration,
+) -> Result<(), MailError> {
+    let refused = |why: &dyn std::fmt::Display| MailError::new(MailCause::Refused, why);
+    let mut parameters = Vec::new();
+    // The body is always encoded as ASCII, but a stored `mail.from` may have umlauts.
+    if !from.to_string().is_ascii() {
+        parameters.push(MailParameter::SmtpUtfEight);
+    }
+    let envelope = async {
+        connection
+            .command(Mail::new(Some(from.clone()), parameters))
+            .await?;
+        connection
+            .command(Rcpt::new(to.clone(), Vec::new()))
+            .await?;
+        connection.command(Data).await
+    };
+    let reply = timeout(limit, envelope)
+        .await
+        .map_err(|elapsed| refused(&elapsed))?;
+    let reply = reply.map_err(|error| refused(&error))?;
+    if !reply.has_code(354) {
+        return Err(refused(&reply.code()));
+    }
+
+    match timeout(ACCEPTANCE_TIMEOUT, connection.message(&email.formatted())).await {
+        Ok(Ok(_)) => Ok(()),
+        Ok(Err(error)) if error.status().is_some() => Err(refused(&error)),
+        Ok(Err(error)) => Err(MailError::new(MailCause::Unconfirmed, error)),
+        Err(elapsed) => Err(MailError::new(MailCause::Unconfirmed, elapsed)),
     }
 }
 

@@ -356,6 +356,39 @@ async fn stalled_recipient_is_a_refusal() {
     );
 }
 
+/// Returns the settings for a relay that takes a message, and then runs `after_dot`.
+fn taking_relay(after_dot: impl FnOnce(&mut TcpStream) + Send + 'static) -> Config {
+    let mut config = relay(|mut stream| {
+        let mut lines = BufReader::new(stream.try_clone().unwrap()).lines();
+        for reply in ["220 relay", "250 hello", "250 from", "250 to", "354 go"] {
+            write!(stream, "{reply}\r\n").unwrap();
+            lines.next();
+        }
+        lines.any(|line| line.unwrap() == ".");
+        after_dot(&mut stream);
+    });
+    config.mail.tls = false;
+    config
+}
+
+#[tokio::test]
+async fn relay_may_scan_a_message_for_longer_than_any_other_step() {
+    const LIMIT: Duration = Duration::from_secs(3);
+    let scanning = taking_relay(|stream| {
+        std::thread::sleep(LIMIT);
+        let _ = stream.write_all(b"250 queued\r\n");
+    });
+    assert_eq!(send(&scanning, LIMIT).await, None);
+}
+
+#[tokio::test]
+async fn only_a_reply_makes_a_refusal() {
+    let refusing = taking_relay(|stream| stream.write_all(b"554 virus\r\n").unwrap());
+    assert_eq!(send(&refusing, PATIENCE).await, Some(MailCause::Refused));
+    let cause = send(&taking_relay(|_| {}), PATIENCE).await;
+    assert_eq!(cause.unwrap().as_str(), "unconfirmed");
+}
+
 #[tokio::test]
 async fn password_is_never_sent_in_cleartext() {
     let file = tempfile::NamedTempFile::new().unwrap();

@@ -105,7 +105,8 @@ impl Node {
                 let mut file = spool()?;
                 let asset = view.asset(&reference)?;
                 let archive = runtime.block_on(self.assets.archive(&asset))?;
-                io::copy(&mut archive.zip()?, &mut file).map_err(write_failure)?;
+                let (mut zip, _) = archive.zip()?;
+                io::copy(&mut zip, &mut file).map_err(write_failure)?;
                 file
             }
             Content::Bundle => {

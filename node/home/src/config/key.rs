@@ -1,6 +1,6 @@
 //! The metadata of a setting, and the validation of its values.
 
-use std::net::SocketAddr;
+use std::net::{IpAddr, SocketAddr};
 
 use http::uri::{Authority, Scheme, Uri};
 use ipnet::IpNet;
@@ -13,6 +13,8 @@ use super::login;
 use super::units::{Rate, Size};
 
 const PROXY_URL: &str = "proxy.url";
+const PROXY_EXCEPT: &str = "proxy.except";
+const MAIL_FROM: &str = "mail.from";
 const USER_LISTS: [&str; 2] = ["web.editors", "web.approvers"];
 
 /// Defines `Config`, a struct for each of its sections, and the table `SECTIONS`.
@@ -308,6 +310,22 @@ fn is_base_path(text: &str) -> bool {
         && segments.all(|part| !matches!(part, "" | "." | "..") && part.chars().all(is_plain))
 }
 
+/// Whether an item of `proxy.except` can match some host.
+fn is_exception(item: &str) -> bool {
+    item.split(',').map(str::trim).all(|part| {
+        let domain = part.strip_prefix("*.").unwrap_or(part).trim_matches('.');
+        let is_name = domain
+            .chars()
+            .all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
+        // The beginning of an address, such as `192.168.`, is compared only with names.
+        let is_number = domain.chars().all(|c| c.is_ascii_digit() || c == '.');
+        matches!(part, "" | "*")
+            || part.parse::<IpAddr>().is_ok()
+            || part.parse::<IpNet>().is_ok()
+            || (is_name && !is_number)
+    })
+}
+
 /// Whether `name` is rather several names. `Muster, Maria` and `CN=Muster,OU=IT` are one.
 fn is_list(name: &str) -> bool {
     let parts: Vec<&str> = name.split([',', ';']).map(str::trim).collect();
@@ -348,6 +366,16 @@ impl Key {
                 key,
                 value = value.to_string()
             ))
+        } else if key == PROXY_EXCEPT
+            && let Some(value) = items.find(|item| !is_exception(item))
+        {
+            Some(msg!("problem-config_wrong_exception", key, value))
+        } else if key == MAIL_FROM
+            && let Some(address) = value.as_str()
+            && !address.is_empty()
+            && !(RECIPIENT.accepts)(address)
+        {
+            Some((RECIPIENT.problem)(key, &value.to_string()))
         } else {
             None
         }

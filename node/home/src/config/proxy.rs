@@ -15,15 +15,21 @@ use crate::{Home, io_failure, read_login};
 /// Maximum size of the proxy credentials file.
 const PASSWORD_BYTES_MAX: u64 = 4 * 1024;
 
-/// Proxy variables in order of precedence. `curl` reads the same ones.
-const PROXY_VARIABLES: [&str; 4] = ["HTTPS_PROXY", "https_proxy", "ALL_PROXY", "all_proxy"];
+/// The variables that name the proxy for tunnels, in curl's order of precedence.
+const TUNNEL_VARIABLES: [&str; 4] = ["https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY"];
+
+/// The same for `http:` URLs. curl ignores `HTTP_PROXY`, because a web server's client can set it.
+const HTTP_VARIABLES: [&str; 3] = ["http_proxy", "all_proxy", "ALL_PROXY"];
 
 /// Variables listing the hosts that bypass the proxy.
-const NO_PROXY_VARIABLES: [&str; 2] = ["NO_PROXY", "no_proxy"];
+const NO_PROXY_VARIABLES: [&str; 2] = ["no_proxy", "NO_PROXY"];
 
-/// An HTTP proxy, as the settings and the environment name it.
+/// The HTTP proxies, as the settings and the environment name them.
 pub struct ProxySettings {
-    pub authority: Authority,
+    /// The proxy for other nodes and for `https:` URLs.
+    pub tunnels: Option<Authority>,
+    /// The proxy for `http:` URLs.
+    pub http: Option<Authority>,
     /// The hosts that bypass the proxy, in the syntax of `NO_PROXY`.
     pub except: String,
     /// `name:password`, from the password file.
@@ -39,16 +45,26 @@ impl LoadedConfig {
     /// password file.
     pub fn proxy(&self) -> Result<Option<ProxySettings>, Failure> {
         let settings = &self.config.proxy;
-        let (key, url) = match settings.url.as_str() {
+        let [tunnels, http] = match settings.url.as_str() {
             "none" => return Ok(None),
-            "env" => match first_set(self.variables(), &PROXY_VARIABLES) {
-                Some(named) => named,
-                None => return Ok(None),
-            },
-            url => ("proxy.url", url),
+            "env" => [&TUNNEL_VARIABLES[..], &HTTP_VARIABLES]
+                .map(|names| first_set(self.variables(), names)),
+            url => [Some(("proxy.url", url)); 2],
         };
+        let tunnels = tunnels.map(|(key, url)| {
+            proxy_authority(url).ok_or_else(|| {
+                failure!("error-config_invalid-proxy", %key).hint(msg!("hint-config_invalid-proxy"))
+            })
+        });
+        let tunnels = tunnels.transpose()?;
+        // A node rarely fetches such a URL, so a kind of proxy that we cannot use must not stop it.
+        let http = http.and_then(|(_, url)| proxy_authority(url).or(tunnels.clone()));
+        if tunnels.is_none() && http.is_none() {
+            return Ok(None);
+        }
 
-        let mut except = settings.except.join(",");
+        // `NO_PROXY` has no star in front of a domain.
+        let mut except = settings.except.join(",").replace("*.", ".");
         if settings.url == "env"
             && let Some((_, more)) = first_set(self.variables(), &NO_PROXY_VARIABLES)
         {
@@ -62,11 +78,9 @@ impl LoadedConfig {
             Some(read_password(&path)?)
         };
 
-        let authority = proxy_authority(url).ok_or_else(|| {
-            failure!("error-config_invalid-proxy", %key).hint(msg!("hint-config_invalid-proxy"))
-        })?;
         Ok(Some(ProxySettings {
-            authority,
+            tunnels,
+            http,
             except,
             password,
         }))
@@ -130,7 +144,7 @@ mod tests {
     fn settings_override_proxy_variables() {
         let proxy = |text: &str, variables: &[(&str, &str)]| {
             let proxy = loaded(text, variables).1.proxy().unwrap()?;
-            Some(format!("{} except {}", proxy.authority, proxy.except))
+            Some(format!("{} except {}", proxy.tunnels?, proxy.except))
         };
         let from_variable = Some("proxy.intern:3128 except ".to_owned());
         assert_eq!(proxy("", &[PROXY]), from_variable);
@@ -146,6 +160,13 @@ mod tests {
             proxy("[proxy]\nurl = \"proxy:80\"\nexcept = [\"a.de\"]", &both).unwrap(),
             "proxy:80 except a.de"
         );
+    }
+
+    #[test]
+    fn exception_may_begin_with_a_star() {
+        let settings = "[proxy]\nexcept = [\"*.a.de\", \"*\"]";
+        let proxy = loaded(settings, &[PROXY]).1.proxy().unwrap().unwrap();
+        assert_eq!(proxy.except, ".a.de,*");
     }
 
     #[test]

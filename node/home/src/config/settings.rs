@@ -58,10 +58,10 @@ settings! {
 
     /// The outbound proxy. The node tries to connect directly, through the proxy, and over HTTPS.
     proxy: Proxy {
-        /// An address such as `http://proxy.intern:3128`, "env" to use `HTTPS_PROXY` and
-        /// `NO_PROXY`, or "none". A login belongs in `password_file`.
+        /// An address such as `http://proxy.intern:3128`, "env" to use the variables that curl uses, such as
+        /// `https_proxy` and `no_proxy`, or "none". A login belongs in `password_file`.
         url: String = "env", Text(PROXY);
-        /// Hosts, domains and ranges that bypass the proxy.
+        /// Hosts, domains and ranges that bypass the proxy, such as "*.intern.example" or "10.0.0.0/8". Without a port.
         except: Vec<String> = [], List(ANY_ITEM);
         /// File that contains `name:password`, relative to the home.
         password_file: PathBuf = "", Text(ANY);
@@ -71,7 +71,7 @@ settings! {
     assets: Assets {
         /// Space for other publishers' files; each gets at most a quarter. Own and adopted files do not count.
         total: Size = "64GiB", Text(SIZE);
-        /// Keep copies of other publishers' files.
+        /// Keep copies of other publishers' files. If false, the node drops those that it has.
         keep_copies: bool = true, Bool;
         /// Upload limit per second, such as "2MiB".
         upload_rate: Rate = "none", Text(RATE);
@@ -143,7 +143,7 @@ settings! {
         certificate: PathBuf = "", Text(ANY);
         /// File that contains `name:password` for the relay, relative to the home. Requires `tls`.
         password_file: PathBuf = "", Text(ANY);
-        /// Sender address. If empty, `node.contact` is used.
+        /// Sender address, without umlauts. If empty, `node.contact` is used.
         from: String = "", Text(MAILBOX);
         /// Team mailboxes that receive recalls and the digest. If empty, `node.contact` is used.
         to: Vec<String> = [], List(RECIPIENT);

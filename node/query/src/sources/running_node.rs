@@ -149,6 +149,8 @@ pub enum MailCause {
     Settings,
     /// The relay refused one message or recipient.
     Refused,
+    /// The relay was sent a message, but has not said whether it accepts it.
+    Unconfirmed,
     /// The node cannot read or write its own data.
     Storage,
 }
@@ -170,6 +172,7 @@ impl MailCause {
             Self::PasswordFile => "password_file",
             Self::Settings => "settings",
             Self::Refused => "refused",
+            Self::Unconfirmed => "unconfirmed",
             Self::Storage => "storage",
         }
     }
@@ -217,6 +220,7 @@ impl MailProblem {
             MailCause::PasswordFile => msg!("check-mail-password_file", detail),
             MailCause::Settings => msg!("check-mail-settings", detail),
             MailCause::Refused => msg!("check-mail-refused", detail),
+            MailCause::Unconfirmed => msg!("check-mail-unconfirmed", detail),
             MailCause::Storage => msg!("check-mail-storage", detail),
         };
         msg!("check-mail", problem, waiting = self.waiting)
@@ -227,7 +231,7 @@ impl MailProblem {
         let MailError { cause, detail } = &self.error;
         match cause {
             MailCause::Unreachable => msg!("check-mail-unreachable-hint"),
-            MailCause::Timeout => msg!("check-mail-timeout-hint"),
+            MailCause::Timeout | MailCause::Unconfirmed => msg!("check-mail-timeout-hint"),
             MailCause::NoStarttls => msg!("check-mail-no_starttls-hint"),
             MailCause::Tls => msg!("check-mail-tls-hint"),
             MailCause::Certificate => msg!("check-mail-certificate-hint"),

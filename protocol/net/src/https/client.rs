@@ -28,7 +28,7 @@ use tokio_util::compat::{FuturesAsyncReadCompatExt, TokioAsyncReadCompatExt};
 use tokio_util::task::AbortOnDropHandle;
 
 use super::certificate::{Untrusted, issuer_of, tls_config};
-use super::{HELD, HTTP_BUFFER_BYTES, PATH, PIPE_BYTES, gather};
+use super::{HELD, HTTP_BUFFER_BYTES, PATH, PIPE_BYTES, gather, slowest};
 use crate::dial_rules::DialRules;
 use crate::happy_eyeballs::race;
 use crate::limits::TCP_SILENCE_MAX;
@@ -449,10 +449,11 @@ impl Link {
         bytes: Option<&[u8]>,
     ) -> io::Result<Response<Incoming>> {
         let path = format!("{PATH}/{}/{direction}?at={at}", self.session);
+        let limit = REQUEST_TIMEOUT + slowest(BASE64.encode_len(bytes.map_or(0, <[u8]>::len)));
         let begin = Instant::now();
         let mut pause = PAUSE_MIN;
         loop {
-            let sent = timeout(REQUEST_TIMEOUT, self.try_once(&path, bytes)).await;
+            let sent = timeout(limit, self.try_once(&path, bytes)).await;
             let error = match sent.unwrap_or_else(|_| Err(io::ErrorKind::TimedOut.into())) {
                 Ok(response) if response.status() == StatusCode::OK => return Ok(response),
                 Ok(response) if response.status() == StatusCode::GONE => {
@@ -509,7 +510,8 @@ mod tests {
         let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
         listener.set_nonblocking(true).unwrap();
         let proxy = Proxy::new(
-            &listener.local_addr().unwrap().to_string().parse().unwrap(),
+            Some(&listener.local_addr().unwrap().to_string().parse().unwrap()),
+            None,
             "",
             None,
         );

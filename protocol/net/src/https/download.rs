@@ -1,22 +1,24 @@
 //! Downloads a file from a user-supplied URL, through the proxy if one is configured.
 
 use std::io;
+use std::pin::pin;
 use std::time::Duration;
 
+use futures::TryStreamExt;
 use http_body_util::BodyExt;
 use hyper::body::Incoming;
 use hyper::header::LOCATION;
 use hyper::http::uri::PathAndQuery;
 use hyper::{Method, Response, StatusCode};
 use kreisnetz_address::WebAddress;
-use kreisnetz_protocol::limits::TRANSFER_RATE_MIN;
 use tokio::io::{AsyncWrite, AsyncWriteExt};
-use tokio::time::{Instant, timeout, timeout_at};
+use tokio::time::timeout;
 use url::{Position, Url};
 
 use super::client::{HttpsError, Requests, Web, request};
+use super::paced;
 use crate::dial_rules::DialRules;
-use crate::proxy::Proxy;
+use crate::proxy::{Proxy, check_login};
 
 /// Idle timeout.
 const SILENCE_MAX: Duration = Duration::from_secs(30);
@@ -125,39 +127,40 @@ async fn get(
     } else {
         DialRules::public_web()
     };
-    let web = Web::new(rules.with_proxy(proxy));
+    let is_plain = url.scheme() == "http";
+    let proxy = if is_plain { proxy.for_http() } else { proxy };
+    let web = Web::new(rules.with_proxy(proxy.clone()));
     if !is_typed_host {
         web.require_public_behind_proxy(address).await?;
     }
 
-    let mut requests = if url.scheme() == "http" {
-        Requests::handshake(web.open_socket(address).await?).await?
+    let mut request = request(Method::GET, address, path, None);
+    let is_forwarded = is_plain && proxy.is_for(&address.name, address.port);
+    let mut requests = if is_forwarded {
+        Requests::handshake(proxy.forward(address, &mut request).await?).await?
+    } else if is_plain {
+        Requests::handshake(web.connect_directly(address).await?).await?
     } else {
         web.connect(address).await?
     };
-    let response = requests
-        .send_request(request(Method::GET, address, path, None))
-        .await;
-    Ok((response.map_err(io::Error::other)?, requests))
+
+    let response = requests.send_request(request).await;
+    let response = response.map_err(io::Error::other)?;
+    if is_forwarded {
+        check_login(&response).map_err(io::Error::other)?;
+    }
+    Ok((response, requests))
 }
 
 /// Returns the number of bytes copied, or `limit + 1` if `body` is too large.
 async fn copy_body(
-    mut body: Incoming,
+    body: Incoming,
     limit: u64,
     mut into: impl AsyncWrite + Unpin,
 ) -> io::Result<u64> {
     let mut written = 0;
-    let start = Instant::now();
-    // Also enforce a minimum average rate, or a server could trickle bytes forever.
-    let deadline = |written: u64| {
-        let earned = start + Duration::from_secs(written / TRANSFER_RATE_MIN);
-        earned.min(Instant::now()) + SILENCE_MAX
-    };
-    while let Some(frame) = timeout_at(deadline(written), body.frame()).await? {
-        let Ok(bytes) = frame.map_err(io::Error::other)?.into_data() else {
-            continue;
-        };
+    let mut body = pin!(paced(body.into_data_stream(), SILENCE_MAX));
+    while let Some(bytes) = body.try_next().await? {
         written += bytes.len() as u64;
         if written > limit {
             return Ok(limit + 1);

@@ -22,9 +22,10 @@ use tokio::time::{MissedTickBehavior, interval, sleep, timeout};
 use tokio_io_timeout::TimeoutStream;
 
 use super::client::Hello;
+use super::cutters::Cutters;
 use super::forwarded::WebServers;
 use super::session::{Refused, Session, SessionStream, Sessions};
-use super::{BODY_MAX, FORM_MAX, HELD, HTTP_BUFFER_BYTES, PATH};
+use super::{BODY_MAX, FORM_MAX, HELD, HTTP_BUFFER_BYTES, PATH, paced, slowest};
 use crate::ip_block::IpBlock;
 use crate::limits::{CONNECTIONS_IN_MAX, PENDING_IN_MAX};
 use crate::slots::Slots;
@@ -45,12 +46,14 @@ const CONNECTIONS_MAX: usize =
 /// Timeout for reading request headers and for writing a response.
 const HEAD_WITHIN: Duration = Duration::from_secs(10);
 
-/// Timeout for reading a request body. It can be short, because the web server in front of the node
-/// buffers the whole body before forwarding it.
-const BODY_WITHIN: Duration = Duration::from_secs(15);
+/// How long a request body may pause, or lag behind the minimum rate. Its duration says nothing: nginx
+/// forwards a body once it is complete, but Apache as it arrives.
+const BODY_SILENCE_MAX: Duration = Duration::from_secs(15);
 
-/// Overall request timeout, including the long poll.
-const REQUEST_MAX: Duration = Duration::from_secs(2 * HELD.as_secs());
+/// Overall request timeout, for the slowest body and a long poll.
+const REQUEST_MAX: Duration = BODY_SILENCE_MAX
+    .saturating_add(slowest(FORM_MAX))
+    .saturating_add(HELD);
 
 /// Interval for removing expired sessions.
 const SWEEP_EVERY: Duration = Duration::from_secs(1);
@@ -94,6 +97,7 @@ struct Shared {
     hello: Hello,
     servers: WebServers,
     sessions: Arc<Sessions>,
+    cutters: Cutters,
     arrivals: mpsc::Sender<Arrival>,
     tests: Arc<Slots>,
     direct: Arc<Slots>,
@@ -159,6 +163,7 @@ pub(super) fn listen(
         hello,
         servers,
         sessions: Arc::default(),
+        cutters: Cutters::default(),
         arrivals,
         tests: Slots::new(TESTS_MAX, TESTS_PER_BLOCK_MAX),
         direct: Slots::new(DIRECT_MAX, DIRECT_MAX),
@@ -277,18 +282,24 @@ async fn handle_transfer(
     session.accepted().await?;
 
     if transfer.is_upload {
-        let received = timeout(BODY_WITHIN, receive(request, &session, transfer.at)).await;
-        received.unwrap_or(Err(Refused::Broken))?;
+        receive(request, &session, transfer.at).await?;
         Ok(text(StatusCode::OK, "received"))
     } else {
         // The headers would keep their read buffer alive for the whole long poll.
         drop(request);
         let sent = session.send(transfer.at).await;
-        if sent == Err(Refused::Ended) {
+        if sent == Err(Refused::Lost) {
+            shared.cutters.add(sender, Instant::now());
+        }
+        if matches!(sent, Err(Refused::Ended | Refused::Lost)) {
             // The client dials again at once, and must not find its old connection.
             shared.sessions.forget(transfer.number);
         }
-        let body = download_body(session, transfer.at, sent?);
+        let body = if shared.cutters.contains(sender, Instant::now()) {
+            whole(sent?)
+        } else {
+            download_body(session, transfer.at, sent?)
+        };
         Ok(of_type(StatusCode::OK, "application/octet-stream", body))
     }
 }
@@ -309,7 +320,7 @@ fn refusal(refused: Refused, sender: IpAddr) -> Response<Body> {
         tracing::warn!(event = "https_requests_limited", peer = %sender, %refused, "HTTPS requests are refused; established connections are not affected");
     }
     let status = match refused {
-        Refused::Ended => StatusCode::GONE,
+        Refused::Ended | Refused::Lost => StatusCode::GONE,
         Refused::Misplaced | Refused::Replaced => StatusCode::CONFLICT,
         Refused::Broken => StatusCode::BAD_REQUEST,
         Refused::Full => StatusCode::SERVICE_UNAVAILABLE,
@@ -330,14 +341,21 @@ fn hello_response(shared: &Shared) -> Response<Body> {
 async fn test_response(request: Request<Incoming>, shared: &Shared) -> Response<Body> {
     let held = query_number(&request, "held=").map_or(Duration::ZERO, Duration::from_secs);
 
-    let mut body = Limited::new(request.into_body(), FORM_MAX);
-    while let Some(frame) = body.frame().await {
-        if frame.is_err() {
-            return text(StatusCode::BAD_REQUEST, "the body is cut off, or too long");
-        }
+    if form_body(request)
+        .try_for_each(|_| async { Ok(()) })
+        .await
+        .is_err()
+    {
+        return text(StatusCode::BAD_REQUEST, "the body is cut off, or too long");
     }
     sleep(held.min(HELD)).await;
     hello_response(shared)
+}
+
+/// Returns the body of a request, within the limits on its size and its pace.
+fn form_body(request: Request<Incoming>) -> impl Stream<Item = io::Result<Bytes>> + Send {
+    let body = Limited::new(request.into_body(), FORM_MAX);
+    paced(body.into_data_stream(), BODY_SILENCE_MAX)
 }
 
 /// Passes the uploaded data to `session`, at stream offset `at`.
@@ -347,8 +365,7 @@ async fn receive(request: Request<Incoming>, session: &Session, at: u64) -> Resu
         .and_then(|kind| multer::parse_boundary(kind.to_str().ok()?).ok())
         .ok_or(Refused::Broken)?;
     // The parser buffers everything until it finds a boundary.
-    let body = Limited::new(request.into_body(), FORM_MAX).into_data_stream();
-    let mut form = multer::Multipart::new(body, boundary);
+    let mut form = multer::Multipart::new(form_body(request), boundary);
     // Parse the form lazily. The session allows one upload at a time, and this limit must also
     // apply while the start of the form is being read.
     let file = async {
@@ -517,6 +534,59 @@ mod tests {
         let (status, _) = exchange(socket, format!("{:032x}/down?at=1", 7), None).await;
         assert_eq!(status, StatusCode::GONE);
         assert_eq!(arrival.stream.read(&mut [0]).await.unwrap(), 0);
+
+        // The same proxy would cut the next long response too.
+        let poll = tokio::spawn(exchange(socket, format!("{:032x}/down?at=0", 8), None));
+        let mut arrival = arriving.recv().await.unwrap();
+        arrival.stream.accept();
+        let write = arrival.stream.write_all(&sent);
+        let (_, received) = tokio::select! {
+            response = poll => response.unwrap(),
+            _ = write.then(|_| std::future::pending::<()>()) => unreachable!(),
+        };
+        assert!(received.len() < 2 * BODY_MAX, "{} bytes", received.len());
+    }
+
+    /// Apache passes a body on as it arrives.
+    #[tokio::test]
+    #[ignore = "slow: takes twenty seconds"]
+    async fn upload_may_be_slow_but_not_trickle() {
+        let upload = async |bytes_per_tick: usize| {
+            let (socket, mut arriving) = listening().await;
+            let address = WebAddress {
+                name: "localhost".to_owned(),
+                port: socket.port(),
+            };
+            let request = request(Method::POST, &address, PATH, Some(&vec![7; BODY_MAX]));
+            let kind = request.headers()[CONTENT_TYPE].to_str().unwrap().to_owned();
+            let body = request.into_body().collect().await.unwrap().to_bytes();
+            let head = format!(
+                "POST {PATH}/{:032x}/up?at=0 HTTP/1.1\r\nContent-Type: {kind}\r\nContent-Length: {}\r\n\r\n",
+                7,
+                body.len()
+            );
+            let (mut reader, mut writer) = TcpStream::connect(socket).await.unwrap().into_split();
+            writer.write_all(head.as_bytes()).await.unwrap();
+            let mut arrival = arriving.recv().await.unwrap();
+            arrival.stream.accept();
+            tokio::spawn(async move {
+                let _guard = arrival.guard;
+                tokio::io::copy(&mut arrival.stream, &mut tokio::io::sink()).await
+            });
+            tokio::spawn(async move {
+                let mut ticks = interval(Duration::from_millis(100));
+                for chunk in body.chunks(bytes_per_tick) {
+                    ticks.tick().await;
+                    let _ = writer.write_all(chunk).await;
+                }
+                writer.forget();
+            });
+            let mut status = [0; 12];
+            reader.read_exact(&mut status).await.unwrap();
+            String::from_utf8_lossy(&status).into_owned()
+        };
+        let (slow, trickling) = tokio::join!(upload(1_800), upload(10));
+        assert_eq!([slow, trickling], ["HTTP/1.1 200", "HTTP/1.1 400"]);
     }
 
     #[tokio::test]

@@ -33,9 +33,12 @@ const STREAM_MAX: Duration = Duration::from_secs(5);
 /// Why a request is refused.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 pub(super) enum Refused {
-    /// The session has ended or never existed, or the requested bytes are no longer kept.
+    /// The session has ended or never existed.
     #[error("this session has ended")]
     Ended,
+    /// The requested bytes are no longer kept, so the session cannot go on.
+    #[error("these bytes were lost on the way")]
+    Lost,
     /// The stream cannot resume at the requested byte offset.
     #[error("bytes are missing before this place")]
     Misplaced,
@@ -254,7 +257,7 @@ impl Session {
     pub(super) async fn send(&self, at: u64) -> Result<Bytes, Refused> {
         self.touch();
         let sent = self.down.work(async |down| {
-            let taken = at.checked_sub(down.offset).ok_or(Refused::Ended)?;
+            let taken = at.checked_sub(down.offset).ok_or(Refused::Lost)?;
             let taken = usize::try_from(taken).unwrap_or(usize::MAX);
             if taken > down.sent.len() {
                 return Err(Refused::Misplaced);
@@ -434,7 +437,7 @@ mod tests {
         assert_eq!(session.send(2).await.unwrap(), "lzen");
         connection.write_all(b", Coesfeld").await.unwrap();
         assert_eq!(session.send(6).await.unwrap(), ", Coesfeld");
-        assert_eq!(session.send(5).await, Err(Refused::Ended), "forgotten");
+        assert_eq!(session.send(5).await, Err(Refused::Lost), "forgotten");
         assert_eq!(
             session.send(17).await,
             Err(Refused::Misplaced),

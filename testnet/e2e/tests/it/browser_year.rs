@@ -57,7 +57,7 @@ fn start_nginx(folder: &Path, nodes: &[Node], ports: [u16; 2]) -> Running {
         let (_, intranet) = SAMPLE.split_at(SAMPLE.find("# For the intranet").unwrap());
         let lines: Vec<_> = intranet
             .lines()
-            .filter(|line| !line.contains("ssl_certificate"))
+            .filter(|line| !line.contains("ssl_certificate") && !line.contains("listen [::]"))
             .collect();
         lines
             .join("\n")

@@ -591,15 +591,36 @@ fn withdrawal_in_the_browser_works_on_a_full_disk() {
 }
 
 #[test]
+fn form_that_is_too_large_is_refused_by_its_length() {
+    let town = office();
+    let mut stream = via(&town.nodes[0], "login.sock");
+    let head = format!(
+        "POST {PROPOSAL}/form HTTP/1.1\r\n{BROWSER}{EDITOR}Connection: close\r\n\
+         Content-Type: multipart/form-data; boundary=b\r\nContent-Length: {}\r\n\r\n",
+        2048 * MIB
+    );
+    stream.write_all(head.as_bytes()).unwrap();
+    let mut status = [0; 12];
+    stream.read_exact(&mut status).unwrap();
+    assert_eq!(String::from_utf8_lossy(&status), "HTTP/1.1 413");
+}
+
+#[test]
 fn web_server_examples_are_restrictive() {
     let read =
         |path| fs::read_to_string(format!("{}/../../{path}", env!("CARGO_MANIFEST_DIR"))).unwrap();
     let nginx = read("config/nginx.conf");
     assert!(nginx.contains("deny all;") && read("config/apache.conf").contains("Require ip"));
-    let appended = nginx.matches("X-Forwarded-For $proxy_add_x_forwarded_for;");
-    assert_eq!(appended.count(), nginx.matches("    proxy_pass").count());
+    let locations = nginx.matches("proxy_pass").count();
+    for line in [
+        "X-Forwarded-For $proxy_add_x_forwarded_for;",
+        "proxy_http_version 1.1;",
+    ] {
+        assert_eq!(nginx.matches(line).count(), locations, "{line}");
+    }
     let (public, intranet) = nginx.split_once("# For the intranet").unwrap();
     assert!(public.contains("listen [::]:443") && !intranet.contains("listen 443"));
+    assert!(public.contains("location = /robots.txt") && intranet.contains("listen [::]:8443"));
     assert!(!public.contains(".sock") && !public.contains("deny"));
     assert!(nginx.contains("proxy_set_header Remote-Groups \"\";"));
 }

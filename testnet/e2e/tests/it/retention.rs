@@ -51,18 +51,13 @@ fn keeps_adopted_files_until_the_adoption_ends() {
 }
 
 #[test]
-fn keeps_spare_copy_when_entry_returns() {
+fn keeps_copy_when_entry_returns() {
     let mut town = Town::started(2);
     let [publisher, holder] = &mut town.nodes[..] else {
         unreachable!()
     };
     publish_asset(publisher, "kuubu", "1.0.0");
     wait_for("the replica", || has_file(holder, "1.0.0"));
-    holder.stop();
-    // The replica becomes a spare copy.
-    holder.set("assets.keep_copies", "false");
-    holder.start();
-    holder.wait_ready();
 
     publisher.withdraw("kuubu", "mistake");
     wait_for("the grace period", || {
@@ -72,6 +67,6 @@ fn keeps_spare_copy_when_entry_returns() {
     wait_for("the reinstatement", || {
         retained_for(holder, "Retired").is_empty()
     });
-    assert_eq!(retained_for(holder, "Spare").len(), 1);
+    assert_eq!(retained_for(holder, "Keeper").len(), 1);
     assert!(has_file(holder, "1.0.0"));
 }

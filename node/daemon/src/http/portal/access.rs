@@ -102,16 +102,21 @@ fn shows_proxy(request: &Request) -> bool {
 
 /// Returns all addresses in `X-Forwarded-For`, or `None` if one is malformed.
 fn forwarded_for(request: &Request) -> Option<Vec<IpAddr>> {
-    let mut addresses = Vec::new();
+    let mut items = Vec::new();
     for line in request.headers().get_all("x-forwarded-for") {
-        for item in line.to_str().ok()?.split(',').map(str::trim) {
-            // IIS appends the port.
-            let with_port = || item.parse().ok().map(|socket: SocketAddr| socket.ip());
-            let ip: IpAddr = item.parse().ok().or_else(with_port)?;
-            addresses.push(ip.to_canonical());
-        }
+        items.extend(line.to_str().ok()?.split(',').map(str::trim));
     }
-    Some(addresses)
+
+    // A Squid that hides its clients writes `unknown`. Our web server, which comes last, must not.
+    let last = items.pop();
+    items.retain(|item| !item.eq_ignore_ascii_case("unknown"));
+    let parse = |item: &str| {
+        // IIS appends the port.
+        let with_port = || item.parse().ok().map(|socket: SocketAddr| socket.ip());
+        let ip: IpAddr = item.parse().ok().or_else(with_port)?;
+        Some(ip.to_canonical())
+    };
+    items.into_iter().chain(last).map(parse).collect()
 }
 
 #[cfg(test)]
@@ -170,6 +175,25 @@ mod tests {
             (SOCKET, "localhost", none, Some(Host)),
             (SOCKET, "intranet", none, Some(Forwarding)),
             (SOCKET, "intranet", (FORWARDED, "unknown"), Some(Forwarding)),
+            (SOCKET, "intranet", (FORWARDED, "unknown, 10.0.0.7"), None),
+            (
+                SOCKET,
+                "intranet",
+                (FORWARDED, "10.0.0.7, unknown"),
+                Some(Forwarding),
+            ),
+            (
+                SOCKET,
+                "intranet",
+                (FORWARDED, "unknown, 203.0.113.7"),
+                Some(Address),
+            ),
+            (
+                SOCKET,
+                "intranet",
+                (FORWARDED, "203.0.113.7, unknown, 10.0.0.7"),
+                Some(Address),
+            ),
             (
                 SOCKET,
                 "intranet",

@@ -163,7 +163,8 @@ pub(super) fn zip(archive: Archive, archived_files: &Arc<Semaphore>) -> Result<R
     let permit = permit.map_err(|_| ErrorCode::NodeBusy)?;
 
     let name = format!("{}.zip", archive.name);
-    Ok(named(download::read(archive.zip()?, permit), &name))
+    let (zip, length) = archive.zip()?;
+    Ok(named(download::read(zip, length, permit), &name))
 }
 
 /// `GET /pictures/{publisher}/{slug}/{name}`.

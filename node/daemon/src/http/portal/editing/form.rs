@@ -4,6 +4,7 @@ use std::io;
 use std::pin::pin;
 use std::time::{Duration, Instant};
 
+use axum::body::HttpBody;
 use axum::extract::Request;
 use bytes::Bytes;
 use futures::channel::mpsc::{UnboundedSender, unbounded};
@@ -44,6 +45,9 @@ pub(super) async fn read(
     request: Request,
     is_trusted: bool,
 ) -> Result<Form, Rejection> {
+    if request.body().size_hint().lower() > BODY_BYTES_MAX {
+        return Err(Rejection::Size);
+    }
     let media_type = single(request.headers(), "content-type").ok_or(Rejection::Body)?;
     let media_type = media_type.to_owned();
     let node = node.clone();
