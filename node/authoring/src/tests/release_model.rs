@@ -1362,6 +1362,18 @@ proptest! {
 }
 
 #[tokio::test]
+async fn words_of_a_release_that_a_thief_has_withdrawn_go() {
+    let history = History::of(&[
+        Event::Maker(Maker::Publish(B)),
+        Event::Thief(Thief::Withdraw(B)),
+        Event::Recover(Machine::Restored, Answers::Truthful),
+    ])
+    .await;
+    history.check_words();
+    history.end().await;
+}
+
+#[tokio::test]
 async fn recall_and_fix_survive_a_restore() {
     for (answers, offer) in [(Answers::Truthful, Some(B)), (Answers::None, None)] {
         let history = History::of(&[

@@ -190,6 +190,11 @@ impl<'a> Selection<'a> {
             let newest = releases.max_by_key(|release| release.order());
             newest.is_some_and(|release| release.is_aside)
         };
+        // He may also have withdrawn a release that the trusted side does not know yet.
+        let newly_withdrawn = self.newest.iter().filter(|(slug, leaf)| {
+            leaf.kind() == Kind::Release.name() && leaf.entry().is_none() && self.differs(slug)
+        });
+        let shortened: BTreeSet<Slug> = newly_withdrawn.map(|(slug, _)| slug.asset()).collect();
         // An asset may have lost all its releases.
         for slug in sides.iter().flat_map(|(_, histories)| histories.keys()) {
             let asset_in = |leaves: &Leaves<'a>| leaves.get(slug).map(|leaf| leaf.content());
@@ -203,7 +208,11 @@ impl<'a> Selection<'a> {
             // The trusted side decides if it can. A thief may have removed a release and left its words.
             let was_signed_together = match trusted.flatten() {
                 Some(source) => Some(source) == latest_in(&chosen),
-                None => [trusted, newest].contains(&Some(latest_in(&chosen))) && !ends_aside(slug),
+                None => {
+                    [trusted, newest].contains(&Some(latest_in(&chosen)))
+                        && !ends_aside(slug)
+                        && !shortened.contains(slug)
+                }
             };
             if !was_signed_together {
                 entries.extend(without(slug, FieldName::Words));
