@@ -102,18 +102,28 @@ pub(super) enum ArchiveError {
 
 /// Calls `visit` for each file in the archive, then verifies and returns the checksums. `visit`
 /// sees the contents before they are verified.
+///
+/// A file that the checksums of an `earlier` walk list is skipped, unless `visit` reads it.
 pub(super) fn walk<E: From<ArchiveError>>(
     file: &File,
+    earlier: &str,
     mut visit: impl FnMut(&str, u64, &mut dyn Read) -> Result<(), E>,
 ) -> Result<String, E> {
     let mut tar = tar::Archive::new(io::BufReader::new(file));
     let mut found = FoundMembers::default();
     let mut sums = None;
     let mut long_name = None;
+    let earlier: BTreeMap<_, _> = parse_sums(earlier).collect();
+    // Seeking would not notice a cut in the padding.
+    let members = if earlier.is_empty() {
+        tar.entries()
+    } else {
+        tar.entries_with_seek()
+    };
 
     // Use raw mode, because `tar` otherwise reads extension headers into memory. A file that
     // occupies 4 KB on disk can contain 2 GB of such headers.
-    for member in tar.entries().map_err(classify_error)?.raw(true) {
+    for member in members.map_err(classify_error)?.raw(true) {
         // If the file ends inside a header other than the first, the backup is truncated.
         let mut member = member.map_err(|error| {
             if found.sums.is_empty() || is_block_aligned(file) {
@@ -138,7 +148,10 @@ pub(super) fn walk<E: From<ArchiveError>>(
             continue;
         }
 
-        let sum = checksum_after(&mut member, bytes, |source| visit(&name, bytes, source))?;
+        let known = earlier.get(name.as_str()).copied();
+        let sum = checksum_after(&mut member, bytes, known, |source| {
+            visit(&name, bytes, source)
+        })?;
         found.add(&name, sum)?;
     }
 
@@ -170,9 +183,11 @@ impl FoundMembers {
 }
 
 /// Lets `visit` read a member of `bytes` bytes, then returns the checksum of the whole member.
+/// That is the `known` one if `visit` has read nothing.
 fn checksum_after<E: From<ArchiveError>>(
     member: impl Read,
     bytes: u64,
+    known: Option<&str>,
     visit: impl FnOnce(&mut dyn Read) -> Result<(), E>,
 ) -> Result<String, E> {
     let mut source = HashingReader {
@@ -181,6 +196,9 @@ fn checksum_after<E: From<ArchiveError>>(
         bytes: 0,
     };
     visit(&mut source)?;
+    if let Some(known) = known.filter(|_| source.bytes == 0 && bytes > 0) {
+        return Ok(known.to_owned());
+    }
     // Hash any bytes that `visit` left unread.
     io::copy(&mut source, &mut io::sink()).map_err(classify_error)?;
     if source.bytes != bytes {
@@ -326,13 +344,36 @@ mod tests {
         file.write_all(bytes).unwrap();
         io::Seek::rewind(&mut file).unwrap();
         let mut members = Vec::new();
-        walk(&file, |name, _, source| {
+        walk(&file, "", |name, _, source| {
             let mut bytes = Vec::new();
             source.read_to_end(&mut bytes)?;
             members.push((name.to_owned(), bytes));
             Ok::<_, ArchiveError>(())
         })?;
         Ok(members)
+    }
+
+    #[test]
+    fn later_walk_checks_only_what_it_reads() {
+        let walked = |content: &[u8], earlier: &str, wanted: &str| {
+            let mut bytes = build_archive(&[("a", b"one"), ("b", b"two")]);
+            bytes[BLOCK_BYTES as usize..][..3].copy_from_slice(content);
+            let mut file = tempfile::tempfile().unwrap();
+            file.write_all(&bytes).unwrap();
+            io::Seek::rewind(&mut file).unwrap();
+            walk(&file, earlier, |name, bytes, source| {
+                if name == wanted {
+                    read_bytes(source, bytes, bytes)?;
+                }
+                Ok::<_, ArchiveError>(())
+            })
+        };
+        let sums = walked(b"one", "", "").unwrap();
+        assert_eq!(walked(b"uno", &sums, "b").unwrap(), sums);
+        for (earlier, wanted) in [(sums.as_str(), "a"), ("", "b")] {
+            let result = walked(b"uno", earlier, wanted);
+            assert!(matches!(result, Err(ArchiveError::ChecksumMismatch(name)) if name == "a"));
+        }
     }
 
     #[test]

@@ -99,6 +99,7 @@ impl Restore {
     pub fn apply(self, now: Moment) -> Result<BackupRestoreData, Failure> {
         let home = &self.home;
         let backup = &self.backup;
+        backup.require_unchanged()?;
         let (catalog, _) = backup.read()?;
 
         create_folder(home.root(), FOLDER_MODE)?;

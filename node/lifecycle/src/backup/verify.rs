@@ -127,7 +127,7 @@ impl VerifiedBackup {
         })
     }
 
-    /// Calls `visit` for each file in the backup. Fails if the backup has changed since it was
+    /// Calls `visit` for each file in the backup. Fails if one that it reads has changed since it was
     /// verified.
     pub(super) fn walk(
         &self,
@@ -137,11 +137,19 @@ impl VerifiedBackup {
         (&self.file)
             .rewind()
             .map_err(|error| io_failure(path, &error))?;
-        let result = walk(&self.file, visit);
+        let result = walk(&self.file, &self.sums, visit);
         if result.map_err(|broken| broken.into_failure(path))? != self.sums {
             return Err(failure!("error-hash_mismatch-path", path = path.display()));
         }
         Ok(())
+    }
+
+    /// Fails if any file has changed since the backup was verified.
+    pub(super) fn require_unchanged(&self) -> Result<(), Failure> {
+        self.walk(|_, _, member| {
+            std::io::copy(member, &mut std::io::sink()).map_err(ArchiveError::Read)?;
+            Ok(())
+        })
     }
 
     /// Reads the catalog and the charter from the backup.
@@ -238,7 +246,7 @@ fn scan(file: &File) -> Result<Contents, WalkError> {
     let mut metadata = None;
     let mut report = None;
     let mut members = 0;
-    let sums = walk(file, |name, bytes, source| {
+    let sums = walk(file, "", |name, bytes, source| {
         members += 1;
         match name {
             METADATA => {
