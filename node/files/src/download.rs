@@ -24,15 +24,17 @@ use super::session::{self, FileStream, PeerError};
 
 /// Number of groups in one request: 256 KiB, which take 32 seconds at the minimum rate.
 const REQUEST_GROUPS: u64 = 16;
-/// Number of groups that are requested ahead, so that the holder does not wait for a round trip:
+/// Most groups that are requested ahead, so that the holder does not wait for a round trip:
 /// 4 MiB of a large file, or 256 small files.
 const IN_FLIGHT_GROUPS: u64 = 256;
+/// How long the responses that are requested ahead may keep the link busy.
+const LEAD: Duration = Duration::from_secs(1);
 /// After this time the next holder gets its turn, so that one cannot keep a download slow.
 pub(super) const TURN_MAX: Duration = Duration::from_secs(60);
 /// After this time a background copy requests nothing more, and gives up its stream to the next one.
 const BACKGROUND_TURN: Duration = Duration::from_secs(3);
-/// Number of groups that a background copy requests ahead before it knows the rate of the link.
-const BACKGROUND_GROUPS_MIN: u64 = 2;
+/// Number of groups that are requested ahead on the slowest link.
+const IN_FLIGHT_GROUPS_MIN: u64 = 2;
 /// Received data is synced to disk after this many bytes, or after [`SYNC_FILES`] files.
 const SYNC_BYTES: u64 = 64 * 1024 * 1024;
 const SYNC_FILES: usize = 1_024;
@@ -66,12 +68,13 @@ struct Pipeline {
     in_flight: VecDeque<(usize, Range<u64>)>,
     groups_max: u64,
     urgency: Urgency,
+    lead: Duration,
     started: Instant,
     answered_groups: u64,
 }
 
 impl Pipeline {
-    fn new(files: &[Missing], groups_max: u64, urgency: Urgency) -> Self {
+    fn new(files: &[Missing], groups_max: u64, urgency: Urgency, lead: Duration) -> Self {
         let mut queued = VecDeque::new();
         for (index, file) in files.iter().enumerate() {
             queued.extend(file.gaps.ranges().iter().map(|gap| (index, gap.clone())));
@@ -81,6 +84,7 @@ impl Pipeline {
             in_flight: VecDeque::new(),
             groups_max,
             urgency,
+            lead,
             started: Instant::now(),
             answered_groups: 0,
         }
@@ -88,20 +92,20 @@ impl Pipeline {
 
     /// Returns the number of groups that may be unanswered.
     ///
-    /// Whatever the holder has sent lies in front of a user's download on the same connection. A background
-    /// copy therefore requests only as much ahead as arrives in a second.
+    /// Whatever the holder has sent lies in front of the next download on the same connection. So only as
+    /// much is requested ahead as arrives within [`LEAD`].
     fn window(&self) -> u64 {
         let elapsed = self.started.elapsed();
-        match self.urgency {
-            Urgency::User => IN_FLIGHT_GROUPS,
-            Urgency::Background if elapsed >= BACKGROUND_TURN => 0,
-            Urgency::Background => {
-                let per_second = self.answered_groups * 1_000 / (elapsed.as_millis() as u64 + 1);
-                // The first response may come from a buffer, so the window at most doubles with each round.
-                let earned = per_second.min(2 * self.answered_groups);
-                IN_FLIGHT_GROUPS.min(BACKGROUND_GROUPS_MIN + earned)
-            }
-        }
+        let least = match self.urgency {
+            Urgency::Background if elapsed >= BACKGROUND_TURN => return 0,
+            Urgency::User if elapsed < self.lead => REQUEST_GROUPS,
+            _ => IN_FLIGHT_GROUPS_MIN,
+        };
+        let arriving =
+            self.answered_groups * self.lead.as_millis() as u64 / (elapsed.as_millis() as u64 + 1);
+        // The first response may come from a buffer, so the window at most doubles with each round.
+        let earned = arriving.min(2 * self.answered_groups);
+        IN_FLIGHT_GROUPS.min(least + earned)
     }
 
     /// Sends queued requests until the [window](Self::window) is full.
@@ -112,8 +116,12 @@ impl Pipeline {
         files: &[Missing],
     ) -> Result<(), PeerError> {
         let window = self.window();
-        // With two requests in the window, the link is busy while the next one is on its way.
-        let groups_max = self.groups_max.min(window / 2);
+        // With two requests in a small window, the link is busy while the next one is on its way.
+        let groups_max = if window < REQUEST_GROUPS {
+            self.groups_max.min(window / 2)
+        } else {
+            self.groups_max
+        };
         while self.groups_in_flight() < window
             && let Some((index, gap)) = self.queued.pop_front()
         {
@@ -164,6 +172,7 @@ pub(super) struct Download<'a> {
     /// holder may lack a different one.
     pub(super) is_stalled: bool,
     idle_timeout: Duration,
+    lead: Duration,
     urgency: Urgency,
 }
 
@@ -186,6 +195,7 @@ impl<'a> Download<'a> {
             syncing: JoinSet::new(),
             is_stalled: false,
             idle_timeout: session::IDLE_TIMEOUT,
+            lead: LEAD,
             urgency,
         }
     }
@@ -201,7 +211,7 @@ impl<'a> Download<'a> {
         stream: &mut FileStream<impl AsyncRead + AsyncWrite + Unpin>,
     ) -> Result<Result<TurnEnd, PeerError>, Failure> {
         let groups_max = if self.is_stalled { 1 } else { REQUEST_GROUPS };
-        let mut pipeline = Pipeline::new(&self.files, groups_max, self.urgency);
+        let mut pipeline = Pipeline::new(&self.files, groups_max, self.urgency, self.lead);
         let missing = self.missing_bytes();
         let started = Instant::now();
         let mut last_progress = Instant::now();
@@ -320,6 +330,19 @@ mod tests {
 
     const REQUEST_BYTES: u64 = 256 * 1024;
 
+    #[test]
+    fn download_asks_ahead_for_what_arrives_in_a_second() {
+        let window = |answered_groups| {
+            let mut pipeline = Pipeline::new(&[], REQUEST_GROUPS, Urgency::User, LEAD);
+            pipeline.started -= Duration::from_secs(100);
+            pipeline.answered_groups = answered_groups;
+            pipeline.window()
+        };
+        // 50 kB/s and 50 MB/s.
+        assert!((3..=5).contains(&window(300)));
+        assert_eq!(window(300_000), IN_FLIGHT_GROUPS);
+    }
+
     /// The stream to a holder that answers each request at once, or never if `answer` returns
     /// `None`. `answer` gets the number of the request and the correct slice.
     struct Holder<'a, F> {
@@ -433,6 +456,7 @@ mod tests {
         );
         // The holders below answer at once or never.
         download.idle_timeout = Duration::from_millis(10);
+        download.lead = Duration::from_secs(3_600);
         let total = download.missing_bytes();
 
         let result = download.receive_from(&mut holder(&source, answer)).await;
@@ -518,13 +542,13 @@ mod tests {
     #[tokio::test]
     async fn lacking_files_is_no_offence_and_no_progress() {
         assert_eq!(download(|_, _| absent()).await, (Ok(()), 0));
-        // The holder completes the first file after our first request, and has the second.
+        // The holder completes the first file after our second request, and has the other.
         let late = download(|number, slice| match number {
-            0 => absent(),
+            1 => absent(),
             _ => follows(slice),
         });
-        let in_flight = (IN_FLIGHT_GROUPS / REQUEST_GROUPS - 1) * REQUEST_BYTES;
-        assert_eq!(late.await, (Ok(()), in_flight + 100));
+        // One request was answered before it, and two were in flight behind it.
+        assert_eq!(late.await, (Ok(()), 3 * REQUEST_BYTES + 100));
     }
 
     #[tokio::test]

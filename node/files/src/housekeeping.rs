@@ -19,7 +19,7 @@ use kreisnetz_net::translate::Direction;
 use kreisnetz_replica::Snapshot;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::{broadcast, mpsc};
-use tokio::time::{Instant, sleep, sleep_until, timeout};
+use tokio::time::{Instant, sleep_until, timeout};
 use tokio_util::sync::CancellationToken;
 
 use super::Assets;
@@ -130,6 +130,7 @@ async fn run_rounds(assets: &Assets, turns: mpsc::Sender<Due>) {
             Vec::new()
         });
         let pause = throttle::pause_after(start.elapsed(), assets.timing.round_pause);
+        let earliest = Instant::now() + pause;
 
         let due = assets.by_publisher(retries.due(&missing));
         if turns.send(due).await.is_err() {
@@ -144,7 +145,7 @@ async fn run_rounds(assets: &Assets, turns: mpsc::Sender<Due>) {
                 Ok(()) = fork_changes.changed() => {}
                 is_idle = assets.wait_for_retry() => retries.is_idle = is_idle,
             }
-            sleep(pause).await;
+            sleep_until(earliest).await;
         };
         let membership_change = async {
             let is_urgent = |now: &Snapshot| {
