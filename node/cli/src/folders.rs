@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::msg;
+use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{HeldRelease, InboxItem, Resolution, ResolveRequest};
 use kreisnetz_home::io_failure;
 use kreisnetz_wording::recalls;
@@ -29,22 +29,30 @@ pub(crate) fn present(folders: &[String]) -> impl Iterator<Item = &String> {
     folders.iter().filter(|folder| !is_missing(folder))
 }
 
+/// Names each folder that `item` is about, with the command to update it if there is a release to go to.
+pub(crate) fn advice(item: &InboxItem) -> impl Iterator<Item = Message> {
+    let can_update = recalls::steps(item).is_none() || recalls::has_fix(item);
+    present(&item.folders).map(move |folder| {
+        if can_update {
+            msg!("update-command", folder)
+        } else {
+            msg!("update-affected", folder)
+        }
+    })
+}
+
 /// Returns what to do about an open warning or a new version, unless `item` is something else.
 pub(crate) fn steps(item: &InboxItem, screen: &Screen) -> Option<String> {
-    let update = |folder| command(screen, msg!("update-command", folder));
-    let updates: String = present(&item.folders).map(update).collect();
+    let folders: String = advice(item).map(|step| command(screen, step)).collect();
     let Some(general) = recalls::steps(item) else {
-        return Some(updates).filter(|text| !text.is_empty());
+        return Some(folders).filter(|text| !text.is_empty());
     };
 
     Some(match item.affected() {
-        Some(affected) if recalls::has_fix(item) && !updates.is_empty() => {
-            updates + &command(screen, msg!("recall-steps-no-fix", affected))
+        Some(affected) if recalls::has_fix(item) && !folders.is_empty() => {
+            folders + &command(screen, msg!("recall-steps-no-fix", affected))
         }
-        _ => {
-            let name = |folder| command(screen, msg!("update-affected", folder));
-            present(&item.folders).map(name).collect::<String>() + &command(screen, general)
-        }
+        _ => folders + &command(screen, general),
     })
 }
 

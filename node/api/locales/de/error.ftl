@@ -420,6 +420,7 @@ error-usage-estimate = Die Angabe „geschätzt“ gilt für beide Beträge und 
 error-usage-extra = Unerwartete Angabe „{ $value }“
 error-usage-foreign_entry = { $ref } gehört einem anderen Herausgeber; ändern können Sie nur eigene Einträge
 error-usage-found_connected = Dieser Datenordner gehört bereits zum Netz „{ $name }“
+error-usage-from_other = { $folder } entspricht eher { $closer } als { $release }
 error-usage-from_unrelated = { $folder } enthält anscheinend nicht { $release }. Dateien: { $equal } gleich, { $count } geändert oder nicht vorhanden. Sind einige gleich und stimmt die Version, bestätigen Sie das im Terminal, ohne --yes
 error-usage-from_version = --from erwartet die Version, die der Ordner enthält: { $ref }@VERSION
 error-usage-hide_own = Einen eigenen Eintrag können Sie nicht ausblenden, sondern nur zurückziehen

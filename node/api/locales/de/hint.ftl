@@ -432,6 +432,7 @@ hint-usage-edit_release = um diese Version anzubieten, ergänzen Sie --latest; u
 hint-usage-editor = nennen Sie in VISUAL oder EDITOR einen installierten Editor, etwa EDITOR=nano
 hint-usage-estimate = geben Sie --cost-once und --cost-year an, bei geschätzten Beträgen mit --estimate
 hint-usage-found_connected = für den Beitritt --found weglassen; für eine Gründung einen neuen Datenordner angeben: --home ORDNER
+hint-usage-from_other = führen Sie { $kreisnetz } update { QUOTE($folder) } --from { QUOTE($closer) } aus; stimmt Ihre Version doch, bestätigen Sie das im Terminal, ohne --yes
 hint-usage-hide_own = { $kreisnetz } zurückziehen { QUOTE($slug) } --reason legal
 hint-usage-host = HOST, HOST:PORT (443 oder ab 1024) oder https://HOST/kreisnetz mit einem öffentlichen Namen angeben; andere Pfade verwenden Knoten nicht
 hint-usage-host_ascii = den Namen in der Schreibweise des DNS angeben: { $value }

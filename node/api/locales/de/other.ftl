@@ -581,6 +581,7 @@ update-added = neu
 update-affected = Betroffen: { $folder }
 update-ahead = In { $folder } bleibt { $version }. Angeboten wird { $offered }; sie ist nicht neuer.
 update-changed = geändert
+update-closer = Der Ordner entspricht eher { $closer }.
 update-command = Ordner aktualisieren: { $kreisnetz } aktualisieren { QUOTE($folder) }
 update-compared = Dateien von { $release }: { $equal } gleich, { $count } geändert oder nicht vorhanden.
 update-conflict-added = { $path }: Die Version fügt diese Datei hinzu, aber an ihrer Stelle liegt etwas von Ihnen.

@@ -190,6 +190,7 @@ problem-no_german = Der deutsche Text (de) ist Pflicht
 problem-no_licence_file = Für eine eigene Lizenz ist eine Datei mit dem Zweck „Lizenztext“ erforderlich
     .form = Bitte laden Sie die Lizenz als Datei der Art „Lizenztext“ hoch.
 problem-not_utf8 = kein UTF-8; speichern Sie die Datei in der Codierung „UTF-8“
+problem-notes_shortened = die Hinweise werden auf { $limit } Zeichen gekürzt; eigene Hinweise geben Sie mit --notes DATEI an
 problem-notes_unchanged = dies sind noch die Neuerungen der Version { $before }; bitte anpassen oder löschen
 problem-number_range = { $actual } liegt nicht zwischen { $least } und { $limit }
     .form = Bitte schreiben Sie eine Zahl von { $least } bis { $limit }.

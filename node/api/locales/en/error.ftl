@@ -416,6 +416,7 @@ error-usage-estimate = the mark "estimated" applies to both amounts, and would a
 error-usage-extra = unexpected argument "{ $value }"
 error-usage-foreign_entry = { $ref } is another publisher's entry; you can change only your own
 error-usage-found_connected = this home already belongs to the network "{ $name }"
+error-usage-from_other = { $folder } is closer to { $closer } than to { $release }
 error-usage-from_unrelated = { $folder } does not seem to hold { $release }. Files: { $equal } equal, { $count } changed or missing. If some are equal and the version is right, confirm it at a terminal, without --yes
 error-usage-from_version = --from needs the version that the folder holds: { $ref }@VERSION
 error-usage-hide_own = your own entry cannot be hidden, only withdrawn

@@ -432,6 +432,7 @@ hint-usage-edit_release = to offer that release, add --latest; to correct its de
 hint-usage-editor = name an installed editor in VISUAL or EDITOR, such as EDITOR=nano
 hint-usage-estimate = give both --cost-once and --cost-year, with --estimate if they are estimates
 hint-usage-found_connected = to join it, leave out --found; to found another one, use a new home: --home DIR
+hint-usage-from_other = run { $kreisnetz } update { QUOTE($folder) } --from { QUOTE($closer) }; if your version is right, confirm it at a terminal, without --yes
 hint-usage-hide_own = { $kreisnetz } withdraw { QUOTE($slug) } --reason legal
 hint-usage-host = give HOST, HOST:PORT (443, or 1024 and above), or https://HOST/kreisnetz with a public name; nodes use no other path
 hint-usage-host_ascii = write the name as the DNS has it: { $value }

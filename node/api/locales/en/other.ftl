@@ -556,6 +556,7 @@ update-added = added
 update-affected = Affected: { $folder }
 update-ahead = { $folder } keeps { $version }. On offer is { $offered }, which is not newer.
 update-changed = changed
+update-closer = The folder is closer to { $closer }.
 update-command = Update the folder: { $kreisnetz } update { QUOTE($folder) }
 update-compared = Files of { $release }: { $equal } equal, { $count } changed or missing.
 update-conflict-added = { $path }: the release adds this file, but something of yours is in its way.

@@ -185,6 +185,7 @@ problem-no_german = the German text (de) is required
 problem-no_licence_file = a custom licence needs a file of role licence
     .form = Please upload the licence as a file of the type “Licence text”.
 problem-not_utf8 = not UTF-8; save the file in the encoding "UTF-8"
+problem-notes_shortened = the notes are shortened to { $limit } characters; to write your own, use --notes FILE
 problem-notes_unchanged = these are still the notes of version { $before }; update or delete them
 problem-number_range = { $actual } is not between { $least } and { $limit }
     .form = Please write a number from { $least } to { $limit }.

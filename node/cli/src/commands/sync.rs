@@ -1,6 +1,6 @@
 //! `sync`: fetches newer catalogs once, and hands over the own one.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Message, Value, msg};
@@ -11,7 +11,7 @@ use kreisnetz_home::config::LoadedConfig;
 use super::import;
 use crate::bundle_file::Download;
 use crate::connect::{self, Node};
-use crate::folders::present;
+use crate::folders::advice;
 use crate::handover;
 use crate::progress::{Progress, Unit};
 use crate::render::layout::marked_line;
@@ -45,18 +45,22 @@ pub(super) async fn run(session: &mut Session<'_>, _: SyncArgs) -> Result<u8, Fa
 
     let items = node.call(&InboxRequest::default()).await?.data.items;
     let unresolved = items.into_iter().filter(|item| item.unresolved.is_some());
-    let mut folders: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+    let mut folders: BTreeMap<String, Vec<Message>> = BTreeMap::new();
     for item in unresolved {
         let of_entry = folders.entry(item.reference.to_string()).or_default();
-        of_entry.extend(present(&item.folders).cloned());
+        for step in advice(&item) {
+            if !of_entry.contains(&step) {
+                of_entry.push(step);
+            }
+        }
     }
     for (reference, folders) in folders {
         let message = msg!("warning-unresolved", where = reference);
         response
             .warnings
             .push(Warning::of_kind(WarningKind::Unresolved, message));
-        for folder in folders {
-            response = response.warn(msg!("update-command", folder));
+        for step in folders {
+            response = response.warn(step);
         }
     }
     if response.data.withheld.is_empty() {

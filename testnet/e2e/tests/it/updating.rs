@@ -215,6 +215,21 @@ fn moved_folder_needs_its_release_named() {
 }
 
 #[test]
+fn folder_is_not_taken_for_another_release() {
+    let town = adopted();
+    let user = &town.nodes[1];
+    release(&town, "1.1", "true");
+    release(&town, "1.2", "true");
+    data(user, "update app --forget");
+    let wrong = run_line(user, "update app --from uelzen/app@1.2");
+    assert_refused(&wrong, &["closer to uelzen/app@1.0"]);
+    assert_refused(&run_line(user, "update app"), &["--from"]);
+
+    data(user, "update app --from uelzen/app@1.0");
+    assert_eq!(read(user, "app/VERSION"), "1.2");
+}
+
+#[test]
 fn interrupted_update_is_finished_even_after_its_recall() {
     let town = adopted();
     let [maker, user] = &town.nodes[..] else {
@@ -318,6 +333,11 @@ fn sync_names_the_folder_with_a_recalled_release() {
     settle(&town);
     let command = format!("update {}", path(user, "app").display());
     assert_says(&run_line(user, "sync"), &["RECALLED", &command]);
+
+    data(maker, "recall app@1.1 --reason Unsicher");
+    settle(&town);
+    let affected = format!("Affected: {}", path(user, "app").display());
+    assert_says(&run_line(user, "sync"), &[&affected]);
 }
 
 #[test]

@@ -146,16 +146,12 @@ impl<'c> Updater<'c> {
             return Err(failure!("error-usage-from_version", ref = release)
                 .hint(msg!("hint-not_found-version", ref = release)));
         }
-        let listed = self
-            .list_files(session, release.to_owned(), None, true)
-            .await?;
-        let manifest = manifest_of(self.client, &listed).await?;
-        let [equal, different] = self.disk.with(|folder| folder.compare(&manifest))?;
-        let folder = &self.disk.named;
-        let (equal, count) = (equal.len(), different.len());
+        let (listed, equal, different) = self.compare(session, release.to_owned()).await?;
+        let (folder, count) = (&self.disk.named, different.len());
         // Only a person who has seen the list can know that a folder is that far from its release.
         let is_asked = session.needs_confirmation() && session.is_interactive();
-        if equal == 0 || (equal < count && !is_asked && !session.global.dry_run) {
+        let is_unseen = !is_asked && !session.global.dry_run;
+        if equal == 0 || (equal < count && is_unseen) {
             let hint = msg!("hint-not_found-version", ref = listed.reference);
             let failure = failure!("error-usage-from_unrelated", folder, release, equal, count);
             return Err(failure.hint(hint));
@@ -167,6 +163,14 @@ impl<'c> Updater<'c> {
         );
         for path in different {
             text += &format!("  {path}\n");
+        }
+        if let Some(closer) = self.closer_release(session, &listed, equal, count).await {
+            let closer = format!("{}@{}", listed.reference, closer.pin());
+            if is_unseen {
+                return Err(failure!("error-usage-from_other", folder, release, closer)
+                    .hint(msg!("hint-usage-from_other", folder, closer)));
+            }
+            text += &message_line(session.screen, msg!("update-closer", closer));
         }
         session.show(&text);
         if session.global.dry_run {
@@ -192,6 +196,51 @@ impl<'c> Updater<'c> {
             item = Some(self.record(event, Some(&staged), false).await?);
         }
         Ok(item)
+    }
+
+    /// Returns how many files of `release` the folder has, and those that it lacks or has changed.
+    async fn compare(
+        &self,
+        session: &mut Session<'_>,
+        release: String,
+    ) -> Result<(FetchData, usize, Vec<SafePath>), Failure> {
+        let listed = self.list_files(session, release, None, true).await?;
+        let manifest = manifest_of(self.client, &listed).await?;
+        let [equal, different] = self.disk.with(|folder| folder.compare(&manifest))?;
+        Ok((listed, equal.len(), different))
+    }
+
+    /// Looks before and after `named` for a release that fits the folder better. An update from the wrong
+    /// release would take the old files for the county's own changes, and leave them.
+    async fn closer_release(
+        &self,
+        session: &mut Session<'_>,
+        named: &FetchData,
+        mut equal: usize,
+        mut different: usize,
+    ) -> Option<ReleaseLabel> {
+        let releases = show_saved(session, self.client, named).await?.releases;
+        let is_named = |release: &ReleaseInfo| release.label.release_id == named.release.release_id;
+        let own = releases.iter().position(is_named)?;
+        let newer: Vec<_> = releases[..own].iter().rev().collect();
+        let mut closest = None;
+        for side in [newer, releases[own + 1..].iter().collect()] {
+            for ReleaseInfo { label, .. } in side {
+                if different == 0 {
+                    break;
+                }
+                let release = format!("{}@{}", named.reference, label.pin());
+                match self.compare(session, release).await {
+                    Ok((_, same, other)) if same > equal && other.len() < different => {
+                        (equal, different, closest) = (same, other.len(), Some(label.clone()));
+                    }
+                    // A file with the version in it differs from each release but one.
+                    Ok((_, same, other)) if (same, other.len()) == (equal, different) => {}
+                    _ => break,
+                }
+            }
+        }
+        closest
     }
 
     /// Finishes an interrupted update, and then goes to `version` or to the offer.
