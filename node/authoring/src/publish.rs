@@ -1,6 +1,6 @@
 //! `publish`: plans the changes and signs one head for all of them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
@@ -16,7 +16,7 @@ use kreisnetz_identity::Verified;
 use kreisnetz_replica::derived::visits::{self, Visit};
 use kreisnetz_replica::storage::{PublishCommand, PublishedHead};
 
-use crate::plan::{Origin, Plan};
+use crate::plan::{EntryChange, Origin, Plan};
 use crate::planner::Planner;
 use crate::{Announce, Authoring, PLAN_ATTEMPTS_MAX, PlanSources, blocking, starter, undo};
 
@@ -159,8 +159,9 @@ impl<N: Announce> Authoring<N> {
                 KEEPERS_TIMEOUT
             };
             let visits = self.wait_for_keepers(&plan, limit).await;
+            let counts = holder_counts(&plan, &visits);
             for (change, shown) in changes.iter_mut().zip(&plan.shown) {
-                change.files_held_by = holder_count(&plan, &shown.slug.asset(), &visits);
+                change.files_held_by = counts.get(&shown.slug.asset()).copied().flatten();
             }
             no_room = no_room_warning(&plan, &visits);
         }
@@ -294,31 +295,33 @@ impl<N: Announce> Authoring<N> {
 /// Returns the files that keepers have yet to fetch. Those of a corrected release are not new, and
 /// nobody fetches them if the release is old.
 fn new_files(plan: &Plan) -> impl Iterator<Item = (&Slug, &Manifest)> {
-    let is_corrected = |slug: &Slug| {
-        let mut changes = plan.set.changes.iter();
-        slug.release_id().is_some()
-            && changes.any(|change| change.slug() == slug && change.before.is_some())
-    };
+    let changes = plan.set.changes.iter();
+    let corrected: BTreeSet<_> = changes
+        .filter(|change| change.before.is_some() && change.slug().release_id().is_some())
+        .map(EntryChange::slug)
+        .collect();
     let files = plan
         .set
         .files
         .iter()
         .map(|(slug, (manifest, _))| (slug, manifest));
-    files.filter(move |(slug, _)| !is_corrected(slug))
+    files.filter(move |(slug, _)| !corrected.contains(slug))
 }
 
-/// Returns how many other members have the new files of `asset`, if it has any. After a refusal it
-/// returns `None` too, since the warning says more than a count of zero.
-fn holder_count(plan: &Plan, asset: &Slug, visits: &BTreeMap<Slug, Visit>) -> Option<u64> {
-    let mut counts = Vec::new();
-    for (slug, _) in new_files(plan).filter(|(slug, _)| slug.asset() == *asset) {
-        match visits.get(slug) {
-            Some(visit) if visit.is_refused() => return None,
-            Some(visit) => counts.push(visit.holders.len() as u64),
-            None => counts.push(0),
-        }
+/// Returns how many other members have the new files of each asset that has any. After a refusal the
+/// count is `None`, since the warning says more than a count of zero.
+fn holder_counts(plan: &Plan, visits: &BTreeMap<Slug, Visit>) -> BTreeMap<Slug, Option<u64>> {
+    let mut counts = BTreeMap::new();
+    for (slug, _) in new_files(plan) {
+        let count = match visits.get(slug) {
+            Some(visit) if visit.is_refused() => None,
+            Some(visit) => Some(visit.holders.len() as u64),
+            None => Some(0),
+        };
+        let least = counts.entry(slug.asset()).or_insert(count);
+        *least = count.min(*least);
     }
-    counts.into_iter().min()
+    counts
 }
 
 /// Names the keepers that have refused files of which there is no other copy.

@@ -115,6 +115,10 @@ impl Storage {
     /// Deletes the losing catalogs of forks once their retention period has ended. A
     /// version's period starts when this method first sees it.
     pub(super) fn expire_losers(&mut self) -> Result<(), Failure> {
+        let losers = self.store.reader().losers().map_err(read_failure)?;
+        if losers.is_empty() {
+            return Ok(());
+        }
         if self.disk_space.can_write() {
             self.store
                 .expire_losers(self.clock.now())
