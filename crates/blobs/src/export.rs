@@ -262,10 +262,11 @@ fn is_saved(folder: &Path, files: &[&ManifestFile]) -> io::Result<bool> {
             mode => {
                 metadata.is_file()
                     && (is_executable || *mode != FileMode::Executable)
-                    && copy_and_hash(File::open(path)?, io::sink(), file.size())? == *file.sha256()
+                    && copy_and_hash(File::open(&path)?, io::sink(), file.size())? == *file.sha256()
             }
         };
-        if !is_equal {
+        let mut way = path.ancestors().take(file.path().parts().count()).skip(1);
+        if !is_equal || way.any(Path::is_symlink) {
             return Ok(false);
         }
     }

@@ -2,7 +2,7 @@
 //!
 //! A draft is first parsed and then resolved into the bytes of an entry. The caller supplies
 //! references, files, the previous version and the date through [`Context`]. A single run reports
-//! all problems, each with its line and column. This module does no I/O.
+//! up to 200 problems, each with its line and column. This module does no I/O.
 
 mod content;
 mod context;
@@ -33,6 +33,8 @@ use crate::vocabulary::{ASSET_TYPE, AssetType};
 use crate::{ENTRY_BYTES_MAX, LocalNode, Slug};
 
 pub const DRAFT_BYTES_MAX: usize = 256 * 1024;
+/// The problems of a draft are reported up to this many errors.
+const ERRORS_MAX: usize = 200;
 
 /// A diagnostic for a draft, with its location and message arguments.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -477,6 +479,14 @@ impl Source {
     fn sorted_problems(&self, issues: &[Issue]) -> Vec<Problem> {
         let mut problems: Vec<Problem> = issues.iter().map(|issue| self.problem(issue)).collect();
         problems.sort_by(|a, b| (a.line, a.column, &a.key).cmp(&(b.line, b.column, &b.key)));
+
+        let mut errors = 0;
+        problems.retain(|problem| {
+            if problem.level == Level::Error {
+                errors += 1;
+            }
+            errors <= ERRORS_MAX
+        });
         problems
     }
 

@@ -60,8 +60,9 @@ const PACKAGES: &[&str] = &[
 const FORMAT_BYTES: u64 = 64 << 10;
 /// Maximum size of a file that is compared with the published one.
 const COMPARED_BYTES_MAX: u64 = 128 << 20;
-/// Number of bytes that are read of a README, a changelog, a licence or a `publiccode.yml`.
-const DESCRIPTION_BYTES_MAX: u64 = 4 << 20;
+/// Number of bytes that are read of a README, a changelog, a licence or a `publiccode.yml`. Parsing
+/// Markdown can take 300 times as much memory.
+const DESCRIPTION_BYTES_MAX: u64 = 512 << 10;
 const README_PICTURES_MAX: usize = 2;
 /// The label by which the next release tells the README's pictures from those that the author chose.
 const README_LABEL: &str = "Bild aus der README";

@@ -37,6 +37,9 @@ const HEADER_BYTES_MAX: usize = 64 * 1024;
 /// Write timeout for clients that stop reading a response.
 const WRITE_TIMEOUT: Duration = Duration::from_secs(30);
 
+/// How long responses in flight may take once the node stops.
+const STOP_TIMEOUT: Duration = Duration::from_secs(8);
+
 /// The IP address of the other end of the connection, as a request extension. This may be a proxy.
 /// `None` on a Unix socket.
 #[derive(Clone, Copy, Debug)]
@@ -60,7 +63,7 @@ pub(crate) trait PeerListener: Listener<Addr: Into<Peer>> {}
 impl<L: Listener<Addr: Into<Peer>>> PeerListener for L {}
 
 /// Serves up to `connections` connections at once, until `stop` is cancelled. Responses in flight
-/// are then completed. Excess connections wait for a free slot.
+/// then have [`STOP_TIMEOUT`] to finish. Excess connections wait for a free slot.
 pub(crate) async fn serve(
     mut listener: impl PeerListener,
     router: Router,
@@ -73,6 +76,7 @@ pub(crate) async fn serve(
         .max_buf_size(HEADER_BYTES_MAX);
     let graceful = GracefulShutdown::new();
     let permits = Arc::new(Semaphore::new(connections));
+    let cut = CancellationToken::new();
 
     loop {
         let accepted = async {
@@ -95,15 +99,17 @@ pub(crate) async fn serve(
 
         let connection =
             graceful.watch(http.serve_connection(TokioIo::new(Box::pin(stream)), service));
+        let connection = cut.clone().run_until_cancelled_owned(connection);
         tokio::spawn(async move {
             let _permit = permit;
-            if let Err(error) = connection.await {
+            if let Some(Err(error)) = connection.await {
                 tracing::debug!(%error, "an HTTP connection ended early");
             }
         });
     }
 
-    graceful.shutdown().await;
+    let _ = tokio::time::timeout(STOP_TIMEOUT, graceful.shutdown()).await;
+    cut.cancel();
 }
 
 /// Keeps `permit` alive until the response body is fully sent or dropped.

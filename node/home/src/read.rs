@@ -52,8 +52,13 @@ pub fn open_file(path: &Path) -> io::Result<File> {
 ///
 /// Same as [`open_file`], plus `FileRejection::TooLong` if the file exceeds `limit` bytes.
 pub fn read_file(path: &Path, limit: u64) -> io::Result<Vec<u8>> {
-    let bytes = read_prefix(path, limit.saturating_add(1))?;
-    if bytes.len() as u64 > limit {
+    let file = open_file(path)?;
+    let stated = file.metadata()?.len();
+    let mut bytes = Vec::new();
+    if stated <= limit {
+        file.take(limit.saturating_add(1)).read_to_end(&mut bytes)?;
+    }
+    if stated.max(bytes.len() as u64) > limit {
         Err(io::Error::other(FileRejection::TooLong(limit)))
     } else {
         Ok(bytes)

@@ -26,6 +26,8 @@ pub(crate) const TEXT_BYTES_MAX: u64 = 256 << 10;
 
 /// Maximum size of git's answer to one command. The names of the most files that a release can have take less.
 const OUTPUT_BYTES_MAX: u64 = 32 << 20;
+/// Maximum size of the list of a commit's files, which is slow to make. That of a release takes at most 3 MiB.
+const LIST_BYTES_MAX: u64 = 8 << 20;
 /// Number of bytes that are kept of git's error messages.
 const MESSAGE_BYTES_MAX: u64 = 4 << 10;
 
@@ -220,7 +222,11 @@ impl Checkout {
                 size: size.parse().unwrap_or(0),
             })
         };
-        let listing = self.run(&["ls-tree", scope, "-z", "--long", &self.commit])?;
+        let listing = self.output_up_to(
+            LIST_BYTES_MAX,
+            command(&["ls-tree", scope, "-z", "--long", &self.commit]),
+            &[],
+        )?;
         let lines = listing
             .split(|byte| *byte == 0)
             .filter(|line| !line.is_empty());
@@ -441,6 +447,10 @@ impl Checkout {
     }
 
     fn output(&self, git: Command, input: &[u8]) -> Result<Vec<u8>, Failure> {
+        self.output_up_to(OUTPUT_BYTES_MAX, git, input)
+    }
+
+    fn output_up_to(&self, limit: u64, git: Command, input: &[u8]) -> Result<Vec<u8>, Failure> {
         let mut child = self.spawn(git, Stdio::piped())?;
         let mut stdin = child.stdin.take().expect("stdin is piped");
         let stdout = child.stdout.take().expect("stdout is piped");
@@ -459,13 +469,13 @@ impl Checkout {
                 io::copy(&mut stderr, &mut io::sink())
             });
             // Closing the pipe ends a git that has more to say.
-            stdout.take(OUTPUT_BYTES_MAX + 1).read_to_end(&mut answer)
+            stdout.take(limit + 1).read_to_end(&mut answer)
         });
         let status = child.wait().map_err(|error| self.failure(error))?;
         read.map_err(|error| self.failure(error))?;
 
-        if answer.len() as u64 > OUTPUT_BYTES_MAX {
-            let mib = OUTPUT_BYTES_MAX >> 20;
+        if answer.len() as u64 > limit {
+            let mib = limit >> 20;
             return Err(
                 failure!("error-too_large-git", file = self.folder.display(), mib)
                     .hint(msg!("hint-import_invalid-tree")),

@@ -95,8 +95,13 @@ impl Share {
         }
 
         for (source, notes) in sources {
+            let is_long = text::clean_paragraphs(&notes).chars().count() > NOTES_CHARS_MAX;
             let notes = fit_notes(&notes);
             if is_fit("release_notes", &notes) {
+                if is_long {
+                    let message = msg!("problem-notes_shortened", limit = NOTES_CHARS_MAX);
+                    problems.push(Problem::new(ProblemLevel::Note, source, message));
+                }
                 return Some(notes);
             }
             if !notes.is_empty() {

@@ -13,7 +13,7 @@ use kreisnetz_api::{
 };
 use kreisnetz_catalog::is_erasure;
 use kreisnetz_entries::encoding::decode_lossy;
-use kreisnetz_home::{DASH, io_failure, read_prefix};
+use kreisnetz_home::{DASH, io_failure, read_file};
 use kreisnetz_identity::RecoveryKey;
 use kreisnetz_lifecycle::recover::{self, Answer, Operator, Patterns, Question, RecoverRequest};
 use kreisnetz_lifecycle::recovery_sheet::{RecoverySheet, SHEET_BYTES_MAX};
@@ -120,7 +120,7 @@ pub(super) fn drop_root_with_sheets(
 
 /// Validates the sheet at `path`, and copies it to a memfd that survives `exec`.
 fn copy_sheet(path: &Path) -> Result<File, Failure> {
-    let bytes = read_prefix(path, SHEET_BYTES_MAX + 1).map_err(|error| io_failure(path, &error))?;
+    let bytes = read_file(path, SHEET_BYTES_MAX).map_err(|error| io_failure(path, &error))?;
     let (text, _) = parse_sheet(path, &Zeroizing::new(bytes))?;
     let memfd = memfd_create("sheet", MemfdFlags::empty()).map_err(Failure::internal)?;
     let mut copy = File::from(memfd);

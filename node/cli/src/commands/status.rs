@@ -95,16 +95,17 @@ pub(crate) fn report_usage(
 ) -> Result<u8, Failure> {
     // The mistyped word may be the command, or `--format` itself.
     let is_status = super::find_command(words).is_none_or(|name| name == "status");
-    let monitor = words
-        .iter()
-        .find_map(|word| match word.rsplit('=').next()? {
-            "nagios" => Some(Monitor::Nagios),
-            "checkmk" => Some(Monitor::Checkmk),
-            _ => None,
-        });
-    let is_typed_for_a_monitor = is_status && words.iter().any(|word| word.starts_with('-'));
+    let mut flags_and_values = words.iter().skip_while(|word| !word.starts_with('-'));
+    let monitor =
+        flags_and_values.find_map(
+            |word| match word.rsplit('=').next()?.to_lowercase().as_str() {
+                "nagios" => Some(Monitor::Nagios),
+                "checkmk" | "check_mk" => Some(Monitor::Checkmk),
+                _ => None,
+            },
+        );
     match monitor {
-        Some(monitor) if is_typed_for_a_monitor => report(monitor, None, &failure, output),
+        Some(monitor) if is_status => report(monitor, None, &failure, output),
         _ => Err(failure),
     }
 }

@@ -322,7 +322,7 @@ fn is_exception(item: &str) -> bool {
         matches!(part, "" | "*")
             || part.parse::<IpAddr>().is_ok()
             || part.parse::<IpNet>().is_ok()
-            || (is_name && !is_number)
+            || (is_name && !is_number && !part.contains(".."))
     })
 }
 

@@ -68,7 +68,7 @@ impl LoadedConfig {
         if settings.url == "env"
             && let Some((_, more)) = first_set(self.variables(), &NO_PROXY_VARIABLES)
         {
-            except = format!("{except},{more}");
+            except = format!("{except},{}", more.replace(char::is_whitespace, ","));
         }
 
         let password = if settings.password_file.as_os_str().is_empty() {
@@ -167,6 +167,12 @@ mod tests {
         let settings = "[proxy]\nexcept = [\"*.a.de\", \"*\"]";
         let proxy = loaded(settings, &[PROXY]).1.proxy().unwrap().unwrap();
         assert_eq!(proxy.except, ".a.de,*");
+    }
+
+    #[test]
+    fn variable_may_separate_exceptions_with_spaces() {
+        let (_home, loaded) = loaded("", &[PROXY, ("no_proxy", "a.de b.de")]);
+        assert_eq!(loaded.proxy().unwrap().unwrap().except, ",a.de,b.de");
     }
 
     #[test]

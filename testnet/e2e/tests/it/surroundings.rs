@@ -131,6 +131,24 @@ fn archive_states_its_length_and_can_be_read_as_it_arrives() {
 }
 
 #[test]
+#[ignore = "slow: takes five seconds or more"]
+fn slow_download_does_not_hold_up_a_stop() {
+    let mut town = Town::started(1);
+    let node = &mut town.nodes[0];
+    publish(node, "gross", 24 << 20);
+    let port = restart_with_web(node);
+    let mut stream = TcpStream::connect(("127.0.0.1", port)).unwrap();
+    let request = "GET /entries/uelzen/gross/files.zip HTTP/1.1\r\nHost: localhost\r\n\r\n";
+    stream.write_all(request.as_bytes()).unwrap();
+    assert!(head(&stream).starts_with("HTTP/1.1 200"));
+
+    assert_eq!(node.stop(), 0);
+    let mut rest = Vec::new();
+    let _ = stream.read_to_end(&mut rest);
+    assert!(rest.len() < 20 << 20);
+}
+
+#[test]
 fn plain_http_goes_through_the_proxy_that_curl_takes() {
     let town = Town::founded(1);
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
@@ -193,12 +211,17 @@ fn settings_that_cannot_work_are_refused_but_stop_no_node() {
 #[test]
 fn mistyped_flag_is_unknown_to_monitoring() {
     let town = Town::founded(1);
-    for line in ["status --format nagios --wiat", "status --fromat=nagios"] {
+    for line in [
+        "status --format nagios --wiat",
+        "status --fromat=nagios",
+        "status --format Nagios",
+    ] {
         let output = town.nodes[0].line(line);
         assert_eq!(output.code, 3, "{output:?}");
         assert!(output.stdout.starts_with("KREISNETZ UNKNOWN: "));
     }
     assert_eq!(town.nodes[0].line("search nagios --wiat").code, 2);
+    assert_eq!(town.nodes[0].line("serach checkmk --json").code, 2);
 }
 
 /// Apache's children outlive a parent that is killed.
