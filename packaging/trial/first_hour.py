@@ -6,7 +6,8 @@ from unittest.mock import patch
 from county import OUTSIDE, PUBLIC
 from shell import ANSWERS, ASKS_COUNTY, ASKS_HOST, expect, prompts, sh, sheet, type_in
 
-PROMPTS_MAX = 15
+# Two of them ask for the mail relay, once for each county.
+PROMPTS_MAX = 17
 
 
 def two_counties_from_nothing():

@@ -7,6 +7,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from unittest.mock import patch
 from urllib.parse import urljoin
+from zipfile import ZipFile
 
 import centre
 import updating
@@ -68,6 +69,16 @@ def sharing(text):
     text.run()
     expect("Konzept", f"{founder('celle')} show uelzen/konzept")
 
+@section("Private content")
+def private_content(text):
+    body = '<w:{0} xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"><w:{1}><w:p><w:r><w:t>Konzept</w:t></w:r></w:p></w:{1}></w:{0}>'
+    with ZipFile("entwurf.docx", "w") as document:
+        document.writestr("[Content_Types].xml", "<Types/>")
+        document.writestr("word/document.xml", body.format("document", "body"))
+        document.writestr("word/comments.xml", body.format("comments", "comment"))
+    assert "comments:entwurf.docx" in sh("kreisnetz publish entwurf.docx --licence CC0-1.0 --yes", exits=(7,))
+    text.run(konzept="entwurf")
+
 @section("Sharing software")
 def software(text):
     sh(f"mkdir -p programm/target; cd programm; echo 'print(1)' >main.py; echo Paket >target/heidehelfer.jar; chown -R {ADMIN} .")
@@ -86,7 +97,7 @@ def choosing(text):
 
 @section("The first ten minutes")
 def alone(text):
-    assert len(text.commands) <= 4
+    assert len(text.commands) <= 5
     write_document()
     start = time.monotonic()
     output = text.run(until="apt install")
@@ -222,10 +233,16 @@ def web_folder(text):
 
 @section("When something that you have is recalled")
 def recalled(text):
-    """The release that "Recalling a version" has recalled is in no folder, so this uses another."""
-    text.commands = [command.replace("/srv/heidehelfer", "/tmp/adopted") for command in text.commands]
-    type_in("sudo kreisnetz download coesfeld/heidehelfer --to /tmp/adopted")
+    maker = founder("coesfeld")
+    for version in "1.0", "1.1":
+        sh(f"echo {version} >/srv/coesfeld/plan.txt; {maker} publish /srv/coesfeld/plan.txt --title Plan --version {version} --licence none")
+    expect("1.1", "kreisnetz show coesfeld/plan --versions")
+    type_in("sudo kreisnetz download coesfeld/plan@1.0 --to /tmp/plan")
+    sh(f"{maker} recall plan@1.0 --reason Veraltet")
+    expect("Veraltet", "kreisnetz inbox")
+    text.commands[:] = [line.replace("/srv/heidehelfer", "/tmp/plan").replace("uelzen/heidehelfer", "coesfeld/plan") for line in text.commands]
     text.run()
+    assert sh("cat /tmp/plan/plan.txt") == "1.1"
 
 @section("Questions")
 def questions(text):

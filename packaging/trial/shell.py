@@ -16,6 +16,7 @@ ANSWERS = {
     r"Role mailbox:": "it@kreis.example",
     ASKS_HOST: "",
     r"or have set one already\):": "",
+    r"or type none\):": "none",
     r"\[[yY]/[nN][^]]*\]": "y",
     r"[Nn]ew password:": "geheim",
 }

@@ -45,7 +45,8 @@ def follow_releases(folder: str, tags: list[str], settings: str, flags: str = ""
 
     release(fix, flags)
     sh(f"{founder('celle')} recall program --before {fix} --reason Unsicher")
-    expect(f"update {folder}", "kreisnetz inbox")
+    expect("Unsicher", "kreisnetz inbox")
+    assert f"update {folder}" in as_root("kreisnetz inbox")
     as_root(f"kreisnetz update {folder}")
 
     assert not sh(f"kreisnetz update -q | grep {folder}", exits=None)
