@@ -211,7 +211,7 @@ impl<'a> Selection<'a> {
                 None => {
                     [trusted, newest].contains(&Some(latest_in(&chosen)))
                         && !ends_aside(slug)
-                        && !shortened.contains(slug)
+                        && (trusted.is_some() || !shortened.contains(slug))
                 }
             };
             if !was_signed_together {
