@@ -8,6 +8,7 @@ const BUFFER_BYTES: usize = 256 * 1024;
 
 /// SHA-256 from aws-lc. On processors without SHA instructions, its assembly is several times as
 /// fast as the `sha2` crate, which would take longer than the download.
+#[derive(Clone)]
 pub(crate) struct Sha256(Context);
 
 impl Sha256 {
@@ -37,6 +38,42 @@ impl Write for Sha256 {
     }
 }
 
+/// The SHA-256 of the beginning of a file whose parts may arrive in any order.
+pub(crate) struct Prefix {
+    bytes: u64,
+    sha256: Sha256,
+}
+
+impl Prefix {
+    /// Adds the bytes that stand at `offset`, if they continue the prefix.
+    pub(crate) fn extend(&mut self, offset: u64, bytes: &[u8]) {
+        if offset == self.bytes {
+            self.sha256.update(bytes);
+            self.bytes += bytes.len() as u64;
+        }
+    }
+
+    /// Returns the SHA-256, if the prefix is the whole file of `size` bytes.
+    pub(crate) fn of_whole(&self, size: u64) -> Option<[u8; 32]> {
+        (self.bytes == size).then(|| self.sha256.clone().finish())
+    }
+}
+
+impl Default for Prefix {
+    fn default() -> Self {
+        Self {
+            bytes: 0,
+            sha256: Sha256::new(),
+        }
+    }
+}
+
+impl std::fmt::Debug for Prefix {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(formatter, "Prefix({})", self.bytes)
+    }
+}
+
 pub(crate) fn sha256(source: impl Read) -> io::Result<[u8; 32]> {
     let mut sha256 = Sha256::new();
     io::copy(
@@ -62,7 +99,7 @@ pub(crate) fn hash(
     let mut sha256 = Sha256::new();
     let mut blake3 = blake3::Hasher::new();
     let mut source = source.take(limit.saturating_add(1));
-    let mut buffer = vec![0; BUFFER_BYTES];
+    let mut buffer = vec![0; source.limit().min(BUFFER_BYTES as u64) as usize];
     let mut bytes = 0;
 
     loop {

@@ -53,9 +53,9 @@ pub use partial::{PartialFile, ReceiveError};
 pub use scan::{Progress, ScannedFile, list, open_beneath, scan};
 pub use scan_error::ScanError;
 pub use store::{
-    Audience, BlobStore, FileSet, ImportError, Kept, Limits, Purpose, ReadError, RequestStamp,
-    Retention, RoomError, SliceError, read_all, read_complete, read_manifest, read_record,
-    stored_path,
+    Audience, BlobStore, Checksums, FileSet, ImportError, Kept, Limits, Purpose, ReadError,
+    RequestStamp, Retention, RoomError, SliceError, read_all, read_complete, read_manifest,
+    read_record, stored_path,
 };
 pub use update::{Action, SavedFolder, Stage, Step};
 pub use write_error::WriteError;

@@ -16,6 +16,7 @@ use kreisnetz_entries::manifest::GROUP_BYTES;
 
 use crate::blob::{GROUP_CHUNKS, chunk_ranges};
 use crate::gaps::Gaps;
+use crate::hash::Prefix;
 use crate::outboard::OutboardFile;
 use crate::{Blob, WriteError};
 
@@ -24,12 +25,15 @@ use crate::{Blob, WriteError};
 pub(crate) struct SharedState {
     /// `None` until the file has been scanned.
     gaps: Mutex<Option<Gaps>>,
+    /// Only verified groups are added.
+    prefix: Mutex<Prefix>,
 }
 
 impl SharedState {
     pub(crate) fn complete() -> Self {
         Self {
             gaps: Mutex::new(Some(Gaps::default())),
+            ..Self::default()
         }
     }
 }
@@ -97,6 +101,11 @@ impl PartialFile {
             .unwrap_or_else(|| Gaps::all(&self.blob))
     }
 
+    /// Returns the SHA-256 of the content, if all of it has arrived in order since the store was opened.
+    pub(crate) fn sha256(&self) -> Option<[u8; 32]> {
+        lock(&self.state.prefix).of_whole(self.blob.size())
+    }
+
     /// Verifies the output of [`BlobStore::slice`](crate::BlobStore::slice), and writes it to the
     /// file without syncing.
     ///
@@ -119,6 +128,7 @@ impl PartialFile {
                     self.data
                         .write_all_at(&data, offset)
                         .map_err(|error| WriteError::at(&self.path, error))?;
+                    lock(&self.state.prefix).extend(offset, &data);
                     let group = offset / GROUP_BYTES;
                     if let Some(gaps) = &mut *lock(&self.state.gaps) {
                         gaps.fill(&(group..group + 1));
@@ -215,9 +225,9 @@ pub(crate) fn outboard_path(path: &Path) -> PathBuf {
     path.with_extension("tree")
 }
 
-fn lock(gaps: &Mutex<Option<Gaps>>) -> MutexGuard<'_, Option<Gaps>> {
-    // Updates are single steps, so the set is consistent even after a panic.
-    gaps.lock().unwrap_or_else(PoisonError::into_inner)
+fn lock<T>(state: &Mutex<T>) -> MutexGuard<'_, T> {
+    // Updates are single steps, so the state is consistent even after a panic.
+    state.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// A reader that copies everything it reads to `target`.

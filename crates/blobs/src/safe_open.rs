@@ -65,11 +65,11 @@ pub(crate) fn normalise(name: &str) -> String {
 
 /// Returns `name` in the Unicode normalisation form that it has on disk.
 pub(crate) fn on_disk_name(folder: &OwnedFd, name: &str) -> String {
-    let exists = !matches!(
-        statat(folder, name, AtFlags::SYMLINK_NOFOLLOW),
-        Err(Errno::NOENT)
-    );
-    if exists || name.is_ascii() {
+    let is_missing = || {
+        let found = statat(folder, name, AtFlags::SYMLINK_NOFOLLOW);
+        matches!(found, Err(Errno::NOENT))
+    };
+    if name.is_ascii() || !is_missing() {
         return name.to_owned();
     }
 
@@ -116,10 +116,9 @@ pub(crate) fn parent(root: &OwnedFd, path: &str) -> Result<(OwnedFd, String), Sc
         .map_err(|error| ScanError::at(path, error))?;
     for part in parts {
         let part = on_disk_name(&current, part);
-        // Check the type first for a better error: opening a symlink only reports "not a
-        // directory".
-        kind(&current, &part, path)?;
-        current = folder(&current, &part, path)?;
+        // Opening a symlink only reports "not a directory", so its type gives the better error.
+        let opened = folder(&current, &part, path);
+        current = opened.or_else(|error| kind(&current, &part, path).and(Err(error)))?;
     }
     let name = on_disk_name(&current, &name);
     Ok((current, name))

@@ -12,7 +12,7 @@ mod repair;
 mod retention;
 mod room;
 
-pub use checksum::ReadError;
+pub use checksum::{Checksums, ReadError};
 pub use record::{
     Audience, FileSet, Kept, Purpose, RequestStamp, Retention, read_all, read_manifest, read_record,
 };
@@ -165,15 +165,18 @@ impl BlobStore {
         PartialFile::open(&self.folder.join("partial"), *blob, state)
     }
 
-    /// Syncs `blobs`, and marks the fully received ones as complete.
-    pub fn finish(&self, blobs: &[Blob]) -> Result<(), WriteError> {
+    /// Syncs `blobs`, and marks the fully received ones as complete. Returns the SHA-256 of those that
+    /// have arrived in order.
+    pub fn finish(&self, blobs: &[Blob]) -> Result<Checksums, WriteError> {
         let syncs_individually = blobs.len() <= INDIVIDUAL_SYNCS_MAX;
         let mut finished = Vec::new();
+        let mut checksums = Checksums::default();
         for blob in blobs.iter().filter(|blob| !self.is_complete(blob)) {
             let partial = self.partial(blob)?;
             // Checked before the sync, because a download may still be writing.
             if partial.gaps().is_empty() {
                 finished.push(*blob);
+                checksums.0.extend(partial.sha256().map(|sum| (*blob, sum)));
             }
             if syncs_individually {
                 partial.sync()?;
@@ -190,11 +193,10 @@ impl BlobStore {
             self.promote(blob)?;
         }
 
-        if finished.is_empty() {
-            Ok(())
-        } else {
-            sync_folder(&self.folder.join("files"))
+        if !finished.is_empty() {
+            sync_folder(&self.folder.join("files"))?;
         }
+        Ok(checksums)
     }
 
     /// Reads and verifies groups of a file, complete or not, and encodes them with their hashes.

@@ -373,25 +373,24 @@ fn check(files: &[ManifestFile]) -> Result<u64, ManifestError> {
 
 /// Checks that no two paths collide on a case-insensitive file system.
 fn check_names(files: &[ManifestFile]) -> Result<(), ManifestError> {
+    let folded: Vec<String> = files.iter().map(|file| file.path.folded()).collect();
     let mut names = BTreeSet::new();
     let mut folders = BTreeSet::new();
-    for file in files {
-        let folded = file.path.folded();
-        folders.extend(
-            folded
-                .match_indices('/')
-                .map(|(at, _)| folded[..at].to_owned()),
-        );
-        if !names.insert(folded) {
+    for (file, name) in files.iter().zip(&folded) {
+        // The folders around a known one are known too.
+        for (end, _) in name.rmatch_indices('/') {
+            if !folders.insert(&name[..end]) {
+                break;
+            }
+        }
+        if !names.insert(name) {
             return Err(ManifestError::PathCollision(file.path.clone()));
         }
     }
 
-    let clash = files
-        .iter()
-        .find(|file| folders.contains(&file.path.folded()));
-    match clash {
-        Some(file) => Err(ManifestError::PathCollision(file.path.clone())),
+    let mut named = files.iter().zip(&folded);
+    match named.find(|(_, name)| folders.contains(name.as_str())) {
+        Some((file, _)) => Err(ManifestError::PathCollision(file.path.clone())),
         None => Ok(()),
     }
 }

@@ -121,6 +121,9 @@ impl fmt::Display for SafePath {
 
 /// Approximates full case folding. Uppercasing first unifies ß and ss, ſ and s, and both forms of sigma.
 fn fold_case(text: &str) -> String {
+    if text.is_ascii() {
+        return text.to_ascii_lowercase();
+    }
     text.to_uppercase().to_lowercase().nfc().collect()
 }
 

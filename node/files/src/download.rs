@@ -2,15 +2,13 @@
 //!
 //! Only the gaps are requested, so the next holder continues where the previous one stopped.
 
-use std::collections::VecDeque;
-use std::ops::Range;
 use std::sync::Arc;
 use std::time::Duration;
 
 use futures::{AsyncRead, AsyncWrite};
 use kreisnetz_api::FetchProgress;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_blobs::{Blob, BlobStore, Gaps, WriteError};
+use kreisnetz_blobs::{Blob, BlobStore, Checksums, Gaps, WriteError};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_identity::Digest;
 use kreisnetz_replica::files::room_failure;
@@ -20,21 +18,11 @@ use tokio::task::JoinSet;
 use tokio::time::Instant;
 
 use super::lanes::Urgency;
+use super::pipeline::{LEAD, Pace, Piece, Pipeline, REQUEST_GROUPS, Response};
 use super::session::{self, FileStream, PeerError};
 
-/// Number of groups in one request: 256 KiB, which take 32 seconds at the minimum rate.
-const REQUEST_GROUPS: u64 = 16;
-/// Most groups that are requested ahead, so that the holder does not wait for a round trip:
-/// 4 MiB of a large file, or 256 small files.
-const IN_FLIGHT_GROUPS: u64 = 256;
-/// How long the responses that are requested ahead may keep the link busy.
-const LEAD: Duration = Duration::from_secs(1);
 /// After this time the next holder gets its turn, so that one cannot keep a download slow.
 pub(super) const TURN_MAX: Duration = Duration::from_secs(60);
-/// After this time a background copy requests nothing more, and gives up its stream to the next one.
-const BACKGROUND_TURN: Duration = Duration::from_secs(3);
-/// Number of groups that are requested ahead on the slowest link.
-const IN_FLIGHT_GROUPS_MIN: u64 = 2;
 /// Received data is synced to disk after this many bytes, or after [`SYNC_FILES`] files.
 const SYNC_BYTES: u64 = 64 * 1024 * 1024;
 const SYNC_FILES: usize = 1_024;
@@ -56,104 +44,23 @@ impl Missing {
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(super) enum TurnEnd {
     Over,
-    /// A background copy has more to ask of this holder, once the others have had the stream.
+    /// The download has more to ask of this holder, once the others have had the stream.
     GivesWay,
 }
 
-/// The requests of one holder's turn, each as the index of a file and a range of its groups.
-struct Pipeline {
-    /// The gaps that have not been requested.
-    queued: VecDeque<(usize, Range<u64>)>,
-    /// The requests that were sent. The responses arrive in the same order.
-    in_flight: VecDeque<(usize, Range<u64>)>,
-    groups_max: u64,
-    urgency: Urgency,
-    lead: Duration,
-    started: Instant,
-    answered_groups: u64,
+/// Why a download asks a holder for files.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub(super) enum Ground {
+    /// It has said that it has some.
+    Reported,
+    /// It has sent the manifest. Its turn ends with the first file that it lacks, since it may have no other.
+    Presumed,
 }
 
-impl Pipeline {
-    fn new(files: &[Missing], groups_max: u64, urgency: Urgency, lead: Duration) -> Self {
-        let mut queued = VecDeque::new();
-        for (index, file) in files.iter().enumerate() {
-            queued.extend(file.gaps.ranges().iter().map(|gap| (index, gap.clone())));
-        }
-        Self {
-            queued,
-            in_flight: VecDeque::new(),
-            groups_max,
-            urgency,
-            lead,
-            started: Instant::now(),
-            answered_groups: 0,
-        }
-    }
-
-    /// Returns the number of groups that may be unanswered.
-    ///
-    /// Whatever the holder has sent lies in front of the next download on the same connection. So only as
-    /// much is requested ahead as arrives within [`LEAD`].
-    fn window(&self) -> u64 {
-        let elapsed = self.started.elapsed();
-        let least = match self.urgency {
-            Urgency::Background if elapsed >= BACKGROUND_TURN => return 0,
-            Urgency::User if elapsed < self.lead => REQUEST_GROUPS,
-            _ => IN_FLIGHT_GROUPS_MIN,
-        };
-        let arriving =
-            self.answered_groups * self.lead.as_millis() as u64 / (elapsed.as_millis() as u64 + 1);
-        // The first response may come from a buffer, so the window at most doubles with each round.
-        let earned = arriving.min(2 * self.answered_groups);
-        IN_FLIGHT_GROUPS.min(least + earned)
-    }
-
-    /// Sends queued requests until the [window](Self::window) is full.
-    async fn fill(
-        &mut self,
-        stream: &mut FileStream<impl AsyncWrite + Unpin>,
-        set: Digest,
-        files: &[Missing],
-    ) -> Result<(), PeerError> {
-        let window = self.window();
-        // With two requests in a small window, the link is busy while the next one is on its way.
-        let groups_max = if window < REQUEST_GROUPS {
-            self.groups_max.min(window / 2)
-        } else {
-            self.groups_max
-        };
-        while self.groups_in_flight() < window
-            && let Some((index, gap)) = self.queued.pop_front()
-        {
-            let groups = gap.start..gap.end.min(gap.start + groups_max);
-            if groups.end < gap.end {
-                self.queued.push_front((index, groups.end..gap.end));
-            }
-            session::request_slice(stream, set, &files[index].blob, &groups).await?;
-            self.in_flight.push_back((index, groups));
-        }
-        Ok(())
-    }
-
-    /// Returns the request whose response comes next.
-    fn next_response(&mut self) -> Option<(usize, Range<u64>)> {
-        let (index, groups) = self.in_flight.pop_front()?;
-        self.answered_groups += groups.end - groups.start;
-        Some((index, groups))
-    }
-
-    fn groups_in_flight(&self) -> u64 {
-        self.in_flight
-            .iter()
-            .map(|(_, groups)| groups.end - groups.start)
-            .sum()
-    }
-
-    /// Drops the queued requests for the file at `index`, which is the one being received.
-    fn skip_file(&mut self, index: usize) {
-        let count = self.queued.partition_point(|(next, _)| *next == index);
-        self.queued.drain(..count);
-    }
+/// Why a slice was not stored.
+enum Unstored {
+    Corrupt,
+    Local(Failure),
 }
 
 pub(super) struct Download<'a> {
@@ -167,7 +74,9 @@ pub(super) struct Download<'a> {
     received_files: Vec<Blob>,
     unsynced_bytes: u64,
     /// At most one sync, which runs while more data arrives.
-    syncing: JoinSet<Result<(), WriteError>>,
+    syncing: JoinSet<Result<Checksums, WriteError>>,
+    /// The SHA-256 of the synced files, as far as it was computed while they arrived.
+    pub(super) checksums: Checksums,
     /// Whether the last round yielded nothing. Groups are then requested one by one, because each
     /// holder may lack a different one.
     pub(super) is_stalled: bool,
@@ -193,6 +102,7 @@ impl<'a> Download<'a> {
             received_files: Vec::new(),
             unsynced_bytes: 0,
             syncing: JoinSet::new(),
+            checksums: Checksums::default(),
             is_stalled: false,
             idle_timeout: session::IDLE_TIMEOUT,
             lead: LEAD,
@@ -209,61 +119,87 @@ impl<'a> Download<'a> {
     pub(super) async fn receive_from(
         &mut self,
         stream: &mut FileStream<impl AsyncRead + AsyncWrite + Unpin>,
+        ground: Ground,
     ) -> Result<Result<TurnEnd, PeerError>, Failure> {
-        let groups_max = if self.is_stalled { 1 } else { REQUEST_GROUPS };
-        let mut pipeline = Pipeline::new(&self.files, groups_max, self.urgency, self.lead);
+        let mut pipeline = self.pipeline();
         let missing = self.missing_bytes();
         let started = Instant::now();
         let mut last_progress = Instant::now();
-        while started.elapsed() < TURN_MAX && last_progress.elapsed() < session::IDLE_TIMEOUT {
-            if let Err(error) = pipeline.fill(stream, self.set, &self.files).await {
-                return Ok(Err(error));
-            }
-            let Some((index, groups)) = pipeline.next_response() else {
-                if !pipeline.queued.is_empty() && self.missing_bytes() < missing {
-                    return Ok(Ok(TurnEnd::GivesWay));
+        let mut arrived = None;
+        loop {
+            let is_over =
+                started.elapsed() >= TURN_MAX || last_progress.elapsed() >= session::IDLE_TIMEOUT;
+            // One slice is written while the next is read. A failure to read must not interrupt the write.
+            let storing = async {
+                match arrived.take() {
+                    Some((piece, slice)) => self.store_slice(piece, slice).await,
+                    None => Ok(()),
                 }
-                break;
+            };
+            let reading = async {
+                if is_over {
+                    return Ok(Ok(None));
+                }
+                Ok(pipeline.next(stream).await)
+            };
+            let response = match tokio::try_join!(storing, reading) {
+                Ok(((), response)) => response,
+                Err(Unstored::Corrupt) => Err(PeerError::Corrupt),
+                Err(Unstored::Local(failure)) => return Err(failure),
             };
 
-            let blob = self.files[index].blob;
-            match session::read_slice(stream, &blob, &groups, self.idle_timeout).await {
-                Ok(Some(slice)) => {
-                    let is_valid = self.store_slice(index, groups, slice).await?;
-                    if !is_valid {
-                        return Ok(Err(PeerError::Corrupt));
-                    }
+            match response {
+                Ok(Some(Response::Slice(piece, slice))) => {
+                    arrived = Some((piece, slice));
                     last_progress = Instant::now();
                 }
-                // Another holder must fill this gap first.
-                Ok(None) => pipeline.skip_file(index),
+                Ok(Some(Response::Absent)) if ground == Ground::Reported => {}
+                Ok(None)
+                    if !is_over && !pipeline.is_exhausted() && self.missing_bytes() < missing =>
+                {
+                    return Ok(Ok(TurnEnd::GivesWay));
+                }
+                Ok(_) => return Ok(Ok(TurnEnd::Over)),
                 Err(error) => return Ok(Err(error)),
             }
         }
-        Ok(Ok(TurnEnd::Over))
     }
 
-    /// Verifies and writes the next groups of a file. Returns whether they are valid.
-    async fn store_slice(
-        &mut self,
-        index: usize,
-        groups: Range<u64>,
-        slice: Vec<u8>,
-    ) -> Result<bool, Failure> {
+    /// Returns the requests for all gaps.
+    fn pipeline(&self) -> Pipeline {
+        let gaps = self.files.iter().enumerate().flat_map(|(index, file)| {
+            file.gaps.ranges().iter().map(move |gap| Piece {
+                index,
+                blob: file.blob,
+                groups: gap.clone(),
+            })
+        });
+        let pace = Pace {
+            groups_max: if self.is_stalled { 1 } else { REQUEST_GROUPS },
+            urgency: self.urgency,
+            lead: self.lead,
+            idle_timeout: self.idle_timeout,
+        };
+        Pipeline::new(self.set, gaps.collect(), pace)
+    }
+
+    /// Verifies and writes a piece of a file.
+    async fn store_slice(&mut self, piece: Piece, slice: Vec<u8>) -> Result<(), Unstored> {
         let store = Arc::clone(&self.store);
-        let blob = self.files[index].blob;
-        let received = groups.clone();
-        let bytes = blob.offset(groups.end) - blob.offset(groups.start);
+        let Piece { index, blob, .. } = piece;
+        let groups = piece.groups.clone();
+        let bytes = piece.bytes();
         let set = self.set;
         let written = spawn_blocking(move || {
             let is_valid = store.receive(&set, &blob, &groups, &slice);
             is_valid.map_err(|error| room_failure(&error))
         });
-        if !written.await.map_err(Failure::internal)?? {
-            return Ok(false);
+        let is_valid = written.await.map_err(Failure::internal).flatten();
+        if !is_valid.map_err(Unstored::Local)? {
+            return Err(Unstored::Corrupt);
         }
 
-        self.files[index].gaps.fill(&received);
+        self.files[index].gaps.fill(&piece.groups);
         if self.files[index].gaps.is_empty() {
             self.received_files.push(blob);
         }
@@ -274,9 +210,9 @@ impl<'a> Download<'a> {
             self.unsynced_files.push(blob);
         }
         if self.unsynced_bytes >= SYNC_BYTES || self.unsynced_files.len() >= SYNC_FILES {
-            self.start_sync().await?;
+            self.start_sync().await.map_err(Unstored::Local)?;
         }
-        Ok(true)
+        Ok(())
     }
 
     /// Syncs what has arrived, and marks the fully received files as complete.
@@ -307,7 +243,8 @@ impl<'a> Download<'a> {
     async fn wait_synced(&mut self) -> Result<(), Failure> {
         if let Some(synced) = self.syncing.join_next().await {
             let synced = synced.map_err(Failure::internal)?;
-            synced.map_err(|error| write_failure(&error))?;
+            let checksums = synced.map_err(|error| write_failure(&error))?;
+            self.checksums.extend(checksums);
         }
         Ok(())
     }
@@ -316,6 +253,7 @@ impl<'a> Download<'a> {
 #[cfg(test)]
 mod tests {
     use std::cell::RefCell;
+    use std::collections::VecDeque;
     use std::io;
     use std::pin::Pin;
     use std::task::{Context, Poll};
@@ -329,19 +267,6 @@ mod tests {
     use super::*;
 
     const REQUEST_BYTES: u64 = 256 * 1024;
-
-    #[test]
-    fn download_asks_ahead_for_what_arrives_in_a_second() {
-        let window = |answered_groups| {
-            let mut pipeline = Pipeline::new(&[], REQUEST_GROUPS, Urgency::User, LEAD);
-            pipeline.started -= Duration::from_secs(100);
-            pipeline.answered_groups = answered_groups;
-            pipeline.window()
-        };
-        // 50 kB/s and 50 MB/s.
-        assert!((3..=5).contains(&window(300)));
-        assert_eq!(window(300_000), IN_FLIGHT_GROUPS);
-    }
 
     /// The stream to a holder that answers each request at once, or never if `answer` returns
     /// `None`. `answer` gets the number of the request and the correct slice.
@@ -427,6 +352,13 @@ mod tests {
     async fn download(
         answer: impl Fn(usize, Vec<u8>) -> Answer + Unpin,
     ) -> (Result<(), PeerError>, u64) {
+        download_on(Ground::Reported, answer).await
+    }
+
+    async fn download_on(
+        ground: Ground,
+        answer: impl Fn(usize, Vec<u8>) -> Answer + Unpin,
+    ) -> (Result<(), PeerError>, u64) {
         let (_source, source) = store();
         let (_target, target) = store();
         let contents = [20 * REQUEST_BYTES + 1, 100].map(|size| {
@@ -459,13 +391,18 @@ mod tests {
         download.lead = Duration::from_secs(3_600);
         let total = download.missing_bytes();
 
-        let result = download.receive_from(&mut holder(&source, answer)).await;
+        let result = download
+            .receive_from(&mut holder(&source, answer), ground)
+            .await;
         let done = progress.borrow().done;
         assert_eq!(done + download.missing_bytes(), total);
 
         let mut honest = holder(&source, |_, slice| follows(slice));
         assert_eq!(
-            download.receive_from(&mut honest).await.unwrap(),
+            download
+                .receive_from(&mut honest, Ground::Reported)
+                .await
+                .unwrap(),
             Ok(TurnEnd::Over)
         );
         download.finish().await.unwrap();
@@ -549,6 +486,19 @@ mod tests {
         });
         // One request was answered before it, and two were in flight behind it.
         assert_eq!(late.await, (Ok(()), 3 * REQUEST_BYTES + 100));
+    }
+
+    #[tokio::test]
+    async fn sender_of_the_manifest_is_not_asked_for_each_file_that_it_lacks() {
+        let first_absent = |number, slice| match number {
+            0 => absent(),
+            _ => follows(slice),
+        };
+        assert_eq!(download(first_absent).await, (Ok(()), 100));
+        assert_eq!(
+            download_on(Ground::Presumed, first_absent).await,
+            (Ok(()), 0)
+        );
     }
 
     #[tokio::test]

@@ -6,7 +6,7 @@ use std::time::Duration;
 use kreisnetz_api::FetchProgress;
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Value, msg};
-use kreisnetz_blobs::{Blob, BlobStore, FileSet, Purpose, WriteError};
+use kreisnetz_blobs::{Blob, BlobStore, Checksums, FileSet, Purpose, WriteError};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_identity::{Digest, PublisherId};
@@ -17,8 +17,8 @@ use libp2p::PeerId;
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 
-use super::download::{Download, Missing, TURN_MAX, TurnEnd};
-use super::holders::{Dials, Holder, Search, first_answer};
+use super::download::{Download, Ground, Missing, TURN_MAX, TurnEnd};
+use super::holders::{Dials, Holder, Search, Sender, first_answer};
 use super::session::{FileStream, PeerError};
 use super::{Assets, session};
 
@@ -283,7 +283,7 @@ impl Assets {
         let owned = AssetFiles::clone(asset);
         self.run_blocking(move |assets| assets.admit(&owned, cause, 0))
             .await?;
-        let (manifest, _) = self.find_manifest(search).await?;
+        let (manifest, sender) = self.find_manifest(search).await?;
 
         let owned = AssetFiles::clone(asset);
         let files = manifest.clone();
@@ -301,13 +301,15 @@ impl Assets {
         let mut download =
             Download::new(self.store.clone(), id, missing, progress, search.urgency());
         let holders = tokio::select! {
-            holders = self.download(search, &mut download) => holders?,
+            holders = self.download(search, &mut download, sender) => holders?,
             () = self.wait_blocked(&publisher), if missing_bytes > 0 => return Err(ErrorCode::Blocked.into()),
         };
 
         let files = manifest.clone();
         let wanted = selection.clone();
-        self.run_blocking(move |assets| assets.verify_checksums(&id, &files, &wanted))
+        let set = asset.set();
+        let arrived = download.checksums;
+        self.run_blocking(move |assets| assets.verify_checksums(&set, &files, &wanted, &arrived))
             .await?;
 
         if *selection == FileSelection::All {
@@ -404,8 +406,15 @@ impl Assets {
         &self,
         search: &Search<'_>,
         download: &mut Download<'_>,
+        sender: Option<Sender>,
     ) -> Result<BTreeSet<PublisherId>, Failure> {
         let mut senders = Senders::default();
+        if let Some(sender) = sender {
+            self.give_turn(search, download, sender, Ground::Presumed, &mut senders)
+                .await?;
+            download.finish().await?;
+        }
+
         let mut missing = download.missing_bytes();
         let mut last_progress = Instant::now();
         let mut stalled_rounds = 0;
@@ -456,35 +465,55 @@ impl Assets {
         let mut holders = search.all_holders().await;
         holders.retain(|holder| !senders.corrupt.contains(&holder.contact.peer()));
 
-        let mut missing = download.missing_bytes();
-        while missing > 0
+        while download.missing_bytes() > 0
             && let Some((holder, (stream, have))) = first_answer(&mut holders, ask).await
         {
             if have.bytes < asset.summary.bytes {
                 senders.reported_bytes = senders.reported_bytes.max(have.bytes);
             }
-
-            let peer = holder.contact.peer();
-            let error = receive(search, download, &holder, stream).await?.err();
-            if error == Some(PeerError::Corrupt) {
-                let county = self
-                    .store_view
-                    .snapshot()
-                    .derived
-                    .slug_of(&holder.publisher);
-                tracing::warn!(event = "files_rejected", %county, %peer, "holder sent a corrupt chunk group");
-                senders.corrupt.insert(peer);
-            }
-            if let Some(offence) = error.and_then(PeerError::offence) {
-                let _ = self.net.offended(peer, offence).await;
-            }
-
-            if download.missing_bytes() < missing {
-                missing = download.missing_bytes();
-                senders.valid.insert(holder.publisher);
-            }
+            self.give_turn(
+                search,
+                download,
+                (holder, stream),
+                Ground::Reported,
+                senders,
+            )
+            .await?;
         }
         download.finish().await
+    }
+
+    /// Receives from one holder, and notes what it has sent.
+    async fn give_turn(
+        &self,
+        search: &Search<'_>,
+        download: &mut Download<'_>,
+        (holder, stream): Sender,
+        ground: Ground,
+        senders: &mut Senders,
+    ) -> Result<(), Failure> {
+        let missing = download.missing_bytes();
+        let peer = holder.contact.peer();
+        let error = receive(search, download, &holder, stream, ground)
+            .await?
+            .err();
+        if error == Some(PeerError::Corrupt) {
+            let county = self
+                .store_view
+                .snapshot()
+                .derived
+                .slug_of(&holder.publisher);
+            tracing::warn!(event = "files_rejected", %county, %peer, "holder sent a corrupt chunk group");
+            senders.corrupt.insert(peer);
+        }
+        if let Some(offence) = error.and_then(PeerError::offence) {
+            let _ = self.net.offended(peer, offence).await;
+        }
+
+        if download.missing_bytes() < missing {
+            senders.valid.insert(holder.publisher);
+        }
+        Ok(())
     }
 
     async fn wait_blocked(&self, publisher: &PublisherId) {
@@ -493,22 +522,24 @@ impl Assets {
         }
     }
 
-    /// Verifies the SHA-256 checksums of the downloaded files. Blocking. The transfer itself
-    /// verifies only BLAKE3.
+    /// Verifies the SHA-256 checksums of the selected files. Blocking. A file is read again only if neither
+    /// its arrival nor an earlier version of the entry has shown that its checksum is correct.
     fn verify_checksums(
         &self,
-        id: &Digest,
+        set: &FileSet,
         manifest: &Manifest,
         selection: &FileSelection,
+        arrived: &Checksums,
     ) -> Result<(), Failure> {
+        let id = &set.id();
         if self.store.is_valid(id) == Some(true) {
             return Ok(());
         }
 
-        for file in manifest.files() {
-            if selection.includes(file) {
-                self.read_verified(id, file)?;
-            }
+        let mut files: Vec<_> = manifest.files().iter().collect();
+        files.retain(|file| selection.includes(file) && !arrived.confirms(file));
+        for file in self.store.unconfirmed(set, files) {
+            self.read_verified(id, file)?;
         }
 
         if *selection == FileSelection::All {
@@ -520,17 +551,18 @@ impl Assets {
     }
 }
 
-/// Receives from `holder` until it has nothing more or its time is up. In between, a background copy lets
-/// the others use the stream.
+/// Receives from `holder` until it has nothing more or its time is up. In between, it may let others
+/// use the stream.
 async fn receive(
     search: &Search<'_>,
     download: &mut Download<'_>,
     holder: &Holder,
     mut stream: FileStream,
+    ground: Ground,
 ) -> Result<Result<(), PeerError>, Failure> {
     let deadline = Instant::now() + TURN_MAX;
     loop {
-        let end = download.receive_from(&mut stream).await?;
+        let end = download.receive_from(&mut stream, ground).await?;
         if end != Ok(TurnEnd::GivesWay) || Instant::now() >= deadline {
             return Ok(end.map(drop));
         }

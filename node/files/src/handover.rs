@@ -33,7 +33,9 @@ const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
 const PROOF_SECONDS: u64 = 24 * 60 * 60;
 /// How often a service looks for proofs that have become too old.
 const REVIEW_INTERVAL: Duration = Duration::from_hours(1);
-/// A service pauses for this long after its first round, and twice as long after each further one.
+/// A keeper needs about this long for a small file, for which the author is waiting.
+const FIRST_PAUSE: Duration = Duration::from_millis(60);
+/// The least pause after a round that has found a holder. Any other round doubles the pause.
 const PAUSE_MIN: Duration = Duration::from_millis(250);
 const PAUSE_MAX: Duration = Duration::from_mins(2);
 
@@ -162,7 +164,7 @@ impl Assets {
     /// Repeats [`Self::hand_over`] until each set has a holder, from which the other keepers fetch it.
     async fn visit_keepers(&self) -> Result<(), Failure> {
         let mut uploads = self.uploads(1).await?;
-        let mut pause = PAUSE_MIN;
+        let mut pause = FIRST_PAUSE;
         while !uploads.assets.is_empty() {
             while self.connected_nodes().await.is_empty() {
                 sleep(self.timing.poll_interval).await;
@@ -175,6 +177,8 @@ impl Assets {
             uploads.assets.retain(|upload| upload.holders.is_empty());
             if uploads.assets.len() == before {
                 pause = PAUSE_MAX.min(2 * pause);
+            } else {
+                pause = pause.max(PAUSE_MIN);
             }
         }
         Ok(())

@@ -39,6 +39,9 @@ pub(super) struct Holder {
     pub(super) is_connected: bool,
 }
 
+/// A holder that has answered, and the stream on which it can be asked for files.
+pub(super) type Sender = (Holder, FileStream);
+
 /// Whom a [`Search`] may dial. Anybody can publish files that nobody has, so background work must
 /// not make every node dial every other.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]

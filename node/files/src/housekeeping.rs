@@ -1,6 +1,6 @@
 //! Fetches the files that this node should keep, in rounds.
 //!
-//! A round runs after changes, but at most once every few seconds, and less often if it is slow. It
+//! A round runs after changes, but on average at most once every few seconds, and less often if it is slow. It
 //! decides what is kept (see `retention`), and what is missing. The publishers then get turns to supply
 //! their files. A turn can outlast many rounds.
 
@@ -31,6 +31,8 @@ use kreisnetz_replica::storage::throttle;
 
 /// Maximum interval between rounds, so that failed fetches are retried.
 const ROUND_INTERVAL_MAX: Duration = Duration::from_secs(120);
+/// Number of rounds that may follow each other without a pause.
+const BURST_ROUNDS: u32 = 8;
 /// Maximum number of failed downloads retried in an idle round.
 const IDLE_RETRIES_MAX: usize = 12;
 /// Maximum back-off for retrying failed downloads, in idle rounds.
@@ -99,6 +101,29 @@ impl Retries {
     }
 }
 
+/// Lets a node put off the pauses after a few rounds, because a publisher waits until we have its files.
+struct Pauses {
+    /// How far the pauses may be overdue.
+    credit: Duration,
+    /// When all pauses so far would be over.
+    end: Instant,
+}
+
+impl Pauses {
+    fn new(round_pause: Duration) -> Self {
+        Self {
+            credit: round_pause * BURST_ROUNDS,
+            end: Instant::now(),
+        }
+    }
+
+    /// Adds the `pause` after a round that has ended `now`. Returns when the next round may begin.
+    fn next_round(&mut self, now: Instant, pause: Duration) -> Instant {
+        self.end = self.end.max(now) + pause;
+        now + (self.end - now).saturating_sub(self.credit)
+    }
+}
+
 /// Runs housekeeping until `stop` is cancelled.
 pub(super) async fn run(assets: Assets, stop: CancellationToken) {
     let (sender, receiver) = mpsc::channel(1);
@@ -114,6 +139,7 @@ async fn run_rounds(assets: &Assets, turns: mpsc::Sender<Due>) {
     let mut changes = assets.store_view.changes();
     let mut fork_changes = assets.store_view.fork_changes();
     let mut retries = Retries::default();
+    let mut pauses = Pauses::new(assets.timing.round_pause);
 
     for round_number in 0_u64.. {
         let Ok(mut events) = assets.net.events() else {
@@ -130,7 +156,7 @@ async fn run_rounds(assets: &Assets, turns: mpsc::Sender<Due>) {
             Vec::new()
         });
         let pause = throttle::pause_after(start.elapsed(), assets.timing.round_pause);
-        let earliest = Instant::now() + pause;
+        let earliest = pauses.next_round(Instant::now(), pause);
 
         let due = assets.by_publisher(retries.due(&missing));
         if turns.send(due).await.is_err() {
@@ -271,6 +297,7 @@ impl Assets {
         awaited
             .map(|lacking| lacking.since.elapsed())
             .fold(ROUND_INTERVAL_MAX, Duration::min)
+            .max(self.timing.round_pause)
     }
 
     /// Waits until failed fetches are to be retried. Returns whether that took the longest pause.
@@ -396,6 +423,20 @@ mod tests {
                 Some((all[next.0], next.1))
             );
         }
+    }
+
+    #[test]
+    fn only_a_few_rounds_follow_each_other_at_once() {
+        let pause = Duration::from_secs(3);
+        let mut pauses = Pauses::new(pause);
+        let start = Instant::now();
+        let mut now = start;
+        for round in 1..=20_u32 {
+            now = pauses.next_round(now, pause);
+            assert_eq!(now - start, pause * round.saturating_sub(BURST_ROUNDS));
+        }
+        let later = now + pause * 100;
+        assert_eq!(pauses.next_round(later, pause), later);
     }
 
     #[test]

@@ -18,6 +18,7 @@ mod keepers;
 mod lanes;
 mod manifest;
 pub mod pictures;
+mod pipeline;
 mod recent_manifests;
 mod retention;
 mod scrub;

@@ -10,8 +10,9 @@ use kreisnetz_protocol::{Offence, Reason};
 use tokio::time::{Instant, sleep, timeout};
 
 use super::fetch::RETRY_INTERVAL;
-use super::holders::{Dials, Holder, Search, first_answer};
+use super::holders::{Dials, Holder, Search, Sender, first_answer};
 use super::lanes::Urgency;
+use super::session::FileStream;
 use super::{Assets, session};
 use kreisnetz_replica::files::{AssetFiles, checksum_mismatch, write_failure};
 
@@ -27,7 +28,7 @@ impl Assets {
     ) -> Result<(Manifest, Vec<Holder>), Failure> {
         let (manifest, sender) = self.find_manifest(&Search::new(self, asset, dials)).await?;
         let mut holders = Search::new(self, asset, Dials::Few).likely_holders().await;
-        if let Some(sender) = sender {
+        if let Some((sender, _)) = sender {
             holders.retain(|holder| holder.contact.peer() != sender.contact.peer());
             holders.insert(0, sender);
         }
@@ -38,7 +39,7 @@ impl Assets {
     pub(super) async fn find_manifest(
         &self,
         search: &Search<'_>,
-    ) -> Result<(Manifest, Option<Holder>), Failure> {
+    ) -> Result<(Manifest, Option<Sender>), Failure> {
         let mut holders = search.all_holders().await;
         let deadline = Instant::now() + self.timing.fetch_timeout;
         loop {
@@ -68,7 +69,7 @@ impl Assets {
         &self,
         search: &Search<'_>,
         mut holders: Vec<Holder>,
-    ) -> Result<Option<(Manifest, Option<Holder>)>, Failure> {
+    ) -> Result<Option<(Manifest, Option<Sender>)>, Failure> {
         let store = self.store.clone();
         let id = search.asset.id();
         if store.is_valid(&id) == Some(false) {
@@ -84,7 +85,7 @@ impl Assets {
 
         let ask = |holder| self.ask_for_manifest(holder, search);
         match first_answer(&mut holders, ask).await {
-            Some((sender, Ok(manifest))) => Ok(Some((manifest, Some(sender)))),
+            Some((sender, Ok((manifest, stream)))) => Ok(Some((manifest, Some((sender, stream))))),
             Some((_, Err(refused))) => Err(
                 failure!("error-encoding_invalid-manifest", reason = %refused.code(), why = %refused),
             ),
@@ -98,7 +99,7 @@ impl Assets {
         &self,
         holder: Holder,
         search: &Search<'_>,
-    ) -> Option<Result<Manifest, InvalidManifest>> {
+    ) -> Option<Result<(Manifest, FileStream), InvalidManifest>> {
         let mut stream = search.open(&holder).await?;
         let request = session::manifest(&mut stream, search.asset.id());
         let answer = timeout(REQUEST_TIMEOUT, request).await.ok()??;
@@ -111,7 +112,7 @@ impl Assets {
                 let _ = self.net.offended(holder.contact.peer(), offence).await;
                 None
             }
-            accepted => Some(accepted),
+            accepted => Some(accepted.map(|manifest| (manifest, stream))),
         }
     }
 }

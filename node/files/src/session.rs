@@ -14,12 +14,11 @@ use kreisnetz_protocol::compression::{self, Dictionary};
 use kreisnetz_protocol::limits::{IDLE_MS_MAX, TRANSFER_FRAME_BYTES_MAX, TRANSFER_RATE_MIN};
 use kreisnetz_protocol::{Have, MessageError, Offence, Reason, TransferRequest, TransferResponse};
 use libp2p::PeerId;
-use tokio::sync::OwnedSemaphorePermit;
 use tokio::time::{Instant, sleep, timeout_at};
 use tracing::Span;
 
 use super::Assets;
-use super::lanes::Urgency;
+use super::lanes::{Turn, Urgency};
 
 /// How long a peer may send nothing.
 pub(super) const IDLE_TIMEOUT: Duration = Duration::from_millis(IDLE_MS_MAX);
@@ -34,8 +33,8 @@ pub(super) struct FileStream<S = SyncStream> {
     io: S,
     dictionary: Dictionary,
     span: Span,
-    /// The turn of a background stream. It ends after `io` is closed.
-    _turn: Option<OwnedSemaphorePermit>,
+    /// It ends after `io` is closed.
+    turn: Option<Turn>,
 }
 
 impl<S> FileStream<S> {
@@ -44,8 +43,13 @@ impl<S> FileStream<S> {
             io,
             dictionary: Dictionary::default(),
             span: tracing::debug_span!("transfer", %peer),
-            _turn: None,
+            turn: None,
         }
+    }
+
+    /// See [`Turn::is_short`].
+    pub(super) fn has_short_turn(&self) -> bool {
+        self.turn.as_ref().is_some_and(Turn::is_short)
     }
 }
 
@@ -88,18 +92,17 @@ pub(super) async fn open(
 ) -> Option<Answer<FileStream>> {
     let net = &assets.net;
     let peer = contact.peer();
-    let turn = match urgency {
-        Urgency::User => None,
-        Urgency::Background => Some(assets.lanes.enter(peer).await),
-    };
+    let place = assets.lanes.enter(peer, urgency).await;
+    // Those who wait behind a dial that fails do not dial one after the other.
     let deadline = Instant::now() + assets.timing.dial_timeout;
+    let turn = place.wait().await;
     let mut dialled: Option<Instant> = None;
 
     loop {
         match net.open_files(peer).await.ok()? {
             Ok(stream) => {
                 return Some(Answer::Has(FileStream {
-                    _turn: turn,
+                    turn: Some(turn),
                     ..FileStream::new(stream, peer)
                 }));
             }

@@ -19,7 +19,7 @@ pub struct Timing {
     pub settle_time: Duration,
     /// Minimum time between two rewrites of the store file. Any member can cause one by an erasure.
     pub rewrite_pause: Duration,
-    /// Minimum pause between two rounds of housekeeping.
+    /// Least average pause between two rounds of housekeeping.
     pub round_pause: Duration,
     /// Delay before the stored files are first checked, to let the node connect and catch up.
     pub scrub_delay: Duration,

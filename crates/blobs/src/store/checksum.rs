@@ -9,9 +9,9 @@ use std::io::{self, Seek};
 use std::sync::{Arc, Mutex};
 use std::time::SystemTime;
 
-use kreisnetz_entries::manifest::ManifestFile;
+use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 
-use super::{BlobStore, lock};
+use super::{BlobStore, FileSet, lock};
 use crate::Blob;
 use crate::hash::{hash, sha256};
 
@@ -39,6 +39,26 @@ impl Cache {
     }
 }
 
+/// The SHA-256 that files are known to have.
+#[derive(Debug, Default)]
+pub struct Checksums(pub(super) BTreeMap<Blob, [u8; 32]>);
+
+impl Checksums {
+    fn of(manifest: &Manifest) -> Self {
+        let files = manifest.files().iter();
+        Self(files.map(|file| (file.into(), *file.sha256())).collect())
+    }
+
+    pub fn extend(&mut self, other: Self) {
+        self.0.extend(other.0);
+    }
+
+    /// Whether the content that `file` names by its BLAKE3 is known to have the stated SHA-256.
+    pub fn confirms(&self, file: &ManifestFile) -> bool {
+        self.0.get(&file.into()) == Some(file.sha256())
+    }
+}
+
 /// Error opening a stored file.
 #[derive(Debug, thiserror::Error)]
 pub enum ReadError {
@@ -53,6 +73,28 @@ pub enum ReadError {
 }
 
 impl BlobStore {
+    /// Returns those of `files` that no verified version of the entry of `set` lists with the same checksums.
+    pub fn unconfirmed<'m>(
+        &self,
+        set: &FileSet,
+        mut files: Vec<&'m ManifestFile>,
+    ) -> Vec<&'m ManifestFile> {
+        let verified: Vec<_> = lock(&self.kept)
+            .values()
+            .filter(|kept| kept.set.is_version_of(set) && kept.valid == Some(true))
+            .cloned()
+            .collect();
+        for version in verified {
+            if files.iter().any(|file| version.holds(&Blob::from(*file)))
+                && let Ok(Some(manifest)) = self.manifest(&version.set.id())
+            {
+                let known = Checksums::of(&manifest);
+                files.retain(|file| !known.confirms(file));
+            }
+        }
+        files
+    }
+
     /// Opens a complete file, which may have been damaged since it was stored.
     pub fn open_unverified(&self, file: &ManifestFile) -> Result<File, ReadError> {
         let opened = self.open_complete(&file.into())?;

@@ -36,6 +36,11 @@ impl FileSet {
         EntryKey::new(self.publisher, self.slug.clone())
     }
 
+    /// Whether both sets belong to the same entry.
+    pub(super) fn is_version_of(&self, other: &Self) -> bool {
+        self.publisher == other.publisher && self.slug == other.slug
+    }
+
     /// Returns the name of the set on the wire and on disk.
     pub fn id(&self) -> Digest {
         Digest::of_parts(&[

@@ -301,11 +301,7 @@ impl BlobStore {
 
 /// Creates the record of a file set, which holds the files that other versions of its entry hold.
 fn new_record(records: &Records, set: &FileSet, manifest: &Manifest, purpose: Purpose) -> Kept {
-    let is_version = |other: &&Kept| {
-        other.set.publisher == set.publisher
-            && other.set.slug == set.slug
-            && !other.retention.is_erased
-    };
+    let is_version = |other: &&Kept| other.set.is_version_of(set) && !other.retention.is_erased;
     let versions: Vec<_> = records.values().filter(is_version).collect();
 
     let mut kept = Kept {

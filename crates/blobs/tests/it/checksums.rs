@@ -5,10 +5,11 @@ use std::io::Read;
 use std::os::unix::fs::FileExt;
 use std::time::SystemTime;
 
-use kreisnetz_blobs::{Blob, ReadError, read_complete};
+use kreisnetz_blobs::{Blob, FileSet, ReadError, read_complete};
 use kreisnetz_entries::manifest::ManifestFile;
+use kreisnetz_identity::PublisherId;
 
-use crate::support::{TestStore, blob, content, manifest_file};
+use crate::support::{TestStore, blob, content, manifest, manifest_file};
 
 fn forged(path: &str, bytes: &[u8]) -> ManifestFile {
     let blob = blob(bytes);
@@ -68,4 +69,57 @@ fn forged_blob_size_cannot_corrupt_stored_file() {
     assert!(fetching.store.slice(&forged, &(0..1)).is_err());
     fetching.store.finish(&[real]).unwrap();
     fetching.store.read(&manifest_file("a", &bytes)).unwrap();
+}
+
+#[test]
+fn checksum_is_known_only_if_the_whole_file_has_arrived_in_order() {
+    let bytes = content(1, 100_000);
+    let file = blob(&bytes);
+    let source = TestStore::with_files(&[&bytes]);
+    let receive = |target: &TestStore, groups| {
+        let slice = source.store.slice(&file, &groups).unwrap();
+        let partial = target.store.partial(&file).unwrap();
+        partial.receive(&groups, &slice).unwrap();
+    };
+
+    for (first, second, restarts, is_known) in [
+        (0..3, 3..7, false, true),
+        (0..3, 0..7, false, true),
+        (3..7, 0..3, false, false),
+        (0..3, 3..7, true, false),
+    ] {
+        let mut target = TestStore::empty();
+        receive(&target, first);
+        if restarts {
+            target = target.reopened();
+        }
+        receive(&target, second);
+        let checksums = target.store.finish(&[file]).unwrap();
+        assert_eq!(checksums.confirms(&manifest_file("a", &bytes)), is_known);
+        assert!(!checksums.confirms(&forged("a", &bytes)));
+    }
+}
+
+#[test]
+fn only_a_verified_version_confirms_a_checksum() {
+    let fixture = TestStore::with_files(&[b"old"]);
+    let store = &fixture.store;
+    let earlier = manifest(&[("a", b"old")]);
+    let set = FileSet {
+        publisher: PublisherId::from_bytes([1; 32]),
+        slug: "app".parse().unwrap(),
+        manifest: earlier.digest(),
+    };
+    store.request(&set, &earlier).unwrap();
+    store.hold(&set.id(), &[blob(b"old")]).unwrap();
+
+    let files = [
+        manifest_file("moved", b"old"),
+        manifest_file("b", b"new"),
+        forged("a", b"old"),
+    ];
+    let unconfirmed = || store.unconfirmed(&set, files.iter().collect());
+    assert_eq!(unconfirmed().len(), 3);
+    store.set_valid(&set.id(), true).unwrap();
+    assert_eq!(unconfirmed(), [&files[1], &files[2]]);
 }

@@ -140,6 +140,7 @@ impl OwnFiles {
 
         self.store
             .finish(&blobs)
+            .map(drop)
             .map_err(|error| write_failure(&error))
     }
 }

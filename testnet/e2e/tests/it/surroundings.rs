@@ -16,13 +16,23 @@ use crate::durability::{is_intact, publish};
 use crate::firewalls::town;
 use crate::portals::restart_with_web;
 use crate::software::{assert_refused, assert_says, checkout, download, run};
-use crate::town::{STALL_TIMEOUT, Town, free_port, wait_for, wait_until};
+use crate::town::{Node, Running, STALL_TIMEOUT, Town, free_port, wait_for, wait_until};
 
 /// Reads the head of a request or a response.
 fn head(stream: impl Read) -> String {
     let lines = BufReader::new(stream).lines().map_while(Result::ok);
     let lines: Vec<String> = lines.take_while(|line| !line.is_empty()).collect();
     lines.join("\n")
+}
+
+/// Whether `node` has a part of a file of each of the `sizes`.
+fn have_begun(node: &Node, sizes: [usize; 2]) -> bool {
+    let partial = fs::read_dir(node.home.join("blobs/partial")).unwrap();
+    let names: Vec<_> = partial.flatten().map(|file| file.file_name()).collect();
+    sizes.iter().all(|bytes| {
+        let mut names = names.iter();
+        names.any(|name| name.to_str().unwrap().contains(&format!("-{bytes}")))
+    })
 }
 
 #[test]
@@ -54,14 +64,7 @@ fn small_files_pass_the_copies_of_large_ones() {
         node.start();
         node.wait_ready();
     }
-    let partial = user.home.join("blobs/partial");
-    wait_for("both copies to begin", || {
-        let names: Vec<_> = fs::read_dir(&partial).unwrap().flatten().collect();
-        LARGE.iter().all(|bytes| {
-            let mut names = names.iter().map(|file| file.file_name());
-            names.any(|name| name.to_str().unwrap().contains(&format!("-{bytes}")))
-        })
-    });
+    wait_for("both copies to begin", || have_begun(user, LARGE));
 
     publish(small, "wanted", SMALL[0]);
     publish(small, "copied", SMALL[1]);
@@ -72,6 +75,31 @@ fn small_files_pass_the_copies_of_large_ones() {
     wait_version(user, &wanted, "2.1.0");
     download(user, &wanted);
     wait_for("the small copy", || is_intact(user, SMALL[1]));
+    assert!(!LARGE.iter().any(|bytes| is_intact(user, *bytes)));
+}
+
+#[test]
+#[ignore = "slow: takes five seconds or more"]
+fn small_download_passes_two_large_ones() {
+    const LARGE: [usize; 2] = [16_000_000, 16_000_001];
+    let mut town = Town::founded(2);
+    town.nodes[0].set("assets.upload_rate", "64KiB");
+    town.nodes[1].set("assets.keep_copies", "false");
+    start(&mut town.nodes);
+    let [publisher, user] = &town.nodes[..] else {
+        unreachable!()
+    };
+    for (slug, bytes) in [("one", LARGE[0]), ("two", LARGE[1]), ("small", 50_000)] {
+        publish(publisher, slug, bytes);
+    }
+    wait_version(user, "uelzen/small", "2.1.0");
+
+    let _large = ["one", "two"].map(|slug| {
+        let mut command = user.command(&["download", &format!("uelzen/{slug}"), "--to"]);
+        Running(command.arg(town.folder().join(slug)).spawn().unwrap())
+    });
+    wait_for("both downloads to begin", || have_begun(user, LARGE));
+    download(user, "uelzen/small");
     assert!(!LARGE.iter().any(|bytes| is_intact(user, *bytes)));
 }
 
