@@ -230,6 +230,20 @@ fn folder_is_not_taken_for_another_release() {
 }
 
 #[test]
+fn folder_is_not_taken_for_a_release_that_only_adds_or_removes_a_file() {
+    let town = adopted();
+    let user = &town.nodes[1];
+    release(&town, "1.1", "echo neu > extra");
+    release(&town, "1.2", "rm extra README");
+    fs::write(path(user, "app/VERSION"), "").unwrap();
+    data(user, "update app --forget");
+    for wrong in ["1.1", "1.2"] {
+        let refused = run_line(user, &format!("update app --from uelzen/app@{wrong}"));
+        assert_refused(&refused, &["closer to uelzen/app@1.0"]);
+    }
+}
+
+#[test]
 fn interrupted_update_is_finished_even_after_its_recall() {
     let town = adopted();
     let [maker, user] = &town.nodes[..] else {

@@ -164,7 +164,10 @@ impl<'c> Updater<'c> {
         for path in different {
             text += &format!("  {path}\n");
         }
-        if let Some(closer) = self.closer_release(session, &listed, equal, count).await {
+        if let Some(closer) = self
+            .closer_release(session, &listed, fit(equal, count))
+            .await
+        {
             let closer = format!("{}@{}", listed.reference, closer.pin());
             if is_unseen {
                 return Err(failure!("error-usage-from_other", folder, release, closer)
@@ -216,8 +219,7 @@ impl<'c> Updater<'c> {
         &self,
         session: &mut Session<'_>,
         named: &FetchData,
-        mut equal: usize,
-        mut different: usize,
+        mut best: isize,
     ) -> Option<ReleaseLabel> {
         let releases = show_saved(session, self.client, named).await?.releases;
         let is_named = |release: &ReleaseInfo| release.label.release_id == named.release.release_id;
@@ -226,16 +228,14 @@ impl<'c> Updater<'c> {
         let mut closest = None;
         for side in [newer, releases[own + 1..].iter().collect()] {
             for ReleaseInfo { label, .. } in side {
-                if different == 0 {
-                    break;
-                }
                 let release = format!("{}@{}", named.reference, label.pin());
-                match self.compare(session, release).await {
-                    Ok((_, same, other)) if same > equal && other.len() < different => {
-                        (equal, different, closest) = (same, other.len(), Some(label.clone()));
-                    }
+                let Ok((_, equal, different)) = self.compare(session, release).await else {
+                    break;
+                };
+                match fit(equal, different.len()) {
+                    better if better > best => (best, closest) = (better, Some(label.clone())),
                     // A file with the version in it differs from each release but one.
-                    Ok((_, same, other)) if (same, other.len()) == (equal, different) => {}
+                    same if same == best => {}
                     _ => break,
                 }
             }
@@ -486,6 +486,11 @@ impl<'c> Updater<'c> {
             .await?;
         manifest_of(self.client, &listed).await
     }
+}
+
+/// Rates how well a release fits a folder, from the numbers of its files that are equal there and that are not.
+const fn fit(equal: usize, different: usize) -> isize {
+    equal.cast_signed() - different.cast_signed()
 }
 
 fn describe(item: &FolderItem, after: ReleaseLabel, steps: &[Step]) -> FolderUpdate {
