@@ -192,13 +192,13 @@ impl PlanSources {
     }
 
     /// Returns the history that our asset `slug` has after `changes`.
-    fn history(&self, slug: &Slug, changes: &[EntryChange]) -> Result<History, Failure> {
+    fn history(&self, slug: &Slug, changes: &[&EntryChange]) -> Result<History, Failure> {
         let snapshot = self.snapshot();
         let key = EntryKey::new(snapshot.own_id(), slug.clone());
         let blocked = &snapshot.membership.charter.blocked_entries;
         let mut statements = snapshot.statements(&key, blocked)?;
 
-        let changed: BTreeSet<_> = changes.iter().map(EntryChange::slug).collect();
+        let changed: BTreeSet<_> = changes.iter().map(|change| change.slug()).collect();
         let is_changed = |release: &Release| changed.contains(&slug.of_release(release.id()));
         statements.listed.retain(|release| !is_changed(release));
         statements.recalled.clear();

@@ -40,8 +40,7 @@ impl EntryChange {
         if self.kind == Kind::Release {
             return Some(self.slug().asset());
         }
-        let entry = self.after.as_ref().or(self.before.as_ref())?;
-        Some(entry.recall()?.about()?.slug().clone())
+        recalled_asset(self.after.as_ref().or(self.before.as_ref())?)
     }
 
     /// Returns the reason of a withdrawal.
@@ -50,6 +49,19 @@ impl EntryChange {
             Change::Withdraw { reason, .. } | Change::Tombstone { reason, .. } => Some(reason),
             Change::Put { .. } => None,
         }
+    }
+}
+
+fn recalled_asset(entry: &Entry) -> Option<Slug> {
+    Some(entry.recall()?.about()?.slug().clone())
+}
+
+/// The changes that concern the history of each asset.
+pub(crate) struct ByAsset<'a>(BTreeMap<Slug, Vec<&'a EntryChange>>);
+
+impl<'a> ByAsset<'a> {
+    pub(crate) fn of(&self, asset: &Slug) -> &[&'a EntryChange] {
+        self.0.get(asset).map_or(&[], Vec::as_slice)
     }
 }
 
@@ -133,6 +145,25 @@ impl ChangeSet {
         });
     }
 
+    fn by_slug(&self) -> BTreeMap<&Slug, &EntryChange> {
+        let changes = self.changes.iter();
+        changes.map(|change| (change.slug(), change)).collect()
+    }
+
+    /// Groups the changes of releases and recalls by their asset.
+    pub(crate) fn by_asset(&self) -> ByAsset<'_> {
+        let mut groups: BTreeMap<Slug, Vec<_>> = BTreeMap::new();
+        for change in &self.changes {
+            // A recall may have been about another asset before.
+            let before = change.before.as_ref().and_then(recalled_asset);
+            let assets: BTreeSet<_> = change.asset().into_iter().chain(before).collect();
+            for asset in assets {
+                groups.entry(asset).or_default().push(change);
+            }
+        }
+        ByAsset(groups)
+    }
+
     /// Returns the manifests that come with the entry `slug` and its releases.
     pub(crate) fn manifests_of(&self, slug: &Slug) -> impl Iterator<Item = &Manifest> {
         let of_releases = self.files.range(slug.releases()).map(|(_, files)| files);
@@ -145,16 +176,13 @@ impl ChangeSet {
 
     /// Joins the changes of each asset and its latest release. Other releases are listed separately.
     fn shown(&self, sources: &PlanSources) -> Result<Vec<ShownChange>, Failure> {
-        let planned: BTreeMap<&Slug, &EntryChange> = self
-            .changes
-            .iter()
-            .map(|change| (change.slug(), change))
-            .collect();
+        let planned = self.by_slug();
         let after = |slug: &Slug| match planned.get(slug) {
             Some(change) => Ok(change.after.clone()),
             None => sources.signed(slug),
         };
 
+        let by_asset = self.by_asset();
         let mut shown = Vec::new();
         let mut seen = BTreeSet::new();
         let mut shown_releases: BTreeMap<Slug, Option<Slug>> = BTreeMap::new();
@@ -163,7 +191,7 @@ impl ChangeSet {
             let entry = after(&slug)?;
             // One change can concern all releases of an asset.
             if !shown_releases.contains_key(&slug) {
-                let history = sources.history(&slug, &self.changes)?;
+                let history = sources.history(&slug, by_asset.of(&slug))?;
                 let release = history.shown().map(|release| slug.of_release(release.id()));
                 shown_releases.insert(slug.clone(), release);
             }
@@ -212,14 +240,16 @@ impl ChangeSet {
         let mut assets: BTreeSet<_> = self.changes.iter().filter_map(EntryChange::asset).collect();
         assets.extend(self.files.keys().map(Slug::asset));
 
+        let by_asset = self.by_asset();
+        let planned = self.by_slug();
         let mut offers = Vec::new();
         for slug in assets {
-            let is_live = match self.changes.iter().find(|change| *change.slug() == slug) {
+            let is_live = match planned.get(&slug) {
                 Some(change) => change.after.is_some(),
                 None => sources.signed(&slug)?.is_some(),
             };
             let before = sources.history(&slug, &[])?;
-            let after = sources.history(&slug, &self.changes)?;
+            let after = sources.history(&slug, by_asset.of(&slug))?;
             let has_releases = !before.releases().is_empty() || !after.releases().is_empty();
             if is_live && has_releases {
                 offers.push(offer_change(&slug, &before, &after));

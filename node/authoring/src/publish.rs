@@ -21,7 +21,9 @@ use crate::planner::Planner;
 use crate::{Announce, Authoring, PLAN_ATTEMPTS_MAX, PlanSources, blocking, starter, undo};
 
 /// Interval for polling which peers have stored a publication.
-const POLL_INTERVAL: Duration = Duration::from_millis(100);
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
+/// The time that peers get to store a head before they are asked. They answer only once a second.
+const STORING_TIME: Duration = Duration::from_millis(100);
 /// Default time to wait for the first peer to store a publication.
 const FIRST_HOLDER_TIMEOUT: Duration = Duration::from_millis(2_500);
 /// Time to wait for the keepers of new files. It is enough to learn that they have no room.
@@ -272,9 +274,8 @@ impl<N: Announce> Authoring<N> {
         limit: Duration,
     ) -> Vec<Publisher> {
         let deadline = tokio::time::Instant::now() + limit;
+        tokio::time::sleep(STORING_TIME).await;
         loop {
-            // Sleep first, to give peers time to store the head before they are queried.
-            tokio::time::sleep(POLL_INTERVAL).await;
             let snapshot = self.sources.snapshot();
             let holders = self.network.held_by(head);
             let known: Vec<_> = holders
@@ -288,6 +289,7 @@ impl<N: Announce> Authoring<N> {
                     .map(|known| snapshot.membership.publisher(known))
                     .collect();
             }
+            tokio::time::sleep(POLL_INTERVAL).await;
         }
     }
 }

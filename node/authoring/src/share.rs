@@ -33,7 +33,7 @@ use kreisnetz_identity::Digest;
 use toml::{Table, Value, toml};
 
 pub use self::notes::notes_of_file;
-pub use self::predecessor::Predecessor;
+pub use self::predecessor::{OwnAsset, Predecessor};
 
 use self::fields::{
     english_text, fields_of, is_main, is_software, path_of, report_unfit, role_of, take_list,
@@ -411,6 +411,15 @@ impl Share {
             bytes.truncate(error.valid_up_to());
         }
         Some(bytes)
+    }
+
+    /// Whether the file `name` is longer than what [`Self::bytes`] returns.
+    fn is_read_in_part(&self, name: &str) -> bool {
+        self.tree.as_ref().is_some_and(|tree| {
+            let path = tree.follow(name).unwrap_or_default();
+            let mut files = tree.readable_files();
+            files.any(|file| file.path().as_str() == path && file.size() > DESCRIPTION_BYTES_MAX)
+        })
     }
 
     /// Returns the text of a README or a changelog, or says that it is not UTF-8.

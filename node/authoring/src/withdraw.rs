@@ -232,9 +232,10 @@ fn spared_releases(sources: &PlanSources, set: &ChangeSet) -> Result<Vec<Warning
         .map(Slug::asset)
         .collect();
 
+    let by_asset = set.by_asset();
     let mut warnings = Vec::new();
     for slug in &assets {
-        let history = sources.history(slug, &set.changes)?;
+        let history = sources.history(slug, by_asset.of(slug))?;
         let ids: BTreeSet<_> = history.releases().iter().map(Release::id).collect();
         if !ids.is_empty() {
             let releases = sources.releases(slug)?.names(&ids);

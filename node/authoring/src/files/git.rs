@@ -31,6 +31,9 @@ const LIST_BYTES_MAX: u64 = 8 << 20;
 /// Number of bytes that are kept of git's error messages.
 const MESSAGE_BYTES_MAX: u64 = 4 << 10;
 
+/// What a pipe holds on Linux.
+const PIPE_BYTES: usize = 64 << 10;
+
 /// The options with which git writes a complete index into one file, and runs no hook afterwards.
 const SCRATCH_INDEX: [&str; 8] = [
     "-c",
@@ -414,26 +417,31 @@ impl Checkout {
         blobs: &[(&str, T)],
         mut receive: impl FnMut(&T, &mut dyn Read) -> Result<(), Failure>,
     ) -> Result<(), Failure> {
-        let mut child = self.spawn(command(&["cat-file", "--batch"]), Stdio::null())?;
+        let git = command(&["cat-file", "--batch", "--buffer"]);
+        let mut child = self.spawn(git, Stdio::null())?;
         let mut input = child.stdin.take().expect("stdin is piped");
-        let mut output = BufReader::new(child.stdout.take().expect("stdout is piped"));
+        let stdout = child.stdout.take().expect("stdout is piped");
+        let ids: String = blobs.iter().flat_map(|(id, _)| [*id, "\n"]).collect();
         let failed = |error: io::Error| self.failure(error);
 
-        let result = blobs.iter().try_for_each(|(id, value)| {
-            writeln!(input, "{id}").map_err(failed)?;
-            let mut header = String::new();
-            output.read_line(&mut header).map_err(failed)?;
-            let size = header
-                .split_whitespace()
-                .nth(2)
-                .and_then(|size| size.parse().ok());
-            let size = size.ok_or_else(|| self.failure(format!("object {id} is missing")))?;
-            receive(value, &mut output.by_ref().take(size))?;
-            // A line feed follows, unless git has died halfway.
-            output.read_exact(&mut [0]).map_err(failed)
+        // Git answers while it reads. Closing its output ends it, and so the thread that writes.
+        let result = std::thread::scope(|scope| {
+            scope.spawn(move || input.write_all(ids.as_bytes()));
+            let mut output = BufReader::with_capacity(PIPE_BYTES, stdout);
+            blobs.iter().try_for_each(|(id, value)| {
+                let mut header = String::new();
+                output.read_line(&mut header).map_err(failed)?;
+                let size = header
+                    .split_whitespace()
+                    .nth(2)
+                    .and_then(|size| size.parse().ok());
+                let size = size.ok_or_else(|| self.failure(format!("object {id} is missing")))?;
+                receive(value, &mut output.by_ref().take(size))?;
+                // A line feed follows, unless git has died halfway.
+                output.read_exact(&mut [0]).map_err(failed)
+            })
         });
 
-        drop((input, output));
         child.wait().map_err(failed)?;
         result
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
-use std::io::{self, BufReader, Read};
+use std::io::{self, BufRead, BufReader, Read};
 use std::os::unix::ffi::OsStrExt;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
@@ -402,7 +402,7 @@ impl Tree {
             return target.is_ok_and(|target| link(target.as_os_str().as_bytes()) == *file.mode());
         }
         match (self.open(file), open_file(staged)) {
-            (Ok(local), Ok(committed)) => without_returns(local).eq(without_returns(committed)),
+            (Ok(local), Ok(committed)) => is_equal_without_returns(local, committed),
             _ => false,
         }
     }
@@ -432,10 +432,23 @@ fn link_targets(
     Ok(targets)
 }
 
-/// Returns the bytes of `file` except carriage returns, which git may add on checkout.
-fn without_returns(file: File) -> impl Iterator<Item = u8> {
-    let bytes = BufReader::new(file).bytes().map_while(Result::ok);
-    bytes.filter(|byte| *byte != b'\r')
+/// Whether two files are equal apart from carriage returns, which git may add on checkout.
+fn is_equal_without_returns(one: File, other: File) -> bool {
+    let (mut one, mut other) = (BufReader::new(one), BufReader::new(other));
+    // Going through single bytes is slow, so it begins only where the files differ.
+    while let (Ok(part), Ok(other_part)) = (one.fill_buf(), other.fill_buf())
+        && !part.is_empty()
+        && part == other_part
+    {
+        let bytes = part.len();
+        one.consume(bytes);
+        other.consume(bytes);
+    }
+    let [one, other] = [one, other].map(|rest| {
+        let bytes = rest.bytes().map_while(Result::ok);
+        bytes.filter(|byte| *byte != b'\r')
+    });
+    one.eq(other)
 }
 
 /// A target that is not UTF-8 becomes empty, which is a hazard.

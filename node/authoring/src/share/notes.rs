@@ -8,14 +8,19 @@ use kreisnetz_entries::encoding::decode;
 use kreisnetz_entries::text;
 
 use super::fields::{is_fit, objections, report_unfit};
-use super::{Share, release};
+use super::{DESCRIPTION_BYTES_MAX, Share, release};
 
 /// Maximum length of `release_notes`.
 const NOTES_CHARS_MAX: usize = 2000;
 
-/// Returns foreign `notes` as an entry can have them, if need be shortened.
-fn fit_notes(notes: &str) -> String {
-    text::escape_markup(&text::clean_paragraphs(notes), NOTES_CHARS_MAX)
+/// Returns foreign `notes` as an entry can have them. If they are shortened, also returns a note about their `source`.
+fn fit_notes(source: &str, notes: &str) -> (String, Option<Problem>) {
+    let notes = text::clean_paragraphs(notes);
+    let shortened = (notes.chars().count() > NOTES_CHARS_MAX).then(|| {
+        let message = msg!("problem-notes_shortened", limit = NOTES_CHARS_MAX);
+        Problem::new(ProblemLevel::Note, source, message)
+    });
+    (text::escape_markup(&notes, NOTES_CHARS_MAX), shortened)
 }
 
 /// Returns the notes that the author has written into `file`.
@@ -64,7 +69,15 @@ impl Share {
             && sources.is_empty()
             && !version.starts_with("git-")
         {
-            let message = msg!("problem-changelog_section", value = version);
+            let message = if self.is_read_in_part(name) {
+                msg!(
+                    "problem-changelog_section-start",
+                    value = version,
+                    kib = DESCRIPTION_BYTES_MAX >> 10
+                )
+            } else {
+                msg!("problem-changelog_section", value = version)
+            };
             problems.push(Problem::new(ProblemLevel::Note, name, message));
         }
 
@@ -95,13 +108,9 @@ impl Share {
         }
 
         for (source, notes) in sources {
-            let is_long = text::clean_paragraphs(&notes).chars().count() > NOTES_CHARS_MAX;
-            let notes = fit_notes(&notes);
+            let (notes, shortened) = fit_notes(source, &notes);
             if is_fit("release_notes", &notes) {
-                if is_long {
-                    let message = msg!("problem-notes_shortened", limit = NOTES_CHARS_MAX);
-                    problems.push(Problem::new(ProblemLevel::Note, source, message));
-                }
+                problems.extend(shortened);
                 return Some(notes);
             }
             if !notes.is_empty() {
@@ -111,12 +120,16 @@ impl Share {
         None
     }
 
-    /// Lists the subjects of the commits since the release `earlier`. Empty if there are none.
+    /// Lists the subjects of the commits since the release `earlier`. Empty if there are none. The problem says
+    /// that the list is shortened.
     ///
     /// # Errors
     ///
     /// `import_invalid` unless this is a checkout with its whole history.
-    pub fn commit_notes(&self, earlier: Option<&DraftText>) -> Result<String, Failure> {
+    pub fn commit_notes(
+        &self,
+        earlier: Option<&DraftText>,
+    ) -> Result<(String, Option<Problem>), Failure> {
         let complete = self
             .checkout
             .as_ref()
@@ -127,19 +140,18 @@ impl Share {
         })?;
         let commit = earlier.and_then(|entry| entry.commit.as_deref());
         let Some(commit) = commit.filter(|commit| checkout.has_commit(commit)) else {
-            return Ok(String::new());
+            return Ok((String::new(), None));
         };
         // A second tag on a commit names the same changes.
         if let Some(earlier) = earlier.filter(|_| commit == checkout.commit) {
             let fields = super::fields::fields_of(earlier);
-            return Ok(super::fields::text_of(&fields, "release_notes")
-                .unwrap_or_default()
-                .to_owned());
+            let notes = super::fields::text_of(&fields, "release_notes");
+            return Ok((notes.unwrap_or_default().to_owned(), None));
         }
         let subjects = checkout.subjects_since(commit)?.into_iter();
         let items = subjects
             .filter(|subject| !subject.contains(char::REPLACEMENT_CHARACTER))
             .map(|subject| format!("- {subject}\n"));
-        Ok(fit_notes(&items.collect::<String>()))
+        Ok(fit_notes(&self.label, &items.collect::<String>()))
     }
 }

@@ -17,70 +17,116 @@ pub struct Predecessor<'a> {
     pub is_certain: bool,
 }
 
-type Rule<'r> = &'r dyn Fn(&DraftText, &Table) -> bool;
+/// One of our entries, parsed once for all the files that a command publishes.
+#[derive(Debug)]
+pub struct OwnAsset<'a> {
+    entry: &'a DraftText,
+    fields: Table,
+    title: Name,
+}
+
+impl<'a> OwnAsset<'a> {
+    pub fn new(entry: &'a DraftText) -> Self {
+        let fields = fields_of(entry);
+        let title = Name::new(text_of(&fields, "title").unwrap_or_default());
+        Self {
+            entry,
+            fields,
+            title,
+        }
+    }
+
+    /// Whether `name` is the title, or was the first one. The slug keeps that.
+    fn has_name(&self, name: &Name) -> bool {
+        let mut slugs = name.slugs.iter().zip(&self.title.slugs);
+        self.title.lowercase == name.lowercase
+            || slugs
+                .any(|(slug, present)| self.entry.slug.as_ref() == Some(slug) && present != slug)
+    }
+}
+
+/// The forms in which titles are compared.
+#[derive(Debug)]
+struct Name {
+    lowercase: String,
+    slugs: [String; 2],
+}
+
+impl Name {
+    fn new(text: &str) -> Self {
+        let text = clean_line(text);
+        Self {
+            lowercase: text.to_lowercase(),
+            slugs: [stem(&text), short_stem(&text)],
+        }
+    }
+}
+
+type Rule<'r> = &'r dyn Fn(&OwnAsset<'_>) -> bool;
 
 impl Share {
     /// Returns the one of our `assets` that this is probably a new version of. A `title` that the author
     /// gave decides alone.
     pub fn predecessor<'a>(
         &self,
-        assets: &'a [DraftText],
+        assets: &[OwnAsset<'a>],
         found: &Evidence,
         title: Option<&str>,
     ) -> Option<Predecessor<'a>> {
-        let assets: Vec<_> = assets
-            .iter()
-            .map(|asset| (asset, fields_of(asset)))
-            .collect();
         let first = |rule: Rule<'_>| {
-            let mut matches = assets.iter().filter(|(asset, fields)| rule(asset, fields));
-            let (entry, _) = matches.next()?;
+            let mut matches = assets.iter().filter(|asset| rule(asset));
+            let entry = matches.next()?.entry;
             let is_certain = matches.next().is_none();
             Some(Predecessor { entry, is_certain })
         };
-        let is_named = |asset: &DraftText, fields: &Table, name: &str| {
-            let may_be_any_sort = title.is_some() && !has_extension(&self.name, DOCUMENTS);
+        let may_be_any_sort = title.is_some() && !has_extension(&self.name, DOCUMENTS);
+        let is_named = |asset: &OwnAsset<'_>, name: &Name| {
+            let fields = &asset.fields;
             // A concept does not replace the program of the same name, but a folder of tables can be one.
-            let is_same_sort = is_software(fields) == is_software(&found.guessed)
-                || (is_software(fields) && self.tree.is_some())
-                || self.is_main_file_of(fields)
-                || may_be_any_sort;
-            is_same_sort && has_name(asset, fields, name)
+            asset.has_name(name)
+                && (is_software(fields) == is_software(&found.guessed)
+                    || (is_software(fields) && self.tree.is_some())
+                    || self.is_main_file_of(fields)
+                    || may_be_any_sort)
         };
-        if let Some(title) = title {
-            return first(&|asset, fields| is_named(asset, fields, title));
+        if let Some(title) = title.map(Name::new) {
+            return first(&|asset| is_named(asset, &title));
         }
 
-        let history = |asset: &'_ DraftText| self.checkout.as_ref().zip(asset.commit.clone());
-        let is_in_history = |asset: &DraftText| {
+        let history = |asset: &OwnAsset<'_>| self.checkout.as_ref().zip(asset.entry.commit.clone());
+        let is_in_history = |asset: &OwnAsset<'_>| {
             history(asset).is_some_and(|(checkout, commit)| checkout.has_commit(&commit))
         };
         // Many repositories keep the texts of their template, so unrelated ones share a name.
-        let is_unrelated = |asset: &DraftText| {
+        let is_unrelated = |asset: &OwnAsset<'_>| {
             history(asset).is_some_and(|(checkout, commit)| checkout.is_unrelated_to(&commit))
         };
         let is_top = self.is_top();
         let repository =
             text_of(&found.guessed, "repository").or(text_of(&found.proposed, "repository"));
         // A shallow clone lacks the commit of the last release, but it knows its repository.
-        let has_repository = |asset: &DraftText, fields: &Table| {
-            let is_same = repository.is_some() && text_of(fields, "repository") == repository;
-            is_same && asset.commit.is_some() && !is_unrelated(asset)
+        let has_repository = |asset: &OwnAsset<'_>| {
+            let is_same =
+                repository.is_some() && text_of(&asset.fields, "repository") == repository;
+            is_same && asset.entry.commit.is_some() && !is_unrelated(asset)
         };
 
+        let name = Name::new(&found.name);
+        let stated: Vec<_> = found
+            .stated_names
+            .iter()
+            .map(|name| Name::new(name))
+            .collect();
         let certain: [Rule<'_>; 4] = [
-            &|asset, fields| {
-                let mut names = found.stated_names.iter();
-                names.any(|name| is_named(asset, fields, name)) && !is_unrelated(asset)
-            },
+            &|asset| stated.iter().any(|name| is_named(asset, name)) && !is_unrelated(asset),
             // One repository can have several entries.
-            &|asset, fields| is_named(asset, fields, &found.name) && is_in_history(asset),
-            &|asset, fields| is_top && has_repository(asset, fields),
-            &|asset, _| is_top && is_in_history(asset),
+            &|asset| is_named(asset, &name) && is_in_history(asset),
+            &|asset| is_top && has_repository(asset),
+            &|asset| is_top && is_in_history(asset),
         ];
         let guesses: [Rule<'_>; 2] = [
-            &|_, fields| self.is_main_file_of(fields) && !is_software(fields),
-            &|asset, fields| is_named(asset, fields, &found.name) && !is_unrelated(asset),
+            &|asset| self.is_main_file_of(&asset.fields) && !is_software(&asset.fields),
+            &|asset| is_named(asset, &name) && !is_unrelated(asset),
         ];
         certain.into_iter().find_map(first).or_else(|| {
             let Predecessor { entry, .. } = guesses.into_iter().find_map(first)?;
@@ -90,14 +136,4 @@ impl Share {
             })
         })
     }
-}
-
-/// Whether `name` is the title of `asset`, or was its first one. The slug keeps that.
-fn has_name(asset: &DraftText, fields: &Table, name: &str) -> bool {
-    let name = clean_line(name);
-    let present = text_of(fields, "title").unwrap_or_default();
-    let had_name = [stem, short_stem]
-        .into_iter()
-        .any(|slug_of| asset.slug == Some(slug_of(&name)) && slug_of(present) != slug_of(&name));
-    had_name || clean_line(present).to_lowercase() == name.to_lowercase()
 }

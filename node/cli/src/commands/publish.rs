@@ -7,8 +7,11 @@ use std::path::PathBuf;
 use kreisnetz_api::ApiResult;
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{ApiResponse, Finding, FindingKind, ProblemLevel, PublishData, PublishRequest};
-use kreisnetz_authoring::share::Share;
+use kreisnetz_api::{
+    ApiResponse, AssetDraftsRequest, Finding, FindingKind, ProblemLevel, PublishData,
+    PublishRequest,
+};
+use kreisnetz_authoring::share::{OwnAsset, Share};
 use kreisnetz_entries::path::{SafePath, SafePathError};
 
 use self::input::Input;
@@ -91,8 +94,14 @@ async fn read_input(
 
     args.answers.check_count(shares.len())?;
     let mut described = Vec::new();
+    let mut assets = Vec::new();
+    if !shares.is_empty() {
+        assets = node.call(&AssetDraftsRequest {}).await?.data.items;
+    }
+    let parsed: Vec<_> = assets.iter().map(OwnAsset::new).collect();
     for share in shares {
-        let mut description = questions::describe(session, node, &share, &args.answers).await?;
+        let mut description =
+            questions::describe(session, node, (&assets, &parsed), &share, &args.answers).await?;
         let index = input.add_share(&share, &mut description)?;
         described.push(Described {
             share,

@@ -11,7 +11,9 @@ use kreisnetz_authoring::share::document::{TYPES, type_named_in};
 use kreisnetz_authoring::share::fields::{
     english_text, fields_of, is_software, objections, set_main_task, set_text, text_of,
 };
-use kreisnetz_authoring::share::{Evidence, Predecessor, Published, Share, notes_of_file};
+use kreisnetz_authoring::share::{
+    Evidence, OwnAsset, Predecessor, Published, Share, notes_of_file,
+};
 use kreisnetz_entries::draft::DRAFT_BYTES_MAX;
 use kreisnetz_entries::lenient;
 use kreisnetz_entries::schema::{Level, licence};
@@ -117,10 +119,12 @@ impl Description {
     }
 }
 
-/// Asks for what neither `answers`, a `publiccode.yml` nor the last release says about `share`.
+/// Asks for what neither `answers`, a `publiccode.yml` nor the last release says about `share`. `assets` are
+/// our own entries, of which it may replace one.
 pub(super) async fn describe(
     session: &mut Session<'_>,
     client: &Client,
+    (assets, parsed): (&[DraftText], &[OwnAsset<'_>]),
     share: &Share,
     answers: &Answers,
 ) -> Result<Description, Failure> {
@@ -129,19 +133,18 @@ pub(super) async fn describe(
         session.explain(msg!("document-new", name = terminal::line(share.name())));
     }
 
-    let assets = client.call(&AssetDraftsRequest {}).await?.data.items;
     if let Some(name) = &answers.replace {
         let slug = session.reference(name)?;
         let named = client.call(&DraftRequest { slug }).await?.data;
-        let earlier = by_slug(&assets, named.slug.as_deref().unwrap_or(name))?;
+        let earlier = by_slug(assets, named.slug.as_deref().unwrap_or(name))?;
         interview.candidate = Some(earlier);
         interview.earlier = Some(earlier);
     } else if let Some(likely) =
-        share.predecessor(&assets, &interview.found, answers.title.as_deref())
+        share.predecessor(parsed, &interview.found, answers.title.as_deref())
     {
         require_certainty(session, client, share, likely).await?;
         interview.candidate = Some(likely.entry);
-        interview.earlier = ask_replaced(session, &assets, likely.entry, Some(likely.entry))?;
+        interview.earlier = ask_replaced(session, assets, likely.entry, Some(likely.entry))?;
     }
     interview.run(session, client).await
 }
@@ -768,13 +771,16 @@ impl<'a> Interview<'a> {
         } else if self.fields.contains_key("release_notes") {
             return Ok(());
         } else if self.answers.notes_from_commits {
-            self.share.commit_notes(self.earlier)?
+            let (notes, shortened) = self.share.commit_notes(self.earlier)?;
+            self.problems.extend(shortened);
+            notes
         } else if session.is_interactive() {
             // A shallow clone has nothing to offer.
-            offer_commits(
-                session,
-                self.share.commit_notes(self.earlier).unwrap_or_default(),
-            )?
+            let (notes, shortened) = self.share.commit_notes(self.earlier).unwrap_or_default();
+            let notes = offer_commits(session, notes)?;
+            self.problems
+                .extend(shortened.filter(|_| !notes.is_empty()));
+            notes
         } else {
             return Ok(());
         };

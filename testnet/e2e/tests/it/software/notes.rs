@@ -86,3 +86,15 @@ fn second_version_of_a_commit_keeps_its_notes() {
         assert!(notes(&project).contains("Druckt"), "{version}");
     }
 }
+
+#[test]
+fn author_learns_what_is_left_out() {
+    let project = Project::new("");
+    project.run(FIRST).ok();
+    project.commit("seq 200000 >CHANGELOG.md; echo '## 2.0' >>CHANGELOG.md");
+    project.sh("touch a; git add a; git commit -qm \"$(seq -s ' ' 1000)\"; git tag v2.0");
+    assert_says(
+        &project.run(&format!("{NEXT} --notes-from-commits")).ok(),
+        &["first 512 KiB", "shortened to 2,000"],
+    );
+}
