@@ -161,6 +161,10 @@ fn run(
 
     block_on(async {
         let opened = retry_while_in_use(|| startup.open_storage())?;
+        // Otherwise the end of the command would wait for an index that it does not use.
+        if !has_web {
+            opened.0.pause_index();
+        }
         let started = Box::pin(startup.start(opened)).await?;
         let node = started.node;
         let web_address = started.tasks.listeners.web_address();

@@ -62,7 +62,7 @@ struct State {
     /// Pending liveness checks of the index thread.
     pings: Vec<Callback>,
     shutdown_at: Option<Instant>,
-    /// Whether indexing runs only while a caller waits.
+    /// Whether a large batch is indexed only while a caller waits.
     paused: bool,
     /// Whether the index is temporarily unavailable.
     suspended: bool,
@@ -137,8 +137,8 @@ impl Backlog {
     pub(crate) fn catch_up(&self) -> bool {
         let mut state = self.lock();
         let upto = state.recorded;
-        if state.indexed == upto || state.paused {
-            return state.indexed == upto;
+        if state.indexed == upto {
+            return true;
         }
         let waited = state
             .awaited_since
@@ -154,7 +154,14 @@ impl Backlog {
         self.lock().indexed >= upto
     }
 
-    /// Pauses background indexing. Changes are still indexed when a caller waits for them.
+    /// Has the changes recorded so far indexed without waiting for that, unless they are left for a search.
+    pub(crate) fn hurry(&self) {
+        if !self.lock().is_left_for_search() {
+            self.when_indexed(Box::new(|| {}));
+        }
+    }
+
+    /// Leaves large batches until a caller waits for them.
     pub(crate) fn pause(&self) {
         self.lock().paused = true;
     }
@@ -255,6 +262,10 @@ impl State {
         (1..=SMALL_BATCH_MAX).contains(&(self.recorded - self.indexed))
     }
 
+    const fn is_left_for_search(&self) -> bool {
+        self.paused && self.recorded - self.indexed > SMALL_BATCH_MAX
+    }
+
     fn wake_all(&mut self) {
         self.waiters
             .drain(..)
@@ -263,9 +274,8 @@ impl State {
 
     /// Whether a shutdown was requested, and no small batch is left that there is time for.
     fn is_ready_to_stop(&self) -> bool {
-        self.shutdown_at.is_some_and(|at| {
-            self.paused || at.elapsed() > SHUTDOWN_TIMEOUT || !self.has_small_batch()
-        })
+        self.shutdown_at
+            .is_some_and(|at| at.elapsed() > SHUTDOWN_TIMEOUT || !self.has_small_batch())
     }
 
     /// Returns how long the index thread may sleep.
@@ -274,7 +284,7 @@ impl State {
         if is_awaited {
             return Duration::ZERO;
         }
-        if self.paused {
+        if self.is_left_for_search() {
             return Duration::MAX;
         }
         if is_busy {
@@ -394,14 +404,20 @@ mod tests {
     }
 
     #[test]
-    fn paused_index_works_only_for_a_caller() {
+    fn paused_index_takes_a_large_batch_only_for_a_caller() {
+        const LARGE: u64 = SMALL_BATCH_MAX + 1;
         let backlog = Backlog::default();
         backlog.pause();
-        backlog.record(9);
-        let _is_done = wait_for(&backlog);
-        assert_eq!(backlog.next(0, false), Work::Compare(9));
-        backlog.shut_down();
-        assert_eq!(backlog.next(9, true), Work::Shutdown { is_indexed: false });
+        backlog.record(LARGE);
+        backlog.hurry();
+        assert_eq!(backlog.lock().time_until_work(true), Duration::MAX);
+
+        std::thread::scope(|scope| {
+            let search = scope.spawn(|| backlog.catch_up());
+            assert_eq!(backlog.next(0, false), Work::Compare(LARGE));
+            backlog.set_indexed(LARGE);
+            assert!(search.join().unwrap());
+        });
     }
 
     #[test]

@@ -116,7 +116,7 @@ impl IndexView {
     /// Has the pending changes indexed now instead of at the next search. Does not wait.
     pub fn hurry(&self) {
         if let Some(backlog) = &self.backlog {
-            backlog.when_indexed(Box::new(|| {}));
+            backlog.hurry();
         }
     }
 

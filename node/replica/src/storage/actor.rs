@@ -35,8 +35,7 @@ impl Storage {
         self.signer.as_ref().map(Signer::delegation)
     }
 
-    /// Pauses background indexing until the next start. A caller that waits is still served. Used in
-    /// benchmarks.
+    /// Leaves the indexing of many changes until a search waits for it.
     pub fn pause_index(&self) {
         self.backlog.pause();
     }
