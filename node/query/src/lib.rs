@@ -48,6 +48,7 @@ use kreisnetz_replica::Snapshot;
 use kreisnetz_home::clock::day_of;
 use kreisnetz_replica::index::IndexView;
 use kreisnetz_replica::storage::StoreView;
+use solutions::alternatives::Rankings;
 
 /// A [`Snapshot`], and what else a query reads.
 #[derive(Clone, Debug)]
@@ -59,6 +60,7 @@ pub struct QueryView {
     now: Timestamp,
     as_of: Moment,
     source: AnswerSource,
+    rankings: Rankings,
 }
 
 impl Deref for QueryView {
@@ -79,6 +81,7 @@ impl QueryView {
             now,
             as_of: moment_of(now),
             source: AnswerSource::Node,
+            rankings: Rankings::default(),
         }
     }
 

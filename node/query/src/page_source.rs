@@ -1,5 +1,7 @@
 //! The queries that the web pages are rendered from.
 
+use std::collections::BTreeMap;
+
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
@@ -47,10 +49,22 @@ pub trait PageSource {
     fn title(&self, reference: &str, language: Language) -> Option<UntrustedText>;
 }
 
+/// An adoption that the page of the adopted entry lists, and that has neither files nor links.
+#[derive(Debug)]
+pub struct ListedUse {
+    /// The reference of the adopted entry.
+    pub solution: String,
+    /// The slug of the adopter.
+    pub user: String,
+    pub summary: Option<UntrustedText>,
+}
+
 /// The data source for the public page. It returns no private data.
 pub trait PublicSource: PageSource {
     /// Returns the references of a member's listed entries.
     fn references(&self, publisher: &str) -> Result<Vec<String>, Failure>;
+    /// Returns the adoptions that need no page of their own in an exported site, by their references.
+    fn listed_uses(&self, language: Language) -> Result<BTreeMap<String, ListedUse>, Failure>;
     /// Returns the newest recalls of the entries that `request` finds.
     fn recalls(&self, request: &SearchRequest) -> Result<Vec<crate::RecallNews>, Failure>;
     /// Equivalent to `kreisnetz invite`.

@@ -1,6 +1,7 @@
 //! What sort a solution is, who uses it and at what price, and what there is for a task.
 
 pub(crate) mod adopters;
+pub(crate) mod alternatives;
 pub(crate) mod availability;
 pub(crate) mod compare;
 pub(crate) mod contact;

@@ -1,4 +1,5 @@
 //! The public page as plain files: the start page, every entry, and everything that they link to.
+//! Most adoptions stand on the page of what they adopt.
 //!
 //! All links are relative and name a file, so the site works below any path, and from a disk.
 //!
@@ -6,16 +7,15 @@
 
 use std::collections::BTreeSet;
 
-use kreisnetz_api::OverviewRequest;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_query::page_source::PublicSource;
 
 use crate::assets;
-use crate::exchange::{Request, Settings};
+use crate::exchange::Settings;
 pub use crate::file_names::is_site_file;
 use crate::file_names::{file_of, relative_link, segments};
 use crate::routes::public_response;
-use crate::ui::Ui;
+use crate::ui::{Site, Ui};
 
 /// Where a site has the signed catalogs.
 pub const BUNDLE_PATH: &str = "/catalogs.bin";
@@ -53,7 +53,8 @@ pub fn export(
     settings: &Settings,
     mut add: impl FnMut(&str, Content) -> Result<(), Failure>,
 ) -> Result<(), Failure> {
-    let mut waiting = starting_paths(source)?;
+    let site = Site::new(source, settings)?;
+    let mut waiting = starting_paths(source, &site)?;
     let mut written = BTreeSet::new();
     while let Some(path) = waiting.pop() {
         let file = file_of(&path);
@@ -64,7 +65,7 @@ pub fn export(
         let content = match stored(&path) {
             Some(content) => content,
             None => {
-                let page = render(source, settings, path)?;
+                let page = render(&Ui::in_site(source, settings, &site, &path), source)?;
                 let unwritten = page
                     .links
                     .into_iter()
@@ -79,12 +80,14 @@ pub fn export(
 }
 
 /// Returns the paths that are exported even if no page links to them.
-fn starting_paths(source: &dyn PublicSource) -> Result<Vec<String>, Failure> {
+fn starting_paths(source: &dyn PublicSource, site: &Site) -> Result<Vec<String>, Failure> {
     let mut paths = vec!["/".to_owned()];
     paths.extend(assets::paths());
-    for member in source.overview(&OverviewRequest::default())?.data.members {
+    for member in &site.overview.data.members {
         for reference in source.references(&member.id)? {
-            paths.push(format!("/entries/{reference}"));
+            if !site.uses.contains_key(&reference) {
+                paths.push(format!("/entries/{reference}"));
+            }
         }
     }
     Ok(paths)
@@ -96,17 +99,8 @@ struct RenderedPage {
     links: BTreeSet<String>,
 }
 
-fn render(
-    source: &dyn PublicSource,
-    settings: &Settings,
-    path: String,
-) -> Result<RenderedPage, Failure> {
-    let request = Request {
-        path,
-        ..Request::default()
-    };
-    let ui = Ui::new(source, settings, &request)?;
-    let body = public_response(&ui, source)?.body;
+fn render(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<RenderedPage, Failure> {
+    let body = public_response(ui, source)?.body;
 
     // A page builds some links that it does not show.
     let shown: BTreeSet<_> = body.split(|byte| b"\"#".contains(byte)).collect();

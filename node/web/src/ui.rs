@@ -14,15 +14,15 @@ use kreisnetz_entries::schema::{self, Listing};
 use crate::file_names;
 pub(crate) use kreisnetz_wording::labels::{county_of, full_name};
 use kreisnetz_wording::text::line;
-use std::borrow::Borrow;
+use std::borrow::{Borrow, Cow};
 use std::cell::RefCell;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::assets;
 use crate::exchange::{PublicSettings, Request, Settings};
 use crate::links::{Link, encode_segments};
 use crate::table::Cell;
-use kreisnetz_query::page_source::PageSource;
+use kreisnetz_query::page_source::{ListedUse, PageSource, PublicSource};
 
 /// Maximum number of query parameters. The limit is needed because they are copied into the page's
 /// links.
@@ -36,7 +36,7 @@ pub(crate) struct Ui<'a> {
     pub(crate) source: &'a dyn PageSource,
     pub(crate) settings: &'a Settings,
     pub(crate) language: Language,
-    pub(crate) overview: OverviewData,
+    pub(crate) overview: Cow<'a, OverviewData>,
     pub(crate) now: Moment,
     pub(crate) path: String,
     /// Whether the URL specifies the language. If so, links must specify it too, because there is
@@ -46,6 +46,25 @@ pub(crate) struct Ui<'a> {
     pub(crate) parameters: Vec<(String, String)>,
     /// In an exported site, the paths that the page links to.
     pub(crate) linked: RefCell<BTreeSet<String>>,
+    site: Option<&'a Site>,
+}
+
+/// What all pages of an exported site have in common.
+pub(crate) struct Site {
+    language: Language,
+    pub(crate) overview: ApiResponse<OverviewData>,
+    pub(crate) uses: BTreeMap<String, ListedUse>,
+}
+
+impl Site {
+    pub(crate) fn new(source: &dyn PublicSource, settings: &Settings) -> Result<Self, Failure> {
+        let language = settings.language.unwrap_or_else(|| negotiate_language(""));
+        Ok(Self {
+            language,
+            overview: source.overview(&OverviewRequest { lang: language })?,
+            uses: source.listed_uses(language)?,
+        })
+    }
 }
 
 impl<'a> Ui<'a> {
@@ -70,14 +89,40 @@ impl<'a> Ui<'a> {
             source,
             settings,
             language,
-            overview: overview.data,
+            overview: Cow::Owned(overview.data),
             now: overview.as_of,
-            // A link starting with `//` would point to another host.
-            path: format!("/{}", request.path.trim_matches(['/', '\\'])),
+            path: rooted(&request.path),
             is_language_chosen: chosen.is_some(),
             parameters,
             linked: RefCell::default(),
+            site: None,
         })
+    }
+
+    /// Returns the context of the page at `path` in an exported site.
+    pub(crate) fn in_site(
+        source: &'a dyn PageSource,
+        settings: &'a Settings,
+        site: &'a Site,
+        path: &str,
+    ) -> Self {
+        Self {
+            source,
+            settings,
+            language: site.language,
+            overview: Cow::Borrowed(&site.overview.data),
+            now: site.overview.as_of,
+            path: rooted(path),
+            is_language_chosen: false,
+            parameters: Vec::new(),
+            linked: RefCell::default(),
+            site: Some(site),
+        }
+    }
+
+    /// Returns where an exported site shows the adoption `reference`, unless that has its own page.
+    pub(crate) fn listed_use(&self, reference: &str) -> Option<&ListedUse> {
+        self.site?.uses.get(reference)
     }
 
     /// Renders `message` in the language of the page.
@@ -203,6 +248,9 @@ impl<'a> Ui<'a> {
 
     /// Returns the URL of an entry or a task.
     pub(crate) fn entry_href(&self, reference: &str) -> String {
+        if let Some(listed) = self.listed_use(reference) {
+            return self.row_href(&listed.solution, &listed.user);
+        }
         let folder = match kreisnetz_entries::task::by_id(reference) {
             Some(_) => "/tasks",
             None => "/entries",
@@ -212,10 +260,14 @@ impl<'a> Ui<'a> {
 
     /// Returns the URL of the row that `user` has on the page of `solution`.
     pub(crate) fn use_href(&self, solution: &str, user: &Publisher) -> String {
+        self.row_href(solution, &user.slug)
+    }
+
+    fn row_href(&self, solution: &str, user: &str) -> String {
         format!(
             "{}#use-{}",
             self.entry_href(solution),
-            encode_segments(&user.slug)
+            encode_segments(user)
         )
     }
 
@@ -367,12 +419,12 @@ impl Ui<'_> {
         self.overview.own.as_ref().map_or("", |own| &own.id)
     }
 
-    pub(crate) const fn has_county(&self) -> bool {
+    pub(crate) fn has_county(&self) -> bool {
         self.overview.own.is_some()
     }
 
     /// Whether pages may link to the forms below `/edit/`.
-    pub(crate) const fn can_edit(&self) -> bool {
+    pub(crate) fn can_edit(&self) -> bool {
         self.settings.editing && !self.is_public() && self.has_county()
     }
 
@@ -466,7 +518,7 @@ impl Ui<'_> {
             compared_at,
             is_starting,
             ..
-        } = self.overview;
+        } = *self.overview;
         if self.is_public() {
             return None;
         }
@@ -522,6 +574,11 @@ impl Ui<'_> {
         let when = utc_day(self.language, self.overview.compared_at.unwrap_or(self.now));
         self.say(msg!("web-foot", when, catalogs = self.overview.catalogs))
     }
+}
+
+/// Returns `path` with exactly one slash in front. A link starting with `//` would point to another host.
+fn rooted(path: &str) -> String {
+    format!("/{}", path.trim_matches(['/', '\\']))
 }
 
 /// Returns the sanitised parameters that have a value, within the limits of number and length.

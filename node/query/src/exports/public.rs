@@ -3,7 +3,7 @@
 //! A [`PublicView`] has no own county and knows only the members. It has no access to the home, the
 //! settings or the network.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -23,13 +23,15 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_replica::address_book::NODE_SLUG;
 use kreisnetz_replica::bundle::Export;
-use kreisnetz_replica::derived::{Derived, MembershipView, NOBODY};
+use kreisnetz_replica::derived::{Derived, MembershipView, NOBODY, Row};
 use kreisnetz_replica::files::AssetFiles;
 use kreisnetz_replica::{Scope, Snapshot};
 
 use crate::entries::gate::{PermittedAsset, Requester};
 use crate::entries::recall_news::{self, RecallNews};
-use crate::page_source::{PageSource, PublicSource};
+use crate::page_source::{ListedUse, PageSource, PublicSource};
+use crate::solutions::alternatives::Rankings;
+use crate::solutions::item::best_text;
 use crate::sources::running_node::describe_file;
 use crate::{Gallery, QueryView, StartData};
 
@@ -76,6 +78,7 @@ impl PublicViews {
 
         let view = QueryView {
             snapshot: public.clone(),
+            rankings: Rankings::default(),
             ..local
         };
         Ok(PublicView {
@@ -338,6 +341,37 @@ impl PublicSource for PublicView {
             .iter()
             .map(|leaf| format!("{name}/{}", leaf.slug()))
             .collect())
+    }
+
+    fn listed_uses(&self, language: Language) -> Result<BTreeMap<String, ListedUse>, Failure> {
+        let view = &self.view;
+        let solutions = view.solutions();
+        let has_page = |row: &&Row| {
+            row.adoption.is_none()
+                && row.mirror.is_none()
+                && solutions.is_visible(row)
+                && require_listed(row.kind_name()).is_ok()
+        };
+
+        let mut listed = BTreeMap::new();
+        for row in view.derived.model.rows().filter(has_page) {
+            let solution = view.name(&row.entry_key).to_string();
+            for user in solutions.of_row(row).users() {
+                if user.adoption().is_some()
+                    && !user.row.has_files()
+                    && let Some(found) = view.live_entry(&user.row.entry_key)?
+                    && found.entry.links().next().is_none()
+                {
+                    let place = ListedUse {
+                        solution: solution.clone(),
+                        user: user.known.slug(),
+                        summary: best_text(found.entry.summary(), language),
+                    };
+                    listed.insert(found.reference().to_string(), place);
+                }
+            }
+        }
+        Ok(listed)
     }
 
     fn recalls(&self, request: &SearchRequest) -> Result<Vec<RecallNews>, Failure> {

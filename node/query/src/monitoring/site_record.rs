@@ -130,13 +130,15 @@ impl QueryView {
     /// Whether `entry_key` was withdrawn, unlisted, blocked or recalled after a site recorded it with `recalls`.
     fn is_outdated_in_site(&self, entry_key: &EntryKey, recalls: &str) -> Result<bool, Failure> {
         let EntryKey { publisher, slug } = entry_key;
-        let is_gone = match self.db.leaf(publisher, slug).map_err(read_failure)? {
-            _ if is_erased(&self.db, entry_key)? => true,
-            Some(leaf) if leaf.entry().is_some() => false,
-            Some(leaf) => withdrawn_at(&self.db, publisher, &leaf)?
-                .is_none_or(|time| self.now.since(time) >= WITHDRAWAL_GRACE_SECONDS),
-            None => true,
-        };
+        // An entry with a row is live. Most entries have one, so the store is rarely read.
+        let is_gone = self.derived.model.row(entry_key).is_none()
+            && match self.db.leaf(publisher, slug).map_err(read_failure)? {
+                _ if is_erased(&self.db, entry_key)? => true,
+                Some(leaf) if leaf.entry().is_some() => false,
+                Some(leaf) => withdrawn_at(&self.db, publisher, &leaf)?
+                    .is_none_or(|time| self.now.since(time) >= WITHDRAWAL_GRACE_SECONDS),
+                None => true,
+            };
         let active = self.active_recalls(entry_key);
         let has_new_recalls = !active.is_empty() && active != recalls;
         Ok(is_gone || self.membership.blocks(entry_key) || has_new_recalls)

@@ -89,9 +89,7 @@ impl QueryView {
         let Some(target) = self.successor(used.entry_key)? else {
             return Ok(None);
         };
-        let Some(successor) = self
-            .most_used(std::iter::once(self.solutions().of_entry(&target)), lang)?
-            .pop()
+        let Some(successor) = self.describe_solution(&self.solutions().of_entry(&target), lang)?
         else {
             return Ok(None);
         };

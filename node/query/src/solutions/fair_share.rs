@@ -26,6 +26,12 @@ impl Shares {
         }
     }
 
+    pub(crate) fn is_full(&self, publisher: &PublisherId) -> bool {
+        self.counts
+            .get(publisher)
+            .is_some_and(|count| *count >= self.limit)
+    }
+
     /// Counts one item, and returns whether it is within the limit.
     pub(crate) fn take(&mut self, publisher: PublisherId) -> bool {
         let count = self.counts.entry(publisher).or_default();

@@ -1,135 +1,23 @@
-//! The tasks of an entry, what else there is for them, and the requests and offers
-//! that reach this county through them.
+//! What an entry is for a task, and the requests and offers that reach this county through its tasks.
 
-use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use kreisnetz_api::InboxEvent;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{InboxItem, KnownSolution, TaskInfo, UntrustedText};
+use kreisnetz_api::{InboxEvent, InboxItem};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::vocabulary::{AssetType, Stage, State};
 use kreisnetz_replica::LiveEntry;
-use kreisnetz_replica::Solution;
-use kreisnetz_replica::derived::{Key, KnownPublisher, Row};
+use kreisnetz_replica::derived::{Key, Row};
 use kreisnetz_search::Classifier;
 
 use crate::QueryView;
-use crate::solutions::fair_share::Shares;
 use crate::solutions::item::best_text;
-use crate::solutions::mirrors::mirror;
-use crate::solutions::usage::operator_names;
-
-/// Maximum number of other solutions that are listed for a task.
-const ALTERNATIVES_MAX: usize = 12;
-/// Maximum number of these with at most one user, for each county that publishes them.
-const LONE_MAX: usize = 3;
 
 impl QueryView {
-    pub(crate) fn task_infos(
-        &self,
-        found: &LiveEntry<'_>,
-        lang: Language,
-    ) -> Result<Vec<TaskInfo>, Failure> {
-        let shown = match self.adopted_mirror(&found.key()) {
-            Some(mirror) => self.solutions().of_row(mirror),
-            None => self.solutions().of_entry(&found.key()),
-        };
-        found
-            .entry
-            .tasks()
-            .map(|id| self.task_info(id, &shown, lang))
-            .collect()
-    }
-
-    /// Describes a task of `shown`, and what else there is for it unless it is a general one.
-    fn task_info(
-        &self,
-        id: &str,
-        shown: &Solution<'_>,
-        lang: Language,
-    ) -> Result<TaskInfo, Failure> {
-        let name = |known: &KnownPublisher| UntrustedText::from(known.name().as_ref());
-        let mut info = TaskInfo {
-            id: id.to_owned(),
-            solutions: Vec::new(),
-            planned_by: Vec::new(),
-        };
-        let Some(task) = task::by_id(id).filter(|task| !task.is_general()) else {
-            return Ok(info);
-        };
-
-        let solutions = self.solutions();
-        let mut alternatives = BTreeMap::new();
-        let mut planners = BTreeSet::new();
-        for row in solutions.rows_with(&Key::Task(task.id())) {
-            let other = solutions.described_by(row);
-            if other.id == shown.id {
-                continue;
-            }
-            let builds_on_shown = || {
-                let mut referred = solutions.referred_to_by(row);
-                referred.any(|referred| referred.id == shown.id)
-            };
-
-            if is_plan(row) && row.state != Some(State::Discontinued) {
-                planners.extend(self.derived.publisher(row.publisher()).map(name));
-            } else if is_in_use(row)
-                || (is_own_work(row)
-                    && row.is_ready()
-                    && !builds_on_shown()
-                    && crate::solutions::availability::host(solutions, row).is_none())
-            {
-                alternatives.insert(other.id.clone(), other);
-            }
-        }
-
-        info.solutions = self.most_used(alternatives.into_values(), lang)?;
-        info.planned_by = planners.into_iter().collect();
-        Ok(info)
-    }
-
-    /// Describes the most widely used of `solutions`.
-    pub(crate) fn most_used<'a>(
-        &self,
-        solutions: impl Iterator<Item = Solution<'a>>,
-        lang: Language,
-    ) -> Result<Vec<KnownSolution>, Failure> {
-        let mut ranked = Vec::new();
-        for solution in solutions.filter(Solution::is_adoptable) {
-            let users = operator_names(&solution.users());
-            ranked.extend(solution.descriptions().map(|row| (row, users.clone())));
-        }
-        ranked.sort_by_key(|(_, users)| Reverse(users.len()));
-
-        let mut lone = Shares::new(LONE_MAX);
-        ranked.retain(|(row, users)| users.len() > 1 || lone.take(*row.publisher()));
-
-        let mut listed = Vec::new();
-        for (row, used_by) in ranked.into_iter().take(ALTERNATIVES_MAX) {
-            let Some(found) = self.live_entry(&row.entry_key)? else {
-                continue;
-            };
-            let origin = mirror(&found.entry, &self.solutions().of_row(row));
-            let maker = match origin.zip(found.entry.product()) {
-                Some((origin, product)) if !origin.contested => product.vendor.map(Into::into),
-                _ => Some(found.known.name().as_ref().into()),
-            };
-            listed.push(KnownSolution {
-                reference: found.reference(),
-                title: self.title(&found, lang),
-                maker,
-                recalled: self.is_recalled(&found),
-                used_by,
-            });
-        }
-        Ok(listed)
-    }
-
     /// Returns messages about the others' requests and offers for `tasks`, which are those for which
     /// this county uses or plans something.
     pub(crate) fn task_messages(

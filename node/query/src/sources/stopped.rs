@@ -58,12 +58,9 @@ pub fn open_stopped(
     let as_of = moment_of(as_of.unwrap_or(now));
 
     Ok(QueryView {
-        snapshot,
-        index,
-        blobs: home.blobs().into(),
-        now,
         as_of,
         source: AnswerSource::Store,
+        ..QueryView::new(snapshot, index, home.blobs().into(), now)
     })
 }
 

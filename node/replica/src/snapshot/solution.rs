@@ -252,14 +252,24 @@ impl<'a> Solution<'a> {
         self.rows
             .iter()
             .filter(move |row| is_wanted(row) && self.all.is_visible(row))
-            .filter(|row| {
-                row.is_product_use()
-                    || self
-                        .all
-                        .referred_to_by(row)
-                        .any(|other| other.id == self.id)
-            })
+            .filter(|row| row.is_product_use() || self.is_referred_to_by(row))
             .filter_map(|row| Some((self.all.author(row)?, row)))
+    }
+
+    /// Whether this is among [`Solutions::referred_to_by`]. A list asks that for every use in the country.
+    fn is_referred_to_by(&self, row: &Row) -> bool {
+        let redirected = self.all.snapshot.derived.model.redirected_targets(row);
+        let mut references = row.about.iter().enumerate();
+        references.any(
+            |(place, named)| match (&self.id, named.product(), redirected) {
+                (SolutionId::Product(key), product, _) => product == Some(key),
+                (SolutionId::Entry(_), Some(_), _) => false,
+                (SolutionId::Entry(key), None, Some(targets)) => targets.get(place) == Some(key),
+                (SolutionId::Entry(key), None, None) => {
+                    named.publisher() == key.publisher && *named.slug() == key.slug
+                }
+            },
+        )
     }
 
     /// Returns the reports, offers, assets and services that refer to the solution.

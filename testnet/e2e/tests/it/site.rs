@@ -559,3 +559,34 @@ fn site_lists_its_questions_and_keeps_the_name_of_a_package() {
     let package = Path::new("entries/uelzen/wattkarte/files/app-1.0.0.tar.gz");
     assert!(files.contains_key(package), "{:?}", files.keys());
 }
+
+#[test]
+fn adoption_stands_in_full_on_the_page_of_what_it_adopts() {
+    let town = Town::started(2);
+    let [uelzen, other] = &town.nodes[..] else {
+        unreachable!()
+    };
+    write_asset(uelzen, 4, 100);
+    uelzen.publish();
+    wait_known(&[other]);
+    let note = format!("{} Der letzte Satz.", "Es läuft gut. ".repeat(100));
+    let adopt = ["adopt", "uelzen/kuubu", "--stage=operation", "-y", "--note"];
+    other.run(&[&adopt[..], &[&note]].concat()).ok();
+
+    let site = town.folder().canonicalize().unwrap().join("www");
+    let files = export(other, &site);
+    assert_self_contained(&site, &files);
+    assert!(files[Path::new("entries/uelzen/kuubu/index.html")].contains("Der letzte Satz."));
+    let has_own_page = |files: &BTreeMap<PathBuf, String>| {
+        let mut own = files
+            .iter()
+            .filter(|(path, _)| path.starts_with(Path::new("entries").join(other.slug)));
+        own.any(|(_, text)| text.contains("Der letzte Satz."))
+    };
+    assert!(!has_own_page(&files));
+
+    uelzen.line("withdraw kuubu --reason mistake -y").ok();
+    wait_for("the adoption's own page", || {
+        has_own_page(&export(other, &site))
+    });
+}

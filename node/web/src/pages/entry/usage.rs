@@ -7,6 +7,7 @@ use kreisnetz_wording::text::{capitalize, quoted};
 use kreisnetz_wording::{adopters, costs};
 
 use crate::geometry::{self, Geometry, Shape};
+use crate::rich_text::{self, Token};
 use crate::ui::Ui;
 use crate::users::{Columns, UserRow};
 
@@ -34,7 +35,9 @@ pub(super) struct Row {
     pub(super) details: Vec<String>,
     pub(super) experience: Option<String>,
     /// The URL of the signed entry, with its files and, if it is ours, its actions.
-    pub(super) source: String,
+    pub(super) source: Option<String>,
+    /// The whole texts of an adoption that has no page of its own.
+    pub(super) texts: Vec<Vec<Token>>,
 }
 
 impl Usage {
@@ -82,16 +85,23 @@ impl Row {
             "origin-updated",
             day = utc_day(language, adopter.updated)
         ));
+        let excerpt = |text| quoted(language, text, TEXT_CHARS_MAX);
+        let listed = ui.listed_use(&adopter.adoption_ref);
+        let mut texts = Vec::new();
+        let (mut note, mut experience) = (adopter.note.as_ref(), adopter.experience.as_ref());
+        if let Some(listed) = listed {
+            let whole = [listed.summary.as_ref(), note.take(), experience.take()];
+            let whole = whole.into_iter().flatten();
+            texts.extend(whole.map(|text| rich_text::field(text.as_untrusted())));
+        }
+
         let details = [
             adopters::operating_model(language, adopter),
             adopters::provider(language, adopter),
             adopter
                 .effort_days
                 .map(|days| ui.say(msg!("cost-days", count = days))),
-            adopter
-                .note
-                .as_ref()
-                .map(|note| quoted(language, note, TEXT_CHARS_MAX)),
+            note.map(excerpt),
             Some(dated),
         ];
         let details = details
@@ -104,11 +114,11 @@ impl Row {
             user,
             stage: adopters::stage(language, adopter.stage, adopter.is_document, adopter.since),
             details: details.map(|text| capitalize(&text)).collect(),
-            experience: adopter
-                .experience
-                .as_ref()
-                .map(|text| quoted(language, text, TEXT_CHARS_MAX)),
-            source: ui.entry_href(&adopter.adoption_ref),
+            experience: experience.map(excerpt),
+            source: listed
+                .is_none()
+                .then(|| ui.entry_href(&adopter.adoption_ref)),
+            texts,
         }
     }
 }
