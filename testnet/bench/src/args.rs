@@ -3,7 +3,6 @@
 use std::path::PathBuf;
 
 use clap::Args;
-use kreisnetz_protocol::limits::HEADS_BURST;
 use serde::Serialize;
 
 use crate::catalogs::Sizes;
@@ -38,25 +37,6 @@ pub(crate) struct Sync {
 
 /// Number of single-entry changes measured after the initial sync. The median is reported.
 pub(crate) const CHANGES: u64 = 9;
-/// Maximum number of changes that a run can make without hitting the rate limit.
-const CHANGES_MAX: u64 = HEADS_BURST as u64 - 1 - CHANGES_BEFORE;
-/// Number of changes made while the search index is still being built.
-pub(crate) const CHANGES_BEFORE: u64 = 2;
-
-/// Options for `growth`.
-#[derive(Args, Debug)]
-pub(crate) struct Growth {
-    /// Store sizes to benchmark, as a comma-separated list of entry counts.
-    #[arg(long, value_delimiter = ',', default_values_t = [1_000, 10_000, 100_000])]
-    pub(crate) held: Vec<usize>,
-    /// Number of consecutive single-entry changes to measure.
-    ///
-    /// The number is capped so that the receiving node does not rate-limit the sender.
-    #[arg(long, default_value_t = CHANGES_MAX, value_parser = clap::value_parser!(u64).range(1..=CHANGES_MAX))]
-    pub(crate) changes: u64,
-    #[command(flatten)]
-    pub(crate) common: Common,
-}
 
 /// Options for `blobs`.
 #[derive(Args, Debug)]
@@ -74,7 +54,7 @@ pub(crate) struct Blobs {
     pub(crate) common: Common,
 }
 
-/// Options for `commands`, `connect` and `delay`.
+/// Options for `connect` and `delay`.
 #[derive(Args, Debug)]
 pub(crate) struct Country {
     #[arg(long, default_value_t = 400)]

@@ -42,17 +42,6 @@ impl Sizes {
         ))
     }
 
-    /// Creates catalogs with `held` entries in total. The first catalog has `own` entries.
-    pub(crate) fn beside(own: usize, held: usize) -> anyhow::Result<Self> {
-        let rest = held.saturating_sub(own);
-        let others = if rest == 0 {
-            Vec::new()
-        } else {
-            Self::of(rest, None)?.counts
-        };
-        Ok(Self::given([own].into_iter().chain(others).collect()))
-    }
-
     pub(crate) const fn given(sizes: Vec<usize>) -> Self {
         Self {
             counts: sizes,

@@ -98,7 +98,7 @@ pub(crate) fn run(given: &Country) -> anyhow::Result<()> {
 /// Starts a node that stores all catalogs. Returns the node and its charter.
 pub(crate) fn serve(folder: &Path, sizes: &Sizes) -> anyhow::Result<(Node, Chain)> {
     let home = home::make(folder, COUNTY)?;
-    let (publishers, _) = subprocess::filled(folder, sizes, &[COUNTY], 0)?;
+    let publishers = subprocess::filled(folder, sizes, &[COUNTY])?;
     let charter = home::charter([home::own(&home)?].into_iter().chain(publishers))?;
     fs::write(home.charter(), charter.encode())?;
     let mut node = Node::at(folder.join(COUNTY));

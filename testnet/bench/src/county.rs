@@ -180,7 +180,8 @@ impl County {
     pub(crate) fn publish(&self, changes: Vec<Change>) -> anyhow::Result<PublishedHead> {
         let based_on = self
             .shelf
-            .snapshot().derived
+            .snapshot()
+            .derived
             .head(&self.publisher)
             .map(|head| head.rank());
         self.runtime.block_on(async {

@@ -233,7 +233,7 @@ impl Random {
     }
 
     /// Returns a text of exactly `bytes` bytes.
-    fn text(&mut self, bytes: usize) -> String {
+    pub(crate) fn text(&mut self, bytes: usize) -> String {
         let mut text = String::with_capacity(bytes + 16);
         let mut words = 0;
         while text.len() < bytes {

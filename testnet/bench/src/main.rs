@@ -11,13 +11,11 @@ mod args;
 mod baseline;
 mod blobs;
 mod catalogs;
-mod commands;
 mod connect;
 mod county;
 mod delay;
 mod entries;
 mod git;
-mod growth;
 mod home;
 mod idle;
 mod iroh_docs;
@@ -27,6 +25,7 @@ mod metering;
 mod mission;
 mod namespace;
 mod node;
+mod operations;
 mod program;
 mod proxy;
 mod publisher;
@@ -34,7 +33,6 @@ mod report;
 mod search;
 mod software;
 mod statistics;
-mod store_cost;
 mod subprocess;
 mod sync;
 mod sync_runs;
@@ -65,14 +63,14 @@ enum Command {
     ///
     /// Both nodes use durable stores.
     Sync(args::Sync),
-    /// Measures the cost of changing one entry as the number of stored entries grows.
-    Growth(args::Growth),
     /// Measures the transfer of an asset's files between two processes. Compares with iroh-blobs.
     Blobs(args::Blobs),
     /// Measures search recall, precision and latency. Compares with SQLite FTS5.
     Search(search::Search),
-    /// Measures command latency on a running node that stores many catalogs.
-    Commands(args::Country),
+    /// Times the commands, API requests and pages, at one size and at ten times that size.
+    ///
+    /// Needs git and openssl.
+    Operations(operations::Operations),
     /// Measures the time from an invitation to the first search result. Compares with `git clone`
     /// and SQLite FTS5.
     Connect(args::Country),
@@ -101,7 +99,10 @@ fn main() -> ExitCode {
         return ExitCode::FAILURE;
     };
     let lines = tracing_subscriber::fmt::layer().with_writer(std::io::stderr);
-    tracing_subscriber::registry().with(filter).with(lines).init();
+    tracing_subscriber::registry()
+        .with(filter)
+        .with(lines)
+        .init();
 
     let arguments = Arguments::parse();
     if let Some(ended) = namespace::rerun() {
@@ -110,9 +111,8 @@ fn main() -> ExitCode {
     let done = match arguments.command {
         Command::Sync(sync) => sync::run(&sync),
         Command::Blobs(blobs) => blobs::run(&blobs),
-        Command::Growth(growth) => growth::run(&growth),
         Command::Search(search) => search::run(&search),
-        Command::Commands(commands) => commands::run(&commands),
+        Command::Operations(operations) => operations::run(&operations),
         Command::Connect(connect) => connect::run(&connect),
         Command::Delay(country) => delay::run(&country),
         Command::Software(software) => software::run(&software),

@@ -83,9 +83,17 @@ fn parse(text: &str) -> Option<u64> {
 }
 
 /// Returns the CPU time of a process, including threads that have exited.
-///
-/// Reads fields 14 and 15 of proc_pid_stat(5), which are in hundredths of a second.
 pub(crate) fn cpu(process: u32) -> anyhow::Result<Duration> {
+    cpu_at(process, 14)
+}
+
+/// Returns the CPU time of the children that this process has waited for.
+pub(crate) fn cpu_of_children() -> anyhow::Result<Duration> {
+    cpu_at(std::process::id(), 16)
+}
+
+/// Adds `field` of proc_pid_stat(5) and the next one, which are in hundredths of a second.
+fn cpu_at(process: u32, field: usize) -> anyhow::Result<Duration> {
     let text = std::fs::read_to_string(format!("/proc/{process}/stat"))
         .context("the CPU time of a process")?;
     // Skip the process name, which may contain spaces and parentheses.
@@ -95,7 +103,7 @@ pub(crate) fn cpu(process: u32) -> anyhow::Result<Duration> {
         .unwrap_or_default();
     let mut ticks = fields
         .split(' ')
-        .skip(11)
+        .skip(field - 3)
         .map(|field| field.parse::<u64>().unwrap_or_default());
     let ticks = ticks.next().unwrap_or_default() + ticks.next().unwrap_or_default();
     Ok(Duration::from_millis(ticks * 10))

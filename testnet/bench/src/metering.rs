@@ -69,16 +69,7 @@ impl Mark {
 
 /// Returns the CPU time of all threads of this process.
 pub(crate) fn cpu() -> Duration {
-    of_clock(ClockId::ProcessCPUTime)
-}
-
-/// Returns the CPU time of the calling thread.
-pub(crate) fn thread_cpu() -> Duration {
-    of_clock(ClockId::ThreadCPUTime)
-}
-
-fn of_clock(clock: ClockId) -> Duration {
-    let time = clock_gettime(clock);
+    let time = clock_gettime(ClockId::ProcessCPUTime);
     Duration::new(
         u64::try_from(time.tv_sec).unwrap_or_default(),
         u32::try_from(time.tv_nsec).unwrap_or_default(),

@@ -56,6 +56,11 @@ impl Node {
         Ok(())
     }
 
+    /// Kills the node process.
+    pub(crate) fn stop(&mut self) {
+        self.process = None;
+    }
+
     pub(crate) fn id(&self) -> anyhow::Result<u32> {
         self.process
             .as_ref()

@@ -9,7 +9,7 @@ pub(crate) const PROGRAM: Own = Own;
 const NODE: &str = "COMPARE_IS_NODE";
 
 /// Environment variable that names another build of `kreisnetz` to measure.
-const OTHER_PROGRAM: &str = "COMPARE_PROGRAM";
+pub(crate) const OTHER_PROGRAM: &str = "COMPARE_PROGRAM";
 
 impl Own {
     /// Returns whether this process should act as the `kreisnetz` CLI.

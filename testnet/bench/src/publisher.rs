@@ -1,6 +1,6 @@
 //! Synthetic publishers that sign the benchmark catalogs.
 
-use kreisnetz_catalog::{Change, Delta, Head, LeafTree, Revision, Since, VerifiedUpdate};
+use kreisnetz_catalog::{Change, Head, LeafTree, Revision, VerifiedUpdate};
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_identity::{FIRST_EPOCH, NetworkId, Signer, Timestamp, Verified};
 use kreisnetz_testkit::{identity, prefixed_key, signer};
@@ -46,15 +46,5 @@ impl Publisher {
         let update = revision.sign(&self.signer, now, held, |_| None)?;
         self.head = Some(update.head().clone());
         Ok(update)
-    }
-}
-
-/// Converts `update` into the delta that a peer with the previous head would receive.
-pub(crate) fn delta(update: &VerifiedUpdate) -> Delta {
-    Delta {
-        head: update.head().clone(),
-        since: Since::Seq(update.head().seq - 1),
-        leaves: update.changed().to_vec(),
-        entries: update.entries().values().cloned().collect(),
     }
 }

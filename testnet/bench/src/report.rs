@@ -13,34 +13,21 @@ use crate::sync_runs::{Outcome, Runs};
 
 /// Schema of the `sync` report.
 const SYNC: &str = "kreisnetz.compare.sync/1";
-/// Schema of the `growth` report.
-const GROWTH: &str = "kreisnetz.compare.growth/1";
-
 /// Schema of the `blobs` report.
 const BLOBS: &str = "kreisnetz.compare.blobs/1";
 
-/// Report of the `sync` or `growth` benchmark.
+/// Report of the `sync` benchmark.
 #[derive(Debug, Serialize)]
-pub(crate) struct Document<R> {
+pub(crate) struct Document {
     pub(crate) schema: &'static str,
     pub(crate) machine: Machine,
-    pub(crate) rows: Vec<R>,
+    pub(crate) rows: Vec<Row>,
 }
 
-impl Document<Row> {
+impl Document {
     pub(crate) const fn sync(machine: Machine, rows: Vec<Row>) -> Self {
         Self {
             schema: SYNC,
-            machine,
-            rows,
-        }
-    }
-}
-
-impl Document<GrowthRow> {
-    pub(crate) const fn growth(machine: Machine, rows: Vec<GrowthRow>) -> Self {
-        Self {
-            schema: GROWTH,
             machine,
             rows,
         }
@@ -209,28 +196,6 @@ pub(crate) struct IrohDocs {
     /// Time until both iroh-docs nodes have also flushed the change to disk.
     pub(crate) one_change_iroh_docs_flushed_ms: f64,
     pub(crate) one_change_iroh_docs_wire_bytes: u64,
-}
-
-/// Benchmark results for one store size. Per-change figures are averages.
-#[derive(Clone, Debug, Serialize)]
-pub(crate) struct GrowthRow {
-    pub(crate) held: usize,
-    pub(crate) catalogs: usize,
-    pub(crate) changes: u64,
-    /// Maximum latency of a change while the search index is first being built.
-    pub(crate) filling_ms: f64,
-    /// Time from the publish request until the second node has stored the change.
-    pub(crate) latency_ms: f64,
-    /// Combined CPU time of both nodes per change, including publishing.
-    pub(crate) cpu_ms: f64,
-    pub(crate) payload_bytes: f64,
-    pub(crate) gossip_bytes: f64,
-    pub(crate) wire_bytes: f64,
-    pub(crate) pulls: f64,
-    /// CPU time that the storage thread spends verifying the delta.
-    pub(crate) verify_cpu_ms: f64,
-    pub(crate) transaction_cpu_ms: f64,
-    pub(crate) transaction_ms: f64,
 }
 
 impl Row {

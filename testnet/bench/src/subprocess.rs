@@ -17,7 +17,6 @@ use crate::blobs::iroh_blobs;
 use crate::catalogs::Sizes;
 use crate::home;
 use crate::program::PROGRAM;
-use crate::store_cost::{self, StoreCost};
 
 /// Internal subcommands, only invoked by this program.
 #[derive(Debug, Subcommand)]
@@ -50,20 +49,17 @@ pub(crate) struct Rebuilding {
     /// Names of the home directories inside `--folder`.
     #[arg(long, value_delimiter = ',')]
     homes: Vec<String>,
-    /// Number of single-entry changes to measure in the last home directory.
-    #[arg(long, default_value_t = 0)]
-    changes: usize,
 }
 
 impl Job {
-    /// Runs the subcommand. `Baseline` and `Fill` print their result as JSON.
+    /// Runs the subcommand. `Baseline` prints its result as JSON.
     pub(crate) fn run(self) -> anyhow::Result<()> {
         let told = match self {
             Self::Baseline(material) => serde_json::to_string(&baseline::measure(
                 &material.folder,
                 &Sizes::given(material.sizes),
             )?)?,
-            Self::Fill(filling) => serde_json::to_string(&fill(filling)?)?,
+            Self::Fill(filling) => return fill(filling),
             Self::Give(give) => return give.run(),
             Self::Take(take) => return take.run(),
         };
@@ -72,7 +68,7 @@ impl Job {
     }
 }
 
-fn fill(filling: Rebuilding) -> anyhow::Result<StoreCost> {
+fn fill(filling: Rebuilding) -> anyhow::Result<()> {
     let mut sizes = Sizes::given(filling.material.sizes);
     sizes.is_mission = filling.material.mission;
     let homes: Vec<Home> = filling
@@ -81,13 +77,7 @@ fn fill(filling: Rebuilding) -> anyhow::Result<StoreCost> {
         .map(|name| Home::new(filling.material.folder.join(name)))
         .collect();
     let mut publishers = home::publishers(&sizes);
-    home::fill(&homes, &mut publishers, &sizes, Clock::System.now())?;
-    match (homes.last(), publishers.first_mut(), sizes.iter().nth(1)) {
-        (Some(home), Some(publisher), Some((catalog, _))) if filling.changes > 0 => {
-            store_cost::measure(home, publisher, catalog, filling.changes)
-        }
-        _ => Ok(StoreCost::default()),
-    }
+    home::fill(&homes, &mut publishers, &sizes, Clock::System.now())
 }
 
 /// Runs the baseline benchmarks (redb and SHA-256) on the entries of the given catalogs.
@@ -100,30 +90,15 @@ pub(crate) fn baseline(folder: &Path, sizes: &Sizes) -> anyhow::Result<Baseline>
     )?)?)
 }
 
-/// Fills `homes` with synthetic catalogs. Returns the publishers' IDs and the cost of storing one
-/// change.
+/// Fills `homes` with synthetic catalogs. Returns the publishers' IDs.
 pub(crate) fn filled(
     folder: &Path,
     sizes: &Sizes,
     homes: &[&str],
-    changes: usize,
-) -> anyhow::Result<(Vec<PublisherId>, StoreCost)> {
-    let homes = homes.join(",");
-    let changes = changes.to_string();
-    let told = call(
-        "fill",
-        folder,
-        sizes,
-        &["--homes", &homes, "--changes", &changes],
-    )?;
-    let publishers = home::publishers(sizes);
-    Ok((
-        publishers
-            .iter()
-            .map(|publisher| publisher.signer.publisher())
-            .collect(),
-        serde_json::from_str(&told)?,
-    ))
+) -> anyhow::Result<Vec<PublisherId>> {
+    call("fill", folder, sizes, &["--homes", &homes.join(",")])?;
+    let publishers = home::publishers(sizes).into_iter();
+    Ok(publishers.map(|one| one.signer.publisher()).collect())
 }
 
 fn call(what: &str, folder: &Path, sizes: &Sizes, more: &[&str]) -> anyhow::Result<String> {

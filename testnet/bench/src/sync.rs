@@ -128,7 +128,7 @@ fn kreisnetz(folder: &Path, sizes: &Sizes, arguments: &args::Sync) -> anyhow::Re
 /// Starts a node that holds all catalogs. Returns it with the charter of its network.
 fn source(folder: &Path, sizes: &Sizes) -> anyhow::Result<(County, Chain)> {
     let first = home::make(folder, "uelzen")?;
-    let (publishers, _) = subprocess::filled(folder, sizes, &["uelzen"], 0)?;
+    let publishers = subprocess::filled(folder, sizes, &["uelzen"])?;
     let own = [home::own(&first)?, home::own(&second_home(folder, 0)?)?];
     let network = home::charter(own.into_iter().chain(publishers))?;
     let uelzen = County::start(&first, &network)?;

@@ -4,9 +4,9 @@ use comfy_table::Table;
 use comfy_table::presets::UTF8_FULL_CONDENSED;
 
 use crate::machine::Machine;
-use crate::report::{BlobsDocument, Document, GrowthRow, Memory, Row};
+use crate::report::{BlobsDocument, Document, Memory};
 
-pub(crate) fn sync(document: &Document<Row>) -> String {
+pub(crate) fn sync(document: &Document) -> String {
     let mut rates = table(&[
         "entries",
         "catalogs",
@@ -89,43 +89,6 @@ pub(crate) fn sync(document: &Document<Row>) -> String {
     )
 }
 
-pub(crate) fn growth(document: &Document<GrowthRow>) -> String {
-    let mut growth = table(&[
-        "held",
-        "catalogs",
-        "ms, index filling",
-        "ms",
-        "CPU ms",
-        "payload B",
-        "gossip B",
-        "wire B",
-        "pulls",
-        "verify CPU ms",
-        "store CPU ms",
-        "store ms",
-    ]);
-    for row in &document.rows {
-        growth.add_row([
-            row.held.to_string(),
-            row.catalogs.to_string(),
-            format!("{:.0}", row.filling_ms),
-            format!("{:.1}", row.latency_ms),
-            format!("{:.1}", row.cpu_ms),
-            format!("{:.0}", row.payload_bytes),
-            format!("{:.0}", row.gossip_bytes),
-            format!("{:.0}", row.wire_bytes),
-            format!("{:.1}", row.pulls),
-            format!("{:.2}", row.verify_cpu_ms),
-            format!("{:.2}", row.transaction_cpu_ms),
-            format!("{:.2}", row.transaction_ms),
-        ]);
-    }
-    format!(
-        "{}\n\nOne changed entry, by the number held\n{growth}",
-        told(&document.machine)
-    )
-}
-
 pub(crate) fn blobs(document: &BlobsDocument) -> String {
     let mut blobs = table(&[
         "files",
@@ -160,7 +123,7 @@ pub(crate) fn blobs(document: &BlobsDocument) -> String {
     )
 }
 
-fn table(header: &[&str]) -> Table {
+pub(crate) fn table(header: &[&str]) -> Table {
     let mut table = Table::new();
     table.load_style(UTF8_FULL_CONDENSED).set_header(header);
     table
@@ -170,7 +133,7 @@ fn mega(bytes: u64) -> String {
     format!("{:.1}", bytes as f64 / 1e6)
 }
 
-fn told(machine: &Machine) -> String {
+pub(crate) fn told(machine: &Machine) -> String {
     let network = if machine.own_network {
         "a network of its own"
     } else {

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use anyhow::{Context, ensure};
 use kreisnetz_catalog::{Chain, Trustee};
-use kreisnetz_identity::Identity;
+use kreisnetz_identity::{Identity, PublisherId};
 
 use super::{Carried, Workspace, watched};
 use crate::node::{Node, answer};
@@ -73,6 +73,15 @@ pub(crate) fn on_loopback(port: u16) -> String {
 /// Founds a network of two nodes. `dialled` returns the addresses of the node that listens on a port.
 pub(crate) fn found(
     folder: &Path,
+    dialled: impl FnMut(u16) -> std::io::Result<Vec<String>>,
+) -> anyhow::Result<[Node; 2]> {
+    found_among(folder, [], dialled)
+}
+
+/// Like [`found`], with further `members` that have no node.
+pub(crate) fn found_among(
+    folder: &Path,
+    members: impl IntoIterator<Item = PublisherId>,
     mut dialled: impl FnMut(u16) -> std::io::Result<Vec<String>>,
 ) -> anyhow::Result<[Node; 2]> {
     fs::create_dir_all(folder)?;
@@ -81,6 +90,7 @@ pub(crate) fn found(
     fs::write(&file, unfounded.encode())?;
 
     let mut terms = unfounded.terms().clone();
+    terms.further_members.extend(members);
     let mut make = |county: &str| {
         let node = Node::at(folder.join(county));
         let mut command = node.command(&[

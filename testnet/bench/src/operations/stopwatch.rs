@@ -1,0 +1,172 @@
+//! Times commands from the start of their process to its exit, and requests until their last byte.
+
+use std::io::{Read, Write};
+use std::process::{Command, Stdio};
+use std::time::Instant;
+
+use anyhow::ensure;
+use serde::{Deserialize, Serialize};
+
+use crate::memory::{self, Watch};
+use crate::node::Node;
+
+/// The exit code of a command that has done its work, and has a warning.
+const DEGRADED: i32 = 3;
+
+/// What an operation costs the command and the node together.
+#[derive(Clone, Copy, Debug, Deserialize, Serialize)]
+pub(super) struct Sample {
+    pub(super) seconds: f64,
+    pub(super) cpu_seconds: f64,
+    pub(super) mib: f64,
+}
+
+pub(super) struct Lap {
+    pub(super) operation: String,
+    /// `None` if the operation has failed.
+    pub(super) sample: Option<Sample>,
+    pub(super) baseline: Option<(String, f64)>,
+}
+
+pub(super) struct Stopwatch {
+    runs: u8,
+    skipped: Vec<String>,
+    pub(super) laps: Vec<Lap>,
+}
+
+impl Stopwatch {
+    pub(super) const fn new(runs: u8, skipped: Vec<String>) -> Self {
+        Self {
+            runs,
+            skipped,
+            laps: Vec::new(),
+        }
+    }
+
+    /// Times a command that changes nothing.
+    pub(super) fn read(&mut self, name: &str, node: &Node, words: &[&str]) {
+        self.lap(name, node, self.runs, || run(node.command(words)));
+    }
+
+    /// Times a command once.
+    pub(super) fn write(&mut self, name: &str, node: &Node, words: &[&str]) {
+        self.lap(name, node, 1, || run(node.command(words)));
+    }
+
+    /// Times `GET path` on a new connection.
+    pub(super) fn get<S: Read + Write>(
+        &mut self,
+        name: &str,
+        node: &Node,
+        (host, path): (&str, &str),
+        connect: impl Fn() -> std::io::Result<S>,
+    ) {
+        let request = format!(
+            "GET {path} HTTP/1.1\r\nHost: {host}\r\nAccept-Encoding: gzip\r\nConnection: close\r\n\r\n"
+        );
+        self.lap(name, node, self.runs, || {
+            let started = Instant::now();
+            let mut stream = connect()?;
+            stream.write_all(request.as_bytes())?;
+            let mut response = Vec::new();
+            stream.read_to_end(&mut response)?;
+            let seconds = started.elapsed().as_secs_f64();
+            let status = String::from_utf8_lossy(&response[..response.len().min(12)]);
+            ensure!(status == "HTTP/1.1 200", "{status}");
+            Ok((seconds, 0))
+        });
+    }
+
+    /// Times `work` once. It returns its seconds, and the peak bytes of its process if it has one.
+    pub(super) fn once(
+        &mut self,
+        name: &str,
+        node: &Node,
+        work: impl FnMut() -> anyhow::Result<(f64, u64)>,
+    ) {
+        self.lap(name, node, 1, work);
+    }
+
+    /// Times other programs that do the work of the operation `of`.
+    pub(super) fn baseline(
+        &mut self,
+        of: &str,
+        name: &str,
+        commands: impl IntoIterator<Item = Command>,
+    ) -> anyhow::Result<()> {
+        let mut seconds = 0.0;
+        for command in commands {
+            seconds += memory::timed(command)?.0;
+        }
+        if let Some(lap) = self.laps.iter_mut().rfind(|lap| lap.operation == of) {
+            lap.baseline = Some((name.to_owned(), seconds));
+        }
+        Ok(())
+    }
+
+    fn lap(
+        &mut self,
+        name: &str,
+        node: &Node,
+        runs: u8,
+        mut work: impl FnMut() -> anyhow::Result<(f64, u64)>,
+    ) {
+        if self.skipped.iter().any(|text| name.contains(text)) {
+            return;
+        }
+        let samples = (0..runs).map(|_| sample(node.id().ok(), &mut work));
+        let sample = match samples.collect::<anyhow::Result<Vec<_>>>() {
+            Ok(mut samples) => {
+                samples.sort_by(|a, b| a.seconds.total_cmp(&b.seconds));
+                Some(samples[samples.len() / 2])
+            }
+            Err(error) => {
+                eprintln!("{name}: {error:#}");
+                None
+            }
+        };
+        self.laps.push(Lap {
+            operation: name.to_owned(),
+            sample,
+            baseline: None,
+        });
+    }
+}
+
+fn sample(
+    node: Option<u32>,
+    work: impl FnOnce() -> anyhow::Result<(f64, u64)>,
+) -> anyhow::Result<Sample> {
+    let cpu = || {
+        let of_node = node.map(memory::cpu).transpose()?.unwrap_or_default();
+        anyhow::Ok(of_node + memory::cpu_of_children()?)
+    };
+    let before = cpu()?;
+    let watch = Watch::begin(node.as_slice());
+    let done = work();
+    let of_node: u64 = watch.end()?.into_values().sum();
+    let (seconds, of_command) = done?;
+    Ok(Sample {
+        seconds,
+        cpu_seconds: (cpu()? - before).as_secs_f64(),
+        mib: (of_node + of_command) as f64 / f64::from(1 << 20),
+    })
+}
+
+/// Runs a command with its output in a pipe. Returns its seconds and its peak bytes.
+fn run(mut command: Command) -> anyhow::Result<(f64, u64)> {
+    let started = Instant::now();
+    let child = command.stdout(Stdio::piped()).stderr(Stdio::piped());
+    let child = child.spawn()?;
+    let watch = Watch::begin(&[child.id()]);
+    let output = child.wait_with_output()?;
+    let seconds = started.elapsed().as_secs_f64();
+    let peak = watch.end()?.into_values().sum();
+    ensure!(
+        matches!(output.status.code(), Some(0 | DEGRADED)),
+        "{}: {}",
+        output.status,
+        String::from_utf8_lossy(&output.stderr)
+    );
+    Ok((seconds, peak))
+}
