@@ -26,7 +26,8 @@ def follow(section):
 if sh("systemd-detect-virt --container", exits=None) != "systemd-nspawn":
     sys.exit("This deletes the machine's node. Call packaging/trial/run instead.")
 
-assert manual.outline("manual") == manual.outline("de/handbuch"), "the manuals differ in their sections or commands"
+for english, german in [("manual", "handbuch"), ("recovery", "wiederherstellung"), ("trustees", "treuhaender")]:
+    assert manual.outline(english) == manual.outline(f"de/{german}"), f"{english} and {german} differ in their sections or commands"
 
 sections = [section for section in manual.sections() if section.commands or section.heading in BY_HEADING]
 sections.sort(key=lambda section: section.heading not in INSTALLATION)

@@ -1,4 +1,4 @@
-"""Extracts the commands of docs/manual.md and the two guides."""
+"""Extracts the commands of the pages for administrators and the two guides."""
 
 import re
 from dataclasses import dataclass, field
@@ -8,7 +8,7 @@ from shell import ADMIN, type_in
 
 REPOSITORY = Path(__file__).parents[2]
 # The recall that "finding" deals with is made in "publishing".
-PAGES = ["manual", "publishing", "finding"]
+PAGES = ["manual", "recovery", "trustees", "publishing", "finding"]
 # These run after all other sections.
 LAST = {"Leaving", "Removing"}
 PARTS = re.compile(

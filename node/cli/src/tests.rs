@@ -640,7 +640,11 @@ fn translated_commands_parse_identically() {
 fn commands_in_the_operating_manual_are_valid() {
     let manual = concat!(
         include_str!("../../../docs/manual.md"),
+        include_str!("../../../docs/recovery.md"),
+        include_str!("../../../docs/trustees.md"),
         include_str!("../../../docs/de/handbuch.md"),
+        include_str!("../../../docs/de/wiederherstellung.md"),
+        include_str!("../../../docs/de/treuhaender.md"),
         include_str!("../../../docs/finding.md"),
         include_str!("../../../docs/publishing.md"),
     )

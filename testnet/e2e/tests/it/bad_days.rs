@@ -12,7 +12,7 @@ use crate::site::export;
 use crate::town::{Node, Town, wait_for};
 
 fn recipe(heading: &str) -> Recipe {
-    Recipe::load("docs/manual.md", heading)
+    Recipe::load("docs/recovery.md", heading)
 }
 
 pub(crate) fn id(node: &Node) -> String {
@@ -31,7 +31,7 @@ pub(crate) fn found(town: &mut Town, counties: &[&'static str]) {
     let founder = counties[0];
     town.nodes.push(town.visitor(founder));
     follow(
-        &recipe("Without the package").replace("uelzen", founder),
+        &Recipe::load("docs/manual.md", "Without the package").replace("uelzen", founder),
         town,
     );
     for county in &counties[1..] {
@@ -41,7 +41,8 @@ pub(crate) fn found(town: &mut Town, counties: &[&'static str]) {
 
 fn admit(town: &mut Town, founder: &str, county: &'static str) {
     town.nodes.push(town.visitor(county));
-    let admitting = recipe("Admitting the next county").replace("uelzen", founder);
+    let admitting =
+        Recipe::load("docs/manual.md", "Admitting the next county").replace("uelzen", founder);
     follow(&admitting.replace("celle", county), town);
     start(town.nodes.last_chunk_mut::<1>().unwrap());
 }
@@ -159,7 +160,7 @@ fn two_networks_become_one() {
         "{listed:?}"
     );
 
-    let merging = || recipe("Two networks become one");
+    let merging = || Recipe::load("docs/trustees.md", "Two networks become one");
     follow(&merging().replace("ID/SLUG", &block), &mut town);
     let joining = merging().without("charter").replace("loerrach", "coesfeld");
     follow(&joining, &mut town);

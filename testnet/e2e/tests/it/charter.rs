@@ -140,7 +140,7 @@ fn one_county_founds_admits_and_hands_over() {
         "harburg"
     );
     run_recipe(
-        &Recipe::load("docs/manual.md", "Sharing the responsibility"),
+        &Recipe::load("docs/trustees.md", "Sharing the responsibility"),
         &town.nodes,
     );
     for node in &town.nodes {
@@ -195,7 +195,7 @@ fn charter_update_can_block_a_compromised_member() {
     wait_for("the thief's connection", is_member_node);
 
     run_recipe(
-        &Recipe::load("docs/manual.md", "Blocking a hijacked county"),
+        &Recipe::load("docs/trustees.md", "Blocking a hijacked county"),
         &town.nodes,
     );
     wait_for("the charter to spread", || version(coesfeld) == 2);

@@ -13,7 +13,7 @@ use crate::recall::warnings::is_warned;
 use crate::recipes::Recipe;
 use crate::town::{Node, Town, wait_for};
 
-const MANUAL: &str = "docs/manual.md";
+const MANUAL: &str = "docs/recovery.md";
 
 fn messages(node: &Node) -> Vec<Value> {
     let items = node.data("inbox")["items"].take();
