@@ -4,7 +4,7 @@ variables:
 
 # Tests that need network namespaces run only on a privileged runner. Elsewhere, .ci/run lists them as not run.
 check:
-  image: rust:1.95-trixie
+  image: rust:1.100-trixie
   timeout: 90m
   interruptible: true
   variables:
@@ -24,7 +24,7 @@ check:
 # A system newer than Debian 12 would make the program need a newer C library.
 candidate:
   stage: deploy
-  image: rust:1.95-bookworm
+  image: rust:1.100-bookworm
   timeout: 2h
   rules:
     - if: $CI_COMMIT_TAG =~ /^v/ && $CI_PIPELINE_SOURCE == "push"
@@ -36,7 +36,7 @@ candidate:
 
 # Add a weekly pipeline schedule in the project's settings. The package is built on Debian 12, and its trial needs a privileged runner.
 long:
-  image: rust:1.95-bookworm
+  image: rust:1.100-bookworm
   timeout: 6h
   variables:
     # The upgrade builds an earlier commit.

@@ -26,7 +26,7 @@ jobs:
       matrix:
         part: [lint, tests, ignored, testnet]
     container:
-      image: rust:1.95-trixie
+      image: rust:1.100-trixie
       # The firewall tests create network namespaces, and the disk tests mount a tmpfs.
       options: --init --privileged
     steps:
@@ -48,7 +48,7 @@ jobs:
     permissions:
       contents: write
     # A newer system would make the program need a newer C library.
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -70,7 +70,7 @@ jobs:
         part: [types, attacks, seeds, pilot, fuzz, years, upgrade, package]
     container:
       # The package is built on Debian 12.
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       options: --init --privileged
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1

@@ -25,13 +25,6 @@ const END = 8
 const KNOWN = [GREETING, CATALOG, IDENTITY, LEAVES, ENTRIES, ABSENT, BUSY, END]
 const MAX_ANSWER = 40 * 1024 * 1024
 
-// js-libp2p expects Node.js 22
-Promise.withResolvers ??= () => {
-  const it = {}
-  it.promise = new Promise((resolve, reject) => Object.assign(it, { resolve, reject }))
-  return it
-}
-
 const tell = (done, more) => console.log(JSON.stringify({ done, ...more }))
 
 function fail (problem) {
