@@ -32,7 +32,7 @@ impl Image {
     }
 
     fn new(ui: &Ui<'_>, entry: &Entry, picture: &Picture, alt: String) -> Self {
-        let path = format!("{}/{}/{}", &entry.publisher.id, slug(entry), picture.name);
+        let path = format!("{}/{}/{}", entry.publisher.id, slug(entry), picture.name);
         Self {
             src: ui.path_below_base(&format!("/pictures/{}", encode_segments(&path))),
             alt,

@@ -2,6 +2,10 @@
 //!
 //! Behaviours are consulted in field order: connection limits first, then identify, ping, gossip
 //! and our own streams.
+#![expect(
+    unreachable_code,
+    reason = "the derived code converts an event that cannot occur"
+)]
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

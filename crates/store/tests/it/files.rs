@@ -178,7 +178,7 @@ fn other_redb_format_is_not_called_damaged() {
 fn helper_process_publishes_in_a_loop() {
     let folder = std::path::PathBuf::from(std::env::var_os(CHILD_HOME_VAR).unwrap());
     let mut store = Store::open(&folder.join("store.redb")).unwrap();
-    for number in 0_u64.. {
+    for number in 0..u64::MAX {
         let head = uelzen()
             .publish(&mut store, vec![put("kuubu", &number.to_string())])
             .unwrap();

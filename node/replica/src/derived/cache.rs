@@ -22,7 +22,7 @@ pub(super) fn fingerprint(inputs: &impl Serialize) -> Fingerprint {
 }
 
 pub(super) fn encode(value: &impl Serialize) -> Vec<u8> {
-    postcard::to_allocvec(value).expect("all sequences have a known length")
+    postcard::to_vec(value).expect("all sequences have a known length")
 }
 
 /// Returns the content of the file, unless it is missing, damaged or from another build.

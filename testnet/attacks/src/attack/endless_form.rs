@@ -30,7 +30,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
 
 async fn upload(address: SocketAddr, attacker: u64, begun: Count) {
     let filling = vec![b'x'; 1 << 20];
-    for round in 0_u64.. {
+    for round in 0..u64::MAX {
         let head = format!(
             "POST /kreisnetz/1/{attacker:016x}{round:016x}/up?at=0 HTTP/1.1\r\nHost: localhost\r\n\
              Content-Type: multipart/form-data; boundary=b\r\nContent-Length: {}\r\n\r\n",

@@ -47,7 +47,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
 }
 
 async fn connect(address: SocketAddr, accepted: Count) {
-    for session in 0_u128.. {
+    for session in 0..u128::MAX {
         let _ = post(address, session, "up", &file(GREETING)).await;
         let response = post(address, session, "down", "").await;
         if response.is_ok_and(|response| response.ends_with(&GREETING[1..])) {

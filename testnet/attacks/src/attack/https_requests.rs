@@ -34,7 +34,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
 }
 
 async fn send_abusive_requests(address: SocketAddr, number: u64, begun: Count) {
-    for round in number.. {
+    for round in number..u64::MAX {
         let session = format!("{:032x}", u128::from(number) << 64 | u128::from(round));
         let (direction, body) = match round % 5 {
             // Open a useless session.

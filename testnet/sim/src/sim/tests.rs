@@ -202,7 +202,7 @@ fn recall_notice_propagates_while_publisher_is_offline() {
 #[test]
 fn attacker_can_suppress_recall_of_unused_product() {
     let mut scenario = Scenario::load("recall").unwrap();
-    scenario.recall.as_mut().unwrap().adopters.truncate(0);
+    scenario.recall.as_mut().unwrap().adopters.clear();
     scenario.hold.recalled = 0;
     let mut watched = Setup::new(scenario).unwrap().world(1, Side::Hostile);
     let names = ["stade", "lueneburg", "goslar", "steinburg", "nordfriesland"];

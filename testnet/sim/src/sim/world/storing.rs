@@ -112,9 +112,8 @@ impl World {
 
     fn keeps_losers(&self) -> bool {
         #[cfg(test)]
-        if self.injected_bug == Some(super::InjectedBug::KeepsNoLosers) {
-            return false;
-        }
+        return self.injected_bug != Some(super::InjectedBug::KeepsNoLosers);
+        #[cfg(not(test))]
         true
     }
 
