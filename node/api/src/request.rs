@@ -250,6 +250,8 @@ pub struct SearchRequest {
     pub after: Option<String>,
     /// Language for titles, `de` or `en` (the default).
     pub lang: Language,
+    /// Leaves `facets` empty, which is quicker.
+    pub no_facets: bool,
     /// The facets to count, for a page that does not show all of them.
     #[serde(skip)]
     pub counted_facets: Option<&'static [&'static str]>,

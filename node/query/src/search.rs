@@ -100,7 +100,12 @@ impl QueryView {
             task = named_task(&request.q);
         }
 
-        let selector = Selector::new(self, &filters, request.all, request.counted_facets);
+        let counted = if request.no_facets {
+            Some(&[][..])
+        } else {
+            request.counted_facets
+        };
+        let selector = Selector::new(self, &filters, request.all, counted);
         let candidates = match &words {
             Some(words) => self.matching(&words.results, task, self.named_row(&request.q)),
             None => self.listed(|row| selector.may_count(row)),
@@ -329,9 +334,10 @@ impl QueryView {
                 results: results.len() as u64,
             });
         }
+        let users = self.users(found);
         Ok(SearchHit {
-            entry: self.item(found, lang),
-            usage: self.usage(found, lang)?,
+            entry: self.item_with_users(found, &users, lang),
+            usage: self.usage_among(found, &users, lang)?,
             programme,
             rank,
             score: 0.0,

@@ -125,6 +125,7 @@ pub(super) fn request(session: &Session<'_>, args: Query) -> SearchRequest {
         offset: args.offset.unwrap_or(0),
         after: None,
         lang: session.output.language,
+        no_facets: false,
         counted_facets: None,
     }
 }

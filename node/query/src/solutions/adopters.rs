@@ -55,7 +55,7 @@ impl QueryView {
         data.items = self.describe_users(solution.users(), lang)?;
         data.items
             .retain(|item| request.all || item.stage != Stage::Ended);
-        data.counts = self.adoption_counts(&solution);
+        data.counts = super::item::adoption_counts(&solution.users());
         Ok(self.respond(data))
     }
 

@@ -9,7 +9,7 @@ use kreisnetz_entries::language::LangMap;
 use kreisnetz_entries::vocabulary::{AssetType, MAIN_ROLES, Stage, State};
 use kreisnetz_home::clock::day_of;
 use kreisnetz_identity::Timestamp;
-use kreisnetz_replica::{LiveEntry, Solution};
+use kreisnetz_replica::{LiveEntry, Use};
 
 use crate::QueryView;
 use crate::solutions::availability;
@@ -104,6 +104,15 @@ impl QueryView {
     }
 
     pub(crate) fn item(&self, found: &LiveEntry<'_>, language: Language) -> kreisnetz_api::Entry {
+        self.item_with_users(found, &self.users(found), language)
+    }
+
+    pub(crate) fn item_with_users(
+        &self,
+        found: &LiveEntry<'_>,
+        users: &[Use<'_>],
+        language: Language,
+    ) -> kreisnetz_api::Entry {
         let entry = &found.entry;
         let tag = display_tag(entry, language);
         let lang = accompanying(tag, language);
@@ -113,12 +122,6 @@ impl QueryView {
         });
 
         let solution = self.solutions().of_entry(&found.key());
-        let adopters = if found.is_adoption() {
-            AdoptionCounts::default()
-        } else {
-            self.adoption_counts(&solution)
-        };
-
         let updated = found.updated_at();
         kreisnetz_api::Entry {
             reference: found.reference(),
@@ -155,7 +158,7 @@ impl QueryView {
                 .and_then(|asset| asset.licence())
                 .map(UntrustedText::from),
             tasks: entry.tasks().map(str::to_owned).collect(),
-            adopters,
+            adopters: adoption_counts(users),
             evaluations: solution.evaluators() as u64,
             availability: self
                 .derived
@@ -236,18 +239,18 @@ impl QueryView {
             None => response,
         }
     }
+}
 
-    pub(crate) fn adoption_counts(&self, solution: &Solution<'_>) -> AdoptionCounts {
-        let mut counts = AdoptionCounts::default();
-        for county in solution.users() {
-            match county.stage() {
-                Stage::Operation => counts.in_use += 1,
-                Stage::Interest | Stage::Introduction => counts.on_the_way += 1,
-                Stage::Ended => counts.ended += 1,
-            }
+pub(crate) fn adoption_counts(users: &[Use<'_>]) -> AdoptionCounts {
+    let mut counts = AdoptionCounts::default();
+    for county in users {
+        match county.stage() {
+            Stage::Operation => counts.in_use += 1,
+            Stage::Interest | Stage::Introduction => counts.on_the_way += 1,
+            Stage::Ended => counts.ended += 1,
         }
-        counts
     }
+    counts
 }
 
 /// Returns the common extension of the main files, unless they are software.

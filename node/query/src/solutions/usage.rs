@@ -16,10 +16,18 @@ use crate::solutions::costs::{price, stated};
 
 impl QueryView {
     pub(crate) fn usage(&self, found: &LiveEntry<'_>, lang: Language) -> Result<Usage, Failure> {
-        let users = self.users(found);
+        self.usage_among(found, &self.users(found), lang)
+    }
+
+    pub(crate) fn usage_among(
+        &self,
+        found: &LiveEntry<'_>,
+        users: &[Use<'_>],
+        lang: Language,
+    ) -> Result<Usage, Failure> {
         Ok(Usage {
-            costs: cost_summary(found, &users, self.own_county(), lang),
-            used_by: operator_names(&users),
+            costs: cost_summary(found, users, self.own_county(), lang),
+            used_by: operator_names(users),
             maintenance_ended: maintained_until(&found.entry)
                 .is_some_and(|last| last < self.today()),
             contact: self.contact(found, lang)?,

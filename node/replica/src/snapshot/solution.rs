@@ -288,13 +288,14 @@ impl<'a> Solution<'a> {
             .map(|(known, row)| Use { known, row })
             .collect();
 
+        // The rows come sorted by publisher, and this sort is stable.
+        uses.sort_by_cached_key(|one| one.known.identity.ags());
         let derived = &self.all.snapshot.derived;
         let adopted = |one: &Use<'a>| derived.adopted_by(one.row).unwrap_or(&one.row.entry_key);
-        uses.sort_by_cached_key(|one| {
-            let ags = one.known.identity.ags();
-            (ags, one.row.publisher(), adopted(one), one.recency())
-        });
-        uses.dedup_by_key(|one| (one.row.publisher(), adopted(one)));
+        for own in uses.chunk_by_mut(Use::has_same_publisher) {
+            own.sort_by_key(|one| (adopted(one), one.recency()));
+        }
+        uses.dedup_by(|a, b| a.has_same_publisher(b) && adopted(a) == adopted(b));
         uses
     }
 
@@ -351,10 +352,17 @@ impl<'a> Use<'a> {
                 one.recency(),
             )
         };
-        uses.chunk_by(|a, b| a.row.publisher() == b.row.publisher())
-            .filter_map(|uses| uses.iter().min_by_key(preference))
+        uses.chunk_by(Self::has_same_publisher)
+            .filter_map(|uses| match uses {
+                [only] => Some(only),
+                _ => uses.iter().min_by_key(preference),
+            })
             .copied()
             .collect()
+    }
+
+    fn has_same_publisher(&self, other: &Self) -> bool {
+        std::ptr::eq(self.known, other.known)
     }
 
     /// Returns `None` for a service.

@@ -35,6 +35,7 @@ pub(super) async fn print(
     let window = session.list_window(query.offset, query.limit);
     let mut request = search::request(session, query);
     request.limit = window.limit.or(Some(HITS_MAX as u64));
+    request.no_facets = true;
     let backend = open(session).await?;
     let mut response = backend.call(&request).await?;
     if window.limit.is_none() {
