@@ -2,14 +2,8 @@
 //!
 //! Safety does not depend on this module: whatever it takes for text is escaped like any other.
 
-use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Parser, Tag};
-
-/// The starts and ends of what browsers do not show.
-const HIDDEN: [(&str, &str); 3] = [
-    ("<!--", "-->"),
-    ("<script", "</script>"),
-    ("<style", "</style>"),
-];
+use html5gum::{DefaultEmitter, StartTag, Token, Tokenizer};
+use pulldown_cmark::{CodeBlockKind, HeadingLevel, Tag};
 
 /// The elements that have no end tag, and so cannot hide what follows (HTML, section 13.1.2).
 const VOID: [&str; 9] = [
@@ -40,39 +34,31 @@ pub(super) enum Piece {
 }
 
 pub(super) fn pieces(html: &str) -> Vec<Piece> {
-    let lowercase = html.to_ascii_lowercase();
+    let mut emitter = DefaultEmitter::default();
+    emitter.naively_switch_states(true);
+
     let mut pieces = Vec::new();
-    let mut consumed = 0;
-    for (start, _) in html.match_indices('<') {
-        let rest = &lowercase[start..];
-        let is_tag = rest[1..].starts_with(|c: char| c.is_ascii_alphabetic() || "/!?".contains(c));
-        if start < consumed || !is_tag {
-            continue;
-        }
-
-        pieces.push(Piece::Text(unescape(&html[consumed..start])));
-        consumed = start + markup_len(rest).unwrap_or(rest.len());
-        read_tag(&html[start..consumed], &mut pieces);
-    }
-    pieces.push(Piece::Text(unescape(&html[consumed..])));
-    pieces
-}
-
-/// Returns the length of the tag or hidden element at the start of `html`, if it ends.
-fn markup_len(html: &str) -> Option<usize> {
-    if let Some((_, end)) = HIDDEN.iter().find(|(start, _)| html.starts_with(start)) {
-        return Some(html.find(end)? + end.len());
-    }
-
-    let mut is_quoted = false;
-    for (index, character) in html.char_indices() {
-        match character {
-            '"' => is_quoted = !is_quoted,
-            '>' if !is_quoted => return Some(index + 1),
+    let mut is_shown = true;
+    for Ok(token) in Tokenizer::new_with_emitter(html, emitter) {
+        match token {
+            Token::StartTag(tag) => {
+                is_shown = !matches!(&tag.name[..], b"script" | b"style");
+                read_start(&tag, &mut pieces);
+            }
+            Token::EndTag(tag) => {
+                is_shown = true;
+                read_end(text(&tag.name), &mut pieces);
+            }
+            Token::String(found) if is_shown => pieces.push(Piece::Text(text(&found))),
+            Token::Comment(found) if !is_marker(&text(&found)) => pieces.push(Piece::Comment),
             _ => {}
         }
     }
-    None
+    pieces
+}
+
+fn text(bytes: &[u8]) -> String {
+    String::from_utf8_lossy(bytes).into_owned()
 }
 
 /// Whether `comment` only instructs a tool, such as one that writes a table of contents.
@@ -83,29 +69,11 @@ fn is_marker(comment: &str) -> bool {
         || tools.iter().any(|tool| comment.starts_with(tool))
 }
 
-fn read_tag(tag: &str, pieces: &mut Vec<Piece>) {
-    if let Some(comment) = tag.strip_prefix("<!--") {
-        if !is_marker(comment.trim_end_matches("-->")) {
-            pieces.push(Piece::Comment);
-        }
-        return;
-    }
-    let inner = tag[1..].trim_end_matches('>');
-    let (name, rest) = inner.split_once(char::is_whitespace).unwrap_or((inner, ""));
-    let name = name.trim_end_matches('/').to_ascii_lowercase();
-    let attributes = attributes(rest);
-    let attribute = |wanted: &str| {
-        let found = attributes
-            .iter()
-            .find(|(name, _)| name.eq_ignore_ascii_case(wanted));
-        found.map(|(_, value)| unescape(value))
-    };
+fn read_start(tag: &StartTag<()>, pieces: &mut Vec<Piece>) {
+    let name = text(&tag.name);
+    let attribute = |name: &str| tag.attributes.get(name.as_bytes()).map(|value| text(value));
 
-    if let Some(name) = name.strip_prefix('/') {
-        pieces.push(Piece::End {
-            name: name.to_owned(),
-        });
-    } else if !VOID.contains(&name.as_str()) {
+    if !VOID.contains(&name.as_str()) {
         let style = attribute("style").unwrap_or_default().to_lowercase();
         let hides = ["del", "s", "strike"].contains(&name.as_str())
             || attribute("hidden").is_some()
@@ -118,22 +86,27 @@ fn read_tag(tag: &str, pieces: &mut Vec<Piece>) {
 
     pieces.extend(match name.as_str() {
         "a" => attribute("href").map(Piece::LinkStart),
-        "/a" => Some(Piece::LinkEnd),
         "img" => attribute("src").map(|address| Piece::Picture {
             address,
             description: attribute("alt").unwrap_or_default(),
         }),
         "td" | "th" => Some(Piece::Cell),
-        "/dt" => Some(Piece::Text(" ".to_owned())),
-        "br" | "p" | "li" | "/p" | "/div" | "/li" | "/ul" | "/ol" | "/tr" | "/dd" | "/summary" => {
-            Some(Piece::LineBreak)
-        }
+        "br" | "p" | "li" => Some(Piece::LineBreak),
         "pre" => Some(Piece::Block(Tag::CodeBlock(CodeBlockKind::Indented))),
-        "/pre" | "/h1" | "/h2" | "/h3" | "/h4" | "/h5" | "/h6" => {
-            Some(Piece::Block(Tag::Paragraph))
-        }
         other => heading(other).map(Piece::Block),
     });
+}
+
+fn read_end(name: String, pieces: &mut Vec<Piece>) {
+    let effect = match name.as_str() {
+        "a" => Some(Piece::LinkEnd),
+        "dt" => Some(Piece::Text(" ".to_owned())),
+        "p" | "div" | "li" | "ul" | "ol" | "tr" | "dd" | "summary" => Some(Piece::LineBreak),
+        other if other == "pre" || heading(other).is_some() => Some(Piece::Block(Tag::Paragraph)),
+        _ => None,
+    };
+    pieces.push(Piece::End { name });
+    pieces.extend(effect);
 }
 
 fn heading(name: &str) -> Option<Tag<'static>> {
@@ -144,39 +117,4 @@ fn heading(name: &str) -> Option<Tag<'static>> {
         classes: Vec::new(),
         attrs: Vec::new(),
     })
-}
-
-/// Splits what follows the name of a tag into names and values.
-fn attributes(mut rest: &str) -> Vec<(&str, &str)> {
-    let mut found = Vec::new();
-    while !rest.is_empty() {
-        let end = rest.find(|c: char| c == '=' || c.is_whitespace());
-        let (name, after) = rest.split_at(end.unwrap_or(rest.len()));
-        let (value, after) = match after.trim_start().strip_prefix('=').map(str::trim_start) {
-            None => ("", after),
-            Some(text) if text.starts_with(['"', '\'']) => {
-                text[1..].split_once(&text[..1]).unwrap_or((&text[1..], ""))
-            }
-            Some(text) => text.split_once(char::is_whitespace).unwrap_or((text, "")),
-        };
-        found.push((name, value));
-        rest = after.trim_start();
-    }
-    found
-}
-
-/// Replaces character references such as `&nbsp;`. The Markdown parser has the list of their names.
-fn unescape(text: &str) -> String {
-    let mut plain = String::new();
-    for part in text.split_inclusive(';') {
-        let (before, reference) = part.split_at(part.rfind('&').unwrap_or(part.len()));
-        plain.push_str(before);
-        match Parser::new(reference).into_offset_iter().nth(1) {
-            Some((Event::Text(character), range)) if range.len() == reference.len() => {
-                plain.push_str(&character);
-            }
-            _ => plain.push_str(reference),
-        }
-    }
-    plain
 }

@@ -68,7 +68,8 @@ pub(super) fn pictures(name: &str, source: &str) -> Vec<String> {
     for event in markdown::read(source).events {
         if let Event::Start(Tag::Image { dest_url, .. }) = event
             && let Some(address) = dest_url.split(['?', '#']).next()
-            && let Some(path) = readme::resolve(name, &address.replace("%20", " "))
+            && let Ok(address) = percent_encoding::percent_decode_str(address).decode_utf8()
+            && let Some(path) = readme::resolve(name, &address)
             && !paths.contains(&path)
         {
             paths.push(path);
@@ -162,6 +163,12 @@ mod tests {
         );
         assert_eq!(title.as_deref(), Some("Deichwart"));
         assert_eq!(summary.as_deref(), Some("Erfasst Schäden am Deich."));
+    }
+
+    #[test]
+    fn address_of_a_picture_is_decoded() {
+        let found = pictures("README.md", "![](bilder/%C3%9Cbersicht%20neu.png)");
+        assert_eq!(found, ["bilder/Übersicht neu.png"]);
     }
 
     #[test]
