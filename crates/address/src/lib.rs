@@ -16,4 +16,4 @@ pub use destination::{
 pub use invitation::{INVITATION_PREFIX, Invitation};
 pub use libp2p_identity::PeerId;
 pub use public_ip::{is_private, is_public};
-pub use web_address::{PORT_HTTPS, WebAddress};
+pub use web_address::{PORT_HTTPS, WebAddress, https_address};

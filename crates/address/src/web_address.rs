@@ -4,6 +4,7 @@
 use std::fmt;
 
 use multiaddr::{Multiaddr, Protocol};
+use url::Url;
 
 pub const PORT_HTTPS: u16 = 443;
 
@@ -83,6 +84,27 @@ impl fmt::Display for WebAddress {
     }
 }
 
+/// Returns the address of the node behind the web server at `url`. It may have the path that the server
+/// passes on to the node. Whether the address may be dialled is not judged here.
+pub fn https_address(url: &str) -> Option<Multiaddr> {
+    let url = Url::parse(url).ok()?;
+    let path = url.path().trim_end_matches('/');
+    let is_plain = url.scheme() == "https"
+        && !url.authority().contains('@')
+        && matches!(path, "" | "/kreisnetz" | "/kreisnetz/1")
+        && url.query().is_none();
+
+    // A DNS zone writes a name with a final dot.
+    let name = url.host_str()?.trim_end_matches('.');
+    let port = url.port().unwrap_or(PORT_HTTPS);
+    let parts = [
+        Protocol::Dns(name.into()),
+        Protocol::Tcp(port),
+        Protocol::Https,
+    ];
+    is_plain.then(|| parts.into_iter().collect())
+}
+
 /// Whether `name` is a valid host name according to RFC 1123 §2.1.
 fn is_host_name(name: &str) -> bool {
     let is_label = |label: &str| {
@@ -99,7 +121,7 @@ fn is_host_name(name: &str) -> bool {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use super::WebAddress;
+    use super::{WebAddress, https_address};
 
     fn read(text: &str) -> Option<WebAddress> {
         WebAddress::of(&text.parse().unwrap())
@@ -119,6 +141,30 @@ mod tests {
             "/ip4/84.200.69.80/tcp/443/https",
         ] {
             assert_eq!(read(other), None, "{other}");
+        }
+    }
+
+    #[test]
+    fn url_of_a_web_server_gives_its_address() {
+        for url in [
+            "https://uelzen.de",
+            "HTTPS://Uelzen.DE./",
+            "https://uelzen.de:443/kreisnetz/",
+            "https://uelzen.de/kreisnetz/1",
+        ] {
+            let address = https_address(url).unwrap().to_string();
+            assert_eq!(address, "/dns/uelzen.de/tcp/443/https", "{url}");
+        }
+        for url in [
+            "uelzen.de",
+            "http://uelzen.de",
+            "https://",
+            "https://it@uelzen.de",
+            "https://uelzen.de/katalog",
+            "https://uelzen.de/?a",
+            "https://uelzen.de:99999",
+        ] {
+            assert_eq!(https_address(url), None, "{url}");
         }
     }
 

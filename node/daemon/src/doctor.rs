@@ -15,7 +15,7 @@ pub use verdicts::{adapt_hint, slots_check};
 use std::net::SocketAddr;
 use std::path::Path;
 
-use kreisnetz_address::Contact;
+use kreisnetz_address::{Contact, WebAddress, https_address};
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::{Check, PeerItem, ReachData, UnreachablePeer};
 use kreisnetz_home::config::LoadedConfig;
@@ -27,8 +27,6 @@ use libp2p::multiaddr::Protocol;
 use libp2p::{Multiaddr, PeerId};
 
 use crate::network_memory;
-
-const PORT_HTTPS: u16 = 443;
 
 /// An address to probe.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -82,7 +80,7 @@ impl Target {
             let port = socket.port();
             Some(format!("{ip}/tcp/{port}"))
         } else {
-            https_address(text)
+            web_server_address(text)
         };
 
         let target = address.as_deref().and_then(Self::parse);
@@ -133,18 +131,11 @@ impl Target {
 }
 
 /// Converts a host name or an HTTPS URL to the text of a multiaddress.
-fn https_address(text: &str) -> Option<String> {
-    let host = text.strip_prefix("https://").unwrap_or(text);
-    let host = host.split('/').next().unwrap_or_default();
-    let (name, port) = match host.split_once(':') {
-        Some((name, port)) => (name, port.parse().ok()?),
-        None => (host, PORT_HTTPS),
-    };
-    if !name.contains('.') {
-        return None;
-    }
-    let name = kreisnetz_net::dial_rules::ascii_domain(name)?;
-    Some(format!("/dns/{name}/tcp/{port}/https"))
+fn web_server_address(text: &str) -> Option<String> {
+    let address = https_address(text).or_else(|| https_address(&format!("https://{text}")))?;
+    // A single word is rather a mistyped county.
+    let has_domain = WebAddress::of(&address)?.name.contains('.');
+    has_domain.then(|| address.to_string())
 }
 
 /// Parses addresses that end in a peer id, and skips invalid ones.

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, ToSocketAddrs, UdpSocket};
 use std::sync::Arc;
 
-use kreisnetz_address::{PORT_MIN, Refusal, is_local, socket_of};
+use kreisnetz_address::{PORT_MIN, Refusal, https_address, is_local, socket_of};
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_catalog::{Chain, Trustee};
@@ -50,7 +50,9 @@ impl Founder {
             let mut found = lookup(host, default_port)?;
             // Some counties can connect only over HTTPS, so a name without a port stands for both.
             if !host.contains([':', '/']) && named_address(host, HTTPS_PORT).is_some() {
-                found.addresses.extend(https_address(host));
+                found
+                    .addresses
+                    .extend(public_https_address(&format!("https://{host}")));
             }
             founder.add_host(&found);
             // The node cannot bind 443, so a firewall forwards that port.
@@ -160,8 +162,8 @@ struct Host {
 
 /// Like [`resolve`], and also returns the sockets.
 fn lookup(host: &str, default_port: u16) -> Result<Host, Failure> {
-    let found = if let Some(url) = host.strip_prefix("https://") {
-        let address = https_address(url).ok_or_else(|| unusable(host))?;
+    let found = if host.starts_with("https://") {
+        let address = public_https_address(host).ok_or_else(|| unusable(host))?;
         Host {
             addresses: vec![address],
             sockets: Vec::new(),
@@ -184,19 +186,10 @@ fn lookup(host: &str, default_port: u16) -> Result<Host, Failure> {
     Ok(found)
 }
 
-/// Converts a URL without its scheme to a multiaddress. `None` for a foreign path or a local name.
-fn https_address(url: &str) -> Option<String> {
-    let (authority, path) = url.split_once('/').unwrap_or((url, ""));
-    if !matches!(path.trim_end_matches('/'), "" | "kreisnetz" | "kreisnetz/1") {
-        return None;
-    }
-
-    let (name, port) = authority.split_once(':').unwrap_or((authority, "443"));
-    let address = format!("/dns/{}/tcp/{port}/https", name.to_lowercase());
-    if address.parse().is_ok_and(|parsed| is_local(&parsed)) {
-        return None;
-    }
-    Some(address)
+/// Returns the address behind the web server at `url`, unless its name is local.
+fn public_https_address(url: &str) -> Option<String> {
+    let address = https_address(url).filter(|address| !is_local(address))?;
+    Some(address.to_string())
 }
 
 /// Looks up `HOST` or `HOST:PORT`.

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use futures::future::join_all;
 use ipnet::{Ipv4Net, Ipv6Net};
-use kreisnetz_address::display_address;
+use kreisnetz_address::{PORT_HTTPS, display_address};
 use kreisnetz_api::health::ProbeId;
 use kreisnetz_net::dial_failure::DialFailure;
 use kreisnetz_net::dial_rules::DialRules;
@@ -19,7 +19,7 @@ use libp2p::multiaddr::Protocol;
 use libp2p::{Multiaddr, PeerId};
 use tokio::time::timeout;
 
-use super::{PORT_HTTPS, Target};
+use super::Target;
 
 /// Maximum number of addresses probed per transport, such as TCP or HTTPS.
 const PROBES_PER_ROUTE_MAX: usize = 4;

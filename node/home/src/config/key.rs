@@ -4,6 +4,7 @@ use std::net::{IpAddr, SocketAddr};
 
 use http::uri::{Authority, Scheme, Uri};
 use ipnet::IpNet;
+use kreisnetz_address::{PORT_HTTPS, https_address};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_entries::contact::is_email;
 use multiaddr::{Multiaddr, Protocol};
@@ -195,27 +196,16 @@ pub(super) fn parse_address(text: &str) -> Option<Multiaddr> {
     if let Ok(socket) = text.parse::<SocketAddr>() {
         return Some(Multiaddr::from(socket.ip()).with(Protocol::Tcp(socket.port())));
     }
-
-    let uri: Uri = text.parse().ok()?;
-    let host = uri.host()?;
-    let plain_authority = match uri.port_u16() {
-        Some(port) => format!("{host}:{port}"),
-        None => host.to_owned(),
-    };
-    if uri.authority()?.as_str() != plain_authority || uri.query().is_some() {
-        return None;
+    if let Some(address) = https_address(text) {
+        let has_usual_port = address.iter().any(|part| part == Protocol::Tcp(PORT_HTTPS));
+        return has_usual_port.then_some(address);
     }
 
+    let authority: Authority = text.parse().ok()?;
+    let (host, port) = (authority.host(), authority.port_u16()?);
     // A DNS zone writes a name with a final dot.
-    let host = host.strip_suffix('.').unwrap_or(host);
-    let address = match (uri.scheme_str(), uri.port_u16(), uri.path()) {
-        (None, Some(port), _) => format!("/dns/{host}/tcp/{port}"),
-        (Some("https"), None | Some(443), "/" | "/kreisnetz" | "/kreisnetz/") => {
-            format!("/dns/{host}/tcp/443/https")
-        }
-        _ => return None,
-    };
-    address.parse().ok()
+    let address = format!("/dns/{}/tcp/{port}", host.strip_suffix('.').unwrap_or(host));
+    address.parse().ok().filter(|_| !text.contains('@'))
 }
 
 /// An IP address and a TCP port, as `IP:PORT` or as a multiaddress.
