@@ -148,7 +148,7 @@ pub(crate) fn receive(
     mut target: Option<AtomicFile>,
     progress: impl Fn(u64),
 ) -> Result<VerifiedBundle, Failure> {
-    let file = target.as_mut().and_then(AtomicFile::file);
+    let file = target.as_mut().map(AtomicFile::file);
     let source = BufReader::with_capacity(
         BUFFER_BYTES,
         Tee {

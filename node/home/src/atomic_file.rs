@@ -4,7 +4,7 @@
 //! another file behind.
 
 use std::fs::{self, File};
-use std::io;
+use std::io::{self, Write};
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 
@@ -16,7 +16,7 @@ use super::{Scratch, io_failure, sync_parent};
 /// A file under a temporary name. It is removed on drop unless it was committed.
 pub struct AtomicFile {
     path: PathBuf,
-    file: Option<File>,
+    file: File,
     _scratch: Scratch,
 }
 
@@ -47,12 +47,12 @@ impl AtomicFile {
         Ok(Self {
             _scratch: Scratch::mark(&path),
             path,
-            file: Some(file),
+            file,
         })
     }
 
-    pub fn file(&mut self) -> Option<&mut File> {
-        self.file.as_mut()
+    pub const fn file(&mut self) -> &mut File {
+        &mut self.file
     }
 
     pub fn path(&self) -> &Path {
@@ -60,11 +60,9 @@ impl AtomicFile {
     }
 
     /// Syncs the file and renames it to `target`.
-    pub fn commit(mut self, target: &Path) -> Result<(), Failure> {
+    pub fn commit(self, target: &Path) -> Result<(), Failure> {
         let failed = |error: io::Error| io_failure(target, &error);
-        if let Some(file) = self.file.take() {
-            file.sync_all().map_err(failed)?;
-        }
+        self.file.sync_all().map_err(failed)?;
         fs::rename(&self.path, target).map_err(failed)?;
         sync_parent(&fs::canonicalize(target).map_err(failed)?)
     }
@@ -77,10 +75,17 @@ impl Drop for AtomicFile {
     }
 }
 
+/// Atomically creates or replaces a file.
+pub fn replace(path: &Path, mode: u32, bytes: &[u8]) -> Result<(), Failure> {
+    let mut new = AtomicFile::create(path, mode)?;
+    let written = new.file().write_all(bytes);
+    written.map_err(|error| io_failure(path, &error))?;
+    new.commit(path)
+}
+
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use std::io::Write;
     use std::os::unix::fs::{PermissionsExt, symlink};
 
     use super::*;
@@ -94,7 +99,7 @@ mod tests {
         fs::write(&victim, "unberührt").unwrap();
         symlink(&victim, folder.path().join("sicherung.tar.unfinished")).unwrap();
         let mut file = AtomicFile::create(&target, SECRET_MODE).unwrap();
-        file.file().unwrap().write_all(b"geheim").unwrap();
+        file.file().write_all(b"geheim").unwrap();
         file.commit(&target).unwrap();
         assert_eq!(fs::read_to_string(&victim).unwrap(), "unberührt");
         assert_eq!(fs::read_to_string(&target).unwrap(), "geheim");

@@ -37,7 +37,7 @@ pub mod timing;
 pub mod unfinished;
 mod write;
 
-pub use atomic_file::AtomicFile;
+pub use atomic_file::{AtomicFile, replace};
 pub use disk_space::{DiskSpace, SpaceLevel};
 pub use instance::Instance;
 pub use key::write_key;
@@ -47,7 +47,7 @@ pub use owner::SYSTEM_HOME;
 pub use read::{is_absent, open_file, read_file, read_login, read_prefix, read_text};
 pub use scratch::Scratch;
 pub use store::{open_reader, own_identity};
-pub use write::{DASH, create_folder, io_failure, replace, require_absent, sync_parent, write_new};
+pub use write::{DASH, create_folder, io_failure, require_absent, sync_parent, write_new};
 
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};

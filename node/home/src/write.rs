@@ -66,24 +66,7 @@ pub fn write_new(path: &Path, mode: u32, bytes: &[u8]) -> Result<(), Failure> {
     sync_parent(path)
 }
 
-/// Atomically creates or replaces a file.
-pub fn replace(path: &Path, mode: u32, bytes: &[u8]) -> Result<(), Failure> {
-    reject_dash(path)?;
-    let mut temporary = path.as_os_str().to_owned();
-    temporary.push(".unfinished");
-    let temporary = Path::new(&temporary);
-    match std::fs::remove_file(temporary) {
-        Err(error) if error.kind() != ErrorKind::NotFound => {
-            return Err(io_failure(temporary, &error));
-        }
-        _ => {}
-    }
-    write_new(temporary, mode, bytes)?;
-    std::fs::rename(temporary, path).map_err(|error| io_failure(path, &error))?;
-    sync_parent(path)
-}
-
-/// Returns the file to [`replace`] in place of `path`. Administrators link settings to a folder that they
+/// Returns the file to [`replace`](super::replace) in place of `path`. Administrators link settings to a folder that they
 /// keep in git.
 pub(crate) fn behind_link(path: &Path) -> std::path::PathBuf {
     path.canonicalize().unwrap_or_else(|_| path.to_owned())

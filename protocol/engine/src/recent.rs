@@ -1,42 +1,52 @@
-//! A bounded set that forgets its oldest items.
+//! A bounded map that forgets its oldest keys.
 
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::{BTreeMap, VecDeque};
 
 use crate::limits::PUBLISHERS_MAX;
 
-/// A set of up to [`PUBLISHERS_MAX`] items with FIFO eviction.
+/// Up to `MAX` keys with their values, with FIFO eviction. Without values, it is a set.
 #[derive(Debug)]
-pub(crate) struct Recent<T> {
-    items: BTreeSet<T>,
-    order: VecDeque<T>,
+pub(crate) struct Recent<K, V = (), const MAX: usize = PUBLISHERS_MAX> {
+    values: BTreeMap<K, V>,
+    order: VecDeque<K>,
 }
 
-impl<T> Default for Recent<T> {
+impl<K, V, const MAX: usize> Default for Recent<K, V, MAX> {
     fn default() -> Self {
         Self {
-            items: BTreeSet::new(),
+            values: BTreeMap::new(),
             order: VecDeque::new(),
         }
     }
 }
 
-impl<T: Copy + Ord> Recent<T> {
-    pub(crate) fn insert(&mut self, item: T) {
-        if self.items.insert(item) {
-            self.order.push_back(item);
+impl<K: Copy + Ord, V, const MAX: usize> Recent<K, V, MAX> {
+    pub(crate) fn set(&mut self, key: K, value: V) {
+        if self.values.insert(key, value).is_none() {
+            self.order.push_back(key);
         }
-        if self.order.len() > PUBLISHERS_MAX
+        if self.order.len() > MAX
             && let Some(oldest) = self.order.pop_front()
         {
-            self.items.remove(&oldest);
+            self.values.remove(&oldest);
         }
     }
 
-    pub(crate) fn contains(&self, item: &T) -> bool {
-        self.items.contains(item)
+    pub(crate) fn get(&self, key: &K) -> Option<&V> {
+        self.values.get(key)
+    }
+}
+
+impl<K: Copy + Ord> Recent<K> {
+    pub(crate) fn insert(&mut self, key: K) {
+        self.set(key, ());
     }
 
-    pub(crate) fn iter(&self) -> impl Iterator<Item = &T> {
-        self.items.iter()
+    pub(crate) fn contains(&self, key: &K) -> bool {
+        self.values.contains_key(key)
+    }
+
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &K> {
+        self.values.keys()
     }
 }

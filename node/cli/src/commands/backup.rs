@@ -258,10 +258,7 @@ async fn export_catalog(backend: &Backend, publisher: &str) -> Result<Export, Fa
 /// Creates a file without a name on the disk of `target`.
 fn create_spool(target: &Path) -> Result<File, Failure> {
     let mut spool = AtomicFile::create(&target.with_extension("catalog"), SECRET_MODE)?;
-    let Some(file) = spool.file() else {
-        return Err(Failure::internal("spool file is not open"));
-    };
-    file.try_clone().map_err(Failure::internal)
+    spool.file().try_clone().map_err(Failure::internal)
 }
 
 async fn fill_spool(spool: &File, reader: ChunkReader) -> Result<(), Failure> {

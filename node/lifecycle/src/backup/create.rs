@@ -94,9 +94,7 @@ pub fn create(
     };
 
     let mut output = access(loaded, target, || AtomicFile::create(target, SECRET_MODE))?;
-    let Some(file) = output.file() else {
-        return Err(Failure::internal("temporary file is not open"));
-    };
+    let file = output.file();
     // This keeps the next backup from taking the file for a leftover. Not every network drive has locks.
     let _ = file.try_lock();
     let written = contents.write(file, target, now);

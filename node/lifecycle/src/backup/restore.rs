@@ -221,8 +221,6 @@ fn write_member(home: &Home, name: &str, source: &mut dyn Read) -> Result<(), Fa
         PLAIN_MODE
     };
     let mut output = AtomicFile::create(&path, mode)?;
-    if let Some(file) = output.file() {
-        io::copy(source, file).map_err(|error| io_failure(&path, &error))?;
-    }
+    io::copy(source, output.file()).map_err(|error| io_failure(&path, &error))?;
     output.commit(&path)
 }

@@ -126,9 +126,7 @@ async fn save(
 /// Writes to a temporary file and renames it to `to` only if the SHA-256 matches.
 fn write(reader: ChunkReader, sha256: &str, to: &Path) -> Result<(), Failure> {
     let mut temp_file = AtomicFile::create(to, PLAIN_MODE)?;
-    if let Some(file) = temp_file.file() {
-        copy_verified(reader, sha256, file, to)?;
-    }
+    copy_verified(reader, sha256, temp_file.file(), to)?;
     temp_file.commit(to)
 }
 
