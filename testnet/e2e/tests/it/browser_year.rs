@@ -3,13 +3,12 @@
 //! This test only sets up the servers. `node/web/browser/year.js` plays the story.
 
 use std::fs;
-use std::net::TcpStream;
 use std::path::Path;
 use std::process::Command;
 
-use crate::town::{Node, Running, Town, free_port, wait_for};
+use crate::nginx::{self, SAMPLE};
+use crate::town::{Node, Running, Town, free_port};
 
-const SAMPLE: &str = include_str!("../../../../config/nginx.conf");
 const SCRIPT: &str = concat!(
     env!("CARGO_MANIFEST_DIR"),
     "/../../node/web/browser/year.js"
@@ -65,26 +64,5 @@ fn start_nginx(folder: &Path, nodes: &[Node], ports: [u16; 2]) -> Running {
             .replace("/run/kreisnetz-web", node.home.to_str().unwrap())
             .replace("/etc/kreisnetz.htpasswd", logins.to_str().unwrap())
     });
-    let servers = servers.collect::<Vec<_>>().join("\n");
-    let buffers = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"];
-    let buffers = buffers
-        .map(|name| format!("{name}_temp_path {name};"))
-        .join(" ");
-    // A single process keeps its user, so it can open the sockets of the nodes.
-    let config = format!(
-        "daemon off; master_process off; pid nginx.pid; error_log stderr; events {{}}\n\
-         http {{ access_log off; {buffers}\n{servers}\n}}"
-    );
-    let file = folder.join("nginx.conf");
-    fs::write(&file, config).unwrap();
-    let mut command = Command::new("nginx");
-    command.args(["-e", "stderr", "-p"]).arg(folder);
-    let mut nginx = Running(command.arg("-c").arg(file).spawn().unwrap());
-    wait_for("nginx", || {
-        assert!(nginx.0.try_wait().unwrap().is_none(), "nginx has stopped");
-        ports
-            .iter()
-            .all(|port| TcpStream::connect(("127.0.0.1", *port)).is_ok())
-    });
-    nginx
+    nginx::start(folder, &servers.collect::<Vec<_>>().join("\n"), &ports)
 }

@@ -61,6 +61,7 @@ mod listeners;
 mod mail;
 mod mirrors;
 mod new_identity;
+mod nginx;
 mod openapi;
 mod outcomes;
 mod oversized;

@@ -28,7 +28,7 @@ pub(crate) const NAME: &str = "kreisnetz.landkreis-uelzen.de";
 const PASSWORD: &str = "Basic bHVlY2hvdzpnZWhlaW0=";
 
 /// A TLS-intercepting proxy, as required by BSI IT-Grundschutz NET.3.2.A21.
-struct Proxy {
+pub(crate) struct Proxy {
     runtime: Runtime,
     address: SocketAddr,
     cuts: Arc<Cuts>,
@@ -160,13 +160,20 @@ fn peer(node: &Node) -> Value {
 /// the proxy's CA certificate.
 fn town_with_proxy() -> (Town, Proxy, PathBuf) {
     let town = Town::founded(2);
+    let https = free_port();
+    let (proxy, authority) = put_behind_proxy(&town, https, https);
+    (town, proxy, authority)
+}
+
+/// Lets the second of two nodes reach the first only through a new proxy. The proxy connects to the port
+/// `front`, and the first node listens on `https`.
+pub(crate) fn put_behind_proxy(town: &Town, front: u16, https: u16) -> (Proxy, PathBuf) {
     let authority = town.folder().join("authority.pem");
-    let https = SocketAddr::from(([127, 0, 0, 1], free_port()));
-    let proxy = Proxy::start(https, &authority);
+    let proxy = Proxy::start(SocketAddr::from(([127, 0, 0, 1], front)), &authority);
     let [uelzen, luechow] = &town.nodes[..] else {
         unreachable!()
     };
-    uelzen.set("network.https_listen", &https.to_string());
+    uelzen.set("network.https_listen", &format!("127.0.0.1:{https}"));
     let address = crate::synthetic::address_of(uelzen);
     let peer_id = address.rsplit('/').next().unwrap();
     // Without private ranges, Lüchow cannot dial Uelzen's loopback addresses directly.
@@ -177,7 +184,7 @@ fn town_with_proxy() -> (Town, Proxy, PathBuf) {
     luechow.set("proxy.url", &format!("http://{}", proxy.address));
     luechow.set("proxy.password_file", "proxy.txt");
     fs::write(luechow.home.join("proxy.txt"), "luechow:geheim\n").unwrap();
-    (town, proxy, authority)
+    (proxy, authority)
 }
 
 #[test]

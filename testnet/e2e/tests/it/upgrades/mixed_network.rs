@@ -2,11 +2,15 @@
 
 use crate::charter::data;
 use crate::compromised_keys::{publish_asset, wait_version};
+use crate::erasure::wait_error;
+use crate::nginx;
+use crate::proxy::put_behind_proxy;
+use crate::recall::warnings::is_warned;
 use crate::releases::{GUIDE, RECALLED_FILES, recall, recall_all, share, shown};
 use crate::software::{
     FIRST_RELEASE, REF, assert_refused, assert_says, checkout, differences, download, run, sh,
 };
-use crate::town::{Node, PROGRAM, Town, wait_for};
+use crate::town::{Node, PROGRAM, Town, free_port, wait_for};
 
 #[test]
 #[ignore = "`.ci/long upgrade` builds the earlier program and runs this"]
@@ -173,6 +177,71 @@ fn earlier_program_does_not_call_a_new_backup_damaged() {
     let verified = node.run(&["backup", "verify", file.to_str().unwrap()]);
     if !verified.stderr.contains("written by another version") {
         verified.ok();
+    }
+}
+
+#[test]
+#[ignore = "`.ci/long upgrade` builds the earlier program and runs this"]
+fn versions_work_together_over_tcp() {
+    let mut town = town_with_earlier_program(0);
+    town.nodes.iter_mut().for_each(Node::start);
+    release_recall_and_erase(&town, "tcp");
+}
+
+#[test]
+#[ignore = "`.ci/long upgrade` builds the earlier program and runs this"]
+fn versions_work_together_through_nginx() {
+    for earlier in [0, 1] {
+        let mut town = town_with_earlier_program(earlier);
+        let (front, https) = (free_port(), free_port());
+        let _nginx = nginx::start_for_nodes(town.folder(), front, https);
+        let (_proxy, authority) = put_behind_proxy(&town, front, https);
+        town.nodes[0].spawn();
+        town.nodes[0].wait_responsive();
+        town.nodes[1].spawn_with(&[("SSL_CERT_FILE", authority.to_str().unwrap())]);
+        release_recall_and_erase(&town, "https");
+    }
+}
+
+/// Founds two counties, of which the one at `index` has the earlier program.
+fn town_with_earlier_program(index: usize) -> Town {
+    let earlier = std::env::var_os("TEST_EARLIER_PROGRAM").expect("the earlier program's path");
+    let mut town = Town::unfounded(2);
+    town.nodes[index].program = earlier.into();
+    town.nodes[index].uses_processes = true;
+    town.found(|_, node| format!("/ip4/127.0.0.1/tcp/{}", node.port));
+    town
+}
+
+/// Each of two counties publishes a release, recalls it and erases it, and the other follows.
+fn release_recall_and_erase(town: &Town, transport: &str) {
+    town.nodes.iter().for_each(Node::wait_ready);
+    let [first, second] = &town.nodes[..] else {
+        unreachable!()
+    };
+    second.wait_peers(1);
+    assert_eq!(second.data("peers")["items"][0]["transport"], transport);
+
+    for (maker, user) in [(first, second), (second, first)] {
+        let guide = format!("{}/leitfaden", maker.slug);
+        // Several slices, which no node has yet.
+        let text: String = (0..100_000)
+            .map(|line| format!("{guide} {line}\n"))
+            .collect();
+        share(maker, &text, "--version 1.0").ok();
+        wait_version(user, &guide, "1.0");
+        let saved = download(user, &guide);
+        assert!(std::fs::read_to_string(saved.path().join("leitfaden.txt")).unwrap() == text);
+
+        assert!(!is_warned(user));
+        let release = format!("{guide}@1.0");
+        maker
+            .run(&["recall", &release, "--reason", "Fehlerhaft", "--yes"])
+            .ok();
+        wait_for("the warning", || is_warned(user));
+
+        maker.withdraw("leitfaden", "personal-data");
+        wait_error(user, &guide, "withdrawn");
     }
 }
 
