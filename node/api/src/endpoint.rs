@@ -6,8 +6,18 @@
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use crate::failure::Failure;
+use crate::failure::{Failure, failure};
+use crate::i18n::msg;
 use crate::uri;
+
+/// The header with the program's version, in the command line's requests and in all responses.
+pub const VERSION_HEADER: &str = "kreisnetz-version";
+pub const VERSION: &str = env!("CARGO_PKG_VERSION");
+
+/// Returns the error of a command whose version is not that of the running node.
+pub fn other_version() -> Failure {
+    failure!("error-home_in_use-version").hint(msg!("hint-home_in_use-version"))
+}
 
 /// A request of the control API, paired with its route and its response.
 pub trait Endpoint: Serialize + DeserializeOwned + Send + Sync + 'static {

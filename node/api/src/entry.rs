@@ -30,7 +30,6 @@ pub struct Publisher {
     pub admission: Admission,
     /// Whether another member claims the same AGS. If so, part of the publisher's id
     /// is appended to `name` and `slug`.
-    #[serde(default)]
     pub disputed: bool,
 }
 
@@ -146,22 +145,17 @@ pub struct Entry {
     pub freshness: Freshness,
     /// Time at which the publisher last signed its catalog, if that was more than 30 days ago;
     /// otherwise `null`.
-    #[serde(default)]
     pub silent_since: Option<Moment>,
     /// Whether the publisher has recalled this version.
-    #[serde(default)]
     pub recalled: bool,
     /// The public directory that the entry was copied from, if any. A copied entry is not signed by
     /// the software's maker.
-    #[serde(default)]
     pub mirror: Option<Mirror>,
     /// The outside product that this adoption or mirror names.
-    #[serde(default)]
     pub product: Option<Product>,
     /// Time of the last signed change.
     pub updated: Moment,
     /// Day on which this version of an asset was released, if its publisher states it.
-    #[serde(default)]
     pub released: Option<Day>,
     /// Licence as an SPDX expression.
     pub licence: Option<UntrustedText>,
@@ -170,17 +164,14 @@ pub struct Entry {
     /// Number of counties that use the entry.
     pub adopters: AdoptionCounts,
     /// What another county can do with it; `null` unless it is a solution.
-    #[serde(default)]
     pub availability: Option<Availability>,
     /// Number of other counties and partners that have evaluated the entry.
     pub evaluations: u64,
     /// The files; `null` if there are none.
     pub files: Option<FileCounts>,
     /// The extension in capitals, such as `PDF`, if all main files of a document have the same.
-    #[serde(default)]
     pub format: Option<String>,
     /// The pages or slides of the main files.
-    #[serde(default)]
     pub pages: Option<u64>,
 }
 
@@ -315,7 +306,6 @@ pub struct File {
     pub blake3: String,
     /// Bytes stored on this node.
     pub held_bytes: u64,
-    #[serde(default)]
     pub executable: bool,
     /// The target, if the file is a symbolic link.
     pub link: Option<UntrustedText>,

@@ -181,16 +181,14 @@ pub enum ProbeId {
 pub enum CheckName {
     Health(CheckId),
     Probe(ProbeId),
-    /// A check of a node that runs another version. Monitoring still needs its name.
-    Unknown(String),
 }
 
 impl CheckName {
-    /// Returns the id, if this is a health check that this version knows.
+    /// Returns the id, if this is a health check.
     pub const fn health(&self) -> Option<CheckId> {
         match self {
             Self::Health(id) => Some(*id),
-            Self::Probe(_) | Self::Unknown(_) => None,
+            Self::Probe(_) => None,
         }
     }
 
@@ -339,26 +337,19 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::i18n::Language;
 
     #[test]
-    fn checks_of_other_versions_keep_their_names_and_texts() {
+    fn name_of_a_check_is_a_plain_string() {
         for (name, id) in [
             ("no_peers", CheckName::Health(CheckId::NoPeers)),
             ("tcp_443", CheckName::Probe(ProbeId::Tcp443)),
-            ("weather", CheckName::Unknown("weather".to_owned())),
         ] {
-            let sent = json!({
-                "id": name, "level": "warning",
-                "message": "rain", "message_key": "check-rain", "args": {},
-                "hint": {"message": "wait", "message_key": "check-rain-hint", "args": {}},
-            });
-            let check: Check = serde_json::from_value(sent).unwrap();
-            assert_eq!(check.id, id);
-            assert_eq!(check.id.to_string(), name);
-            assert_eq!(json!(check)["id"], name);
-            assert_eq!(Language::German.say(check.message), "rain");
-            assert_eq!(Language::German.say(check.hint.unwrap()), "wait");
+            assert_eq!(id.to_string(), name);
+            assert_eq!(json!(id), name);
+            assert_eq!(
+                serde_json::from_value::<CheckName>(json!(name)).unwrap(),
+                id
+            );
         }
     }
 

@@ -50,9 +50,6 @@ pub enum ProblemKind {
     Setting,
     /// There is no such setting.
     UnknownSetting { nearest: Option<String> },
-    /// A kind that a later version has added.
-    #[serde(other)]
-    Other,
 }
 
 /// A diagnostic, displayed as `file:line: field: message`.

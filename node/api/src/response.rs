@@ -101,9 +101,6 @@ pub enum WarningKind {
     SavedInstead,
     /// Erased text stays on this disk, because there is no room to write the store anew.
     NotPurged,
-    /// A kind that a later version has added.
-    #[serde(other)]
-    Other,
 }
 
 /// A JSON response: the data with its schema name, timestamp, source and warnings.

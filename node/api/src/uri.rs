@@ -84,8 +84,6 @@ pub(crate) fn path_fields(parameters: &[(String, String)]) -> Vec<(String, Strin
 }
 
 /// Appends the non-default `fields` to `uri` as a query string.
-///
-/// Omitting defaults keeps requests compatible with older nodes.
 pub(crate) fn with_query(mut uri: String, fields: Fields, defaults: &Fields) -> String {
     let mut separator = '?';
     for (name, value) in fields {

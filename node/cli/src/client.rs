@@ -11,9 +11,10 @@ use std::time::Duration;
 use http_body_util::{BodyExt, Full, LengthLimitError, Limited};
 use hyper::body::{Body, Bytes, Incoming};
 use hyper::client::conn::http1;
+use hyper::header::HeaderValue;
 use hyper::{Request, Response, header};
 use hyper_util::rt::TokioIo;
-use kreisnetz_api::endpoint::{self, Cbor, Endpoint, Method};
+use kreisnetz_api::endpoint::{self, Cbor, Endpoint, Method, VERSION, VERSION_HEADER};
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{AliveRequest, ApiResponse};
@@ -210,7 +211,10 @@ impl Client {
     }
 
     /// Like [`Self::send`], but uses the given socket.
-    async fn send_to<B>(socket: &Path, request: Request<B>) -> Result<Response<Incoming>, Failure>
+    async fn send_to<B>(
+        socket: &Path,
+        mut request: Request<B>,
+    ) -> Result<Response<Incoming>, Failure>
     where
         B: Body<Data = Bytes> + Send + 'static,
         B::Error: Into<Box<dyn std::error::Error + Send + Sync>>,
@@ -227,7 +231,14 @@ impl Client {
             .await
             .map_err(http_failure)?;
         tokio::spawn(connection);
+        let version = HeaderValue::from_static(VERSION);
+        request
+            .headers_mut()
+            .insert(VERSION_HEADER, version.clone());
         let response = sender.send_request(request).await.map_err(http_failure)?;
+        if response.headers().get(VERSION_HEADER) != Some(&version) {
+            return Err(endpoint::other_version());
+        }
 
         let status = response.status();
         if status.is_success() {
@@ -383,8 +394,10 @@ mod tests {
         let mut request = [0; 1024];
         let length = stream.read(&mut request).await.unwrap();
         assert!(request[..length].starts_with(expected.as_bytes()));
-        let response = b"HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\nok";
-        stream.write_all(response).await.unwrap();
+        let response = format!(
+            "HTTP/1.1 200 OK\r\n{VERSION_HEADER}: {VERSION}\r\ncontent-length: 2\r\n\r\nok"
+        );
+        stream.write_all(response.as_bytes()).await.unwrap();
     }
 
     async fn sync(client: &Client) -> Result<Bytes, Failure> {
@@ -403,6 +416,22 @@ mod tests {
             respond(&control, "POST /v1/sync").await;
         });
         assert_eq!(sync(&client).await.unwrap(), "ok");
+    }
+
+    #[tokio::test]
+    async fn node_of_another_version_is_not_read() {
+        let home = tempfile::tempdir().unwrap();
+        let (client, _read, control) = fake_node(home.path());
+        for header in ["", "kreisnetz-version: 0.0.1\r\n"] {
+            let answer = async {
+                let (mut stream, _) = control.accept().await.unwrap();
+                assert!(stream.read(&mut [0; 1024]).await.unwrap() > 0);
+                let response = format!("HTTP/1.1 200 OK\r\n{header}content-length: 0\r\n\r\n");
+                stream.write_all(response.as_bytes()).await.unwrap();
+            };
+            let (result, ()) = tokio::join!(sync(&client), answer);
+            assert_eq!(result.unwrap_err(), endpoint::other_version());
+        }
     }
 
     #[tokio::test]

@@ -1,6 +1,7 @@
 //! Tests of complete invocations, without a running node.
 #![allow(clippy::unwrap_used)]
 
+mod names;
 mod suggestions;
 
 use std::collections::BTreeMap;
@@ -95,7 +96,10 @@ fn respond(uri: &str) -> String {
         _ => (404, document(&Failure::from(ErrorCode::NotFound))),
     };
     let length = body.len();
-    format!("HTTP/1.1 {status} \r\ncontent-length: {length}\r\n\r\n{body}")
+    let version = kreisnetz_api::endpoint::VERSION;
+    format!(
+        "HTTP/1.1 {status} \r\nkreisnetz-version: {version}\r\ncontent-length: {length}\r\n\r\n{body}"
+    )
 }
 
 /// Exit code and output of an invocation.

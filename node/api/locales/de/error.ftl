@@ -110,6 +110,7 @@ error-home_in_use-connect = Der laufende Knoten darf die interne Adresse { $rang
 error-home_in_use-home = Ein anderer Prozess arbeitet mit { $home }
 
 error-home_in_use-pid = Ein anderer Prozess arbeitet mit { $home } (PID { $pid })
+error-home_in_use-version = Der laufende Knoten hat eine andere Version als dieser Befehl
 error-import_invalid = Die Datei lässt sich nicht übernehmen
 error-import_invalid-absent_entries = Der Katalog nennt Einträge, deren Inhalt fehlt und die die Satzung nicht sperrt ({ $missing }): { $slugs }
 error-import_invalid-application = Die Bitte um Bürgschaft ist unvollständig, verändert oder für ein anderes Netz bestimmt

@@ -99,6 +99,7 @@ hint-home_in_use =
     beenden Sie den anderen zuerst
 
 hint-home_in_use-connect = den Knoten anhalten, diesen Befehl wiederholen und den Knoten wieder starten
+hint-home_in_use-version = den Knoten neu starten; als Dienst: sudo systemctl restart { $service_unit }
 hint-import_invalid = korrigieren Sie die Datei an der genannten Stelle
 hint-import_invalid-absent_entries = mit --from eine andere Sicherung oder ein anderes Bündel angeben, oder mit --network eine neuere Satzung; um einen Eintrag aufzugeben, ihn mit --drop nennen
 hint-import_invalid-application = den ganzen Befehl aus der E-Mail kopieren, mit beiden Anführungszeichen

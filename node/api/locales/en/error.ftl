@@ -110,6 +110,7 @@ error-home_in_use-connect = the running node may not connect to the internal add
 error-home_in_use-home = another process is using { $home }
 
 error-home_in_use-pid = another process is using { $home } (PID { $pid })
+error-home_in_use-version = the running node has another version than this command
 error-import_invalid = the file cannot be imported
 error-import_invalid-absent_entries = the catalog lists entries whose content is missing and that the charter does not block ({ $missing }): { $slugs }
 error-import_invalid-application = the request for a vouch is incomplete, altered, or meant for another network

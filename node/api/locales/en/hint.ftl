@@ -99,6 +99,7 @@ hint-home_in_use =
     stop the other one first
 
 hint-home_in_use-connect = stop the node, run this command again, and start the node
+hint-home_in_use-version = restart the node; as a service: sudo systemctl restart { $service_unit }
 hint-import_invalid = correct the file at the reported position
 hint-import_invalid-absent_entries = take another backup or bundle with --from, or a newer charter with --network; to give an entry up, name it with --drop
 hint-import_invalid-application = copy the whole command from the e-mail, with both quotation marks

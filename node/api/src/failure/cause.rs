@@ -40,7 +40,4 @@ pub enum Cause {
     Flag { flag: String },
     /// The other side stayed silent, so a write may still take effect.
     NoResponse { seconds: u64 },
-    /// A cause from a later version.
-    #[serde(other)]
-    Unknown,
 }

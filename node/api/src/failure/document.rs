@@ -71,7 +71,6 @@ impl Serialize for Failure {
 }
 
 impl<'de> Deserialize<'de> for Failure {
-    /// Deserialises a failure. An unknown error code becomes `internal`.
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let Document { schema, error } = Document::deserialize(deserializer)?;
         if schema != ERROR_SCHEMA {
@@ -79,7 +78,10 @@ impl<'de> Deserialize<'de> for Failure {
         }
 
         Ok(Self {
-            code: error.slug.parse().unwrap_or(ErrorCode::Internal),
+            code: error
+                .slug
+                .parse()
+                .map_err(|_| de::Error::custom("unknown error code"))?,
             message: Box::new(error.message),
             hints: error.hints,
             problems: error.problems,

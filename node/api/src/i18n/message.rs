@@ -8,7 +8,6 @@ use std::path::{self, Path, PathBuf};
 use serde::{Deserialize, Serialize};
 
 use super::command::SuggestedCommand;
-use super::files;
 use crate::{Day, UntrustedText};
 
 pub(super) type Arguments = BTreeMap<Cow<'static, str>, Value>;
@@ -16,12 +15,10 @@ pub(super) type Arguments = BTreeMap<Cow<'static, str>, Value>;
 /// The key of a text and its arguments. Build one with [`msg!`](super::msg).
 ///
 /// In JSON it is `{"message": "3 days ago", "message_key": "ago-days", "args": {"count": 3}}`.
-#[derive(Clone, Debug, Eq)]
+#[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Message {
     pub(super) key: Cow<'static, str>,
     pub(super) args: Arguments,
-    /// The text that another process sent along, in case this version lacks the message.
-    pub(super) fallback: Option<Box<str>>,
 }
 
 /// An argument of a message.
@@ -57,7 +54,6 @@ impl Message {
         Self {
             key: Cow::Borrowed(key),
             args: Arguments::new(),
-            fallback: None,
         }
     }
 
@@ -67,27 +63,15 @@ impl Message {
         self
     }
 
-    /// Changes an argument, if the message has it. A message that this version lacks stays as it
-    /// is, because its text would not follow.
+    /// Changes an argument, if the message has it.
     pub(crate) fn replace_argument(&mut self, name: &str, value: impl Argument) {
-        if files::keys().contains(self.key())
-            && let Some(argument) = self.args.get_mut(name)
-        {
+        if let Some(argument) = self.args.get_mut(name) {
             *argument = value.to_value();
         }
     }
 
     pub(crate) fn key(&self) -> &str {
         &self.key
-    }
-}
-
-impl PartialEq for Message {
-    fn eq(&self, other: &Self) -> bool {
-        if self.key.is_empty() && other.key.is_empty() {
-            return self.fallback == other.fallback;
-        }
-        self.key == other.key && self.args == other.args
     }
 }
 

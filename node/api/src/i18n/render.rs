@@ -19,8 +19,6 @@ impl Language {
 
     /// Renders `message`, with suggested commands that work in `installation`.
     ///
-    /// A message from another version stays English if this one cannot render it.
-    ///
     /// # Panics
     ///
     /// In a debug build, if a message of this process does not fit the Fluent files.
@@ -38,11 +36,12 @@ impl Language {
         if let Some(text) = self.try_render(installation, wording, message) {
             return text;
         }
+        // Only a received message owns its key, and a node that was taken over may send anything.
         debug_assert!(
-            message.fallback.is_some(),
+            matches!(message.key, Cow::Owned(_)),
             "{message:?} does not fit the Fluent files"
         );
-        terminal::block(message.fallback.as_deref().unwrap_or(&message.key))
+        terminal::line(&message.key)
     }
 
     /// Translates the name of a command. Most commands for operators keep their English name.
@@ -147,7 +146,6 @@ impl<'de> Deserialize<'de> for Message {
         Ok(Self {
             key: document.message_key.into(),
             args: document.args,
-            fallback: Some(document.message.into()),
         })
     }
 }

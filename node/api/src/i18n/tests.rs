@@ -17,7 +17,7 @@ use super::{
     Argument, Family, Installation, Language, Message, SuggestedCommand, Value, files, msg,
 };
 use crate::failure::{ErrorCode, Failure, failure};
-use crate::{Moment, Problem, ProblemKind, Warning, WarningKind};
+use crate::{Moment, Problem, Warning};
 
 type Messages = BTreeMap<String, Signature>;
 
@@ -425,20 +425,6 @@ fn every_kind_of_argument_survives_json() {
 }
 
 #[test]
-fn a_message_of_another_version_is_translated_or_stays_english() {
-    for (key, args, expected) in [
-        ("ago-days", json!({ "count": 3 }), "vor 3 Tagen"),
-        ("ago-nights", json!({ "count": 3 }), "3 days ago"),
-        ("ago-days", json!({ "days": 3 }), "3 days ago"),
-    ] {
-        let document = json!({ "message": "3 days ago", "message_key": key, "args": args });
-        let message = received(document.clone());
-        assert_eq!(Language::German.say(&message), expected);
-        assert_eq!(json!(message), document);
-    }
-}
-
-#[test]
 fn received_arguments_and_texts_are_cleaned() {
     let hostile = "uelzen/\u{1b}[2Jkuubu\u{202e}";
     for argument in [
@@ -446,7 +432,7 @@ fn received_arguments_and_texts_are_cleaned() {
         json!([hostile]),
         json!({ "lines": [hostile] }),
         json!({ "command": format!("kreisnetz show {hostile}") }),
-        json!({ "message": hostile, "message_key": "moon-phase", "args": {} }),
+        json!({ "message": "", "message_key": hostile, "args": {} }),
     ] {
         let message = received(json!({
             "message": "",
@@ -463,25 +449,13 @@ fn received_arguments_and_texts_are_cleaned() {
 }
 
 #[test]
-fn a_warning_keeps_its_fields_for_scripts_and_may_have_a_later_kind() {
-    let mut document = json!(Warning::recalled("uelzen/kuubu"));
-    assert_eq!(document["slug"], "recalled");
-    assert_eq!(document["where"], "uelzen/kuubu");
+fn warnings_and_problems_have_fields_for_scripts() {
+    let warning = json!(Warning::recalled("uelzen/kuubu"));
+    assert_eq!(warning["slug"], "recalled");
+    assert_eq!(warning["where"], "uelzen/kuubu");
 
-    document["kind"] = json!("moon_phase");
-    let warning: Warning = serde_json::from_value(document).unwrap();
-    assert_eq!(warning.kind, Some(WarningKind::Other));
-}
-
-#[test]
-fn a_problem_keeps_its_slug_and_may_have_a_later_kind() {
-    let mut document = json!(Problem::error("a.toml", msg!("problem-missing")));
-    assert_eq!(document["slug"], "missing");
-
-    document["kind"] = json!({ "type": "moon_phase", "days": 3 });
-    let problem: Problem = serde_json::from_value(document).unwrap();
-    assert_eq!(problem.kind, Some(ProblemKind::Other));
-    assert_eq!(problem.message, msg!("problem-missing"));
+    let problem = json!(Problem::error("a.toml", msg!("problem-missing")));
+    assert_eq!(problem["slug"], "missing");
 }
 
 #[test]
@@ -492,16 +466,7 @@ fn missing_argument_is_a_programming_error() {
 }
 
 #[test]
-fn error_with_unknown_code_keeps_its_message() {
-    let newer = r#"{"schema":"kreisnetz.error/1","error":{"slug":"moon_phase","exit":60,"message":"wait for the full moon","hints":[],"help":"moon_phase","message_key":"error-moon_phase","args":{}}}"#;
-    let failure: Failure = serde_json::from_str(newer).unwrap();
-    assert_eq!(
-        (
-            failure.code(),
-            Language::German.say(failure.message()).as_str()
-        ),
-        (ErrorCode::Internal, "wait for the full moon")
-    );
+fn error_survives_a_round_trip() {
     let ours = failure!("error-expectation_failed-expected", expected = %21, actual = %22);
     let document = serde_json::to_string(&ours).unwrap();
     assert_eq!(serde_json::from_str::<Failure>(&document).unwrap(), ours);

@@ -92,7 +92,6 @@ pub enum VouchValidity {
 pub struct PendingData {
     pub items: Vec<PendingItem>,
     /// Number of ignored membership requests that are not listed.
-    #[serde(default)]
     pub hidden: u64,
 }
 
@@ -173,13 +172,10 @@ pub struct TrustData {
     pub charter_check_digits: String,
     pub local: LocalRule,
     /// Whether the operator chose to ignore the publisher's membership request.
-    #[serde(default)]
     pub ignored: bool,
     /// The decision that the request has made, if any.
-    #[serde(default)]
     pub decided: Option<Decision>,
     /// Other publishers that lose their membership on this node because of the decision.
-    #[serde(default)]
     pub lapsing: Vec<Publisher>,
     /// Path of the local policy file.
     pub file: String,

@@ -25,7 +25,6 @@ pub struct AdoptData {
     pub manifest: Option<String>,
     pub stage: Stage,
     /// Whether the adopted entry is a document. Its stage `operation` then means "reused".
-    #[serde(default)]
     pub is_document: bool,
     /// `county/slug` of the adoption.
     pub adoption_ref: EntryName,
@@ -51,7 +50,6 @@ pub struct AdoptData {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub update: Option<crate::Update>,
     /// After an update, the other releases that are still recorded as present.
-    #[serde(default)]
     pub earlier: Vec<crate::HeldRelease>,
     /// The change to the catalog. It has no changes if the published adoption stays as it is.
     #[serde(flatten)]

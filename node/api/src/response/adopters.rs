@@ -19,7 +19,6 @@ pub struct AdoptersData {
     /// Number of counties in each state of adoption, including those not listed in `items`.
     pub counts: AdoptionCounts,
     /// Reported costs.
-    #[serde(default)]
     pub costs: CostSummary,
 }
 

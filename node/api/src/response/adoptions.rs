@@ -14,7 +14,6 @@ pub struct AdoptionsData {
     pub items: Vec<AdoptionItem>,
     /// References of the further solutions that this county uses because its services run on them.
     /// Empty if the request has a filter.
-    #[serde(default)]
     pub through_services: Vec<EntryName>,
 }
 
@@ -37,7 +36,6 @@ pub struct AdoptionItem {
     /// Such as `self-hosted`.
     pub operating_model: Option<String>,
     /// Whether the adopted entry is a document. The stage `operation` then means that it is reused.
-    #[serde(default)]
     pub is_document: bool,
     pub stage: Stage,
     /// Day on which this stage began.
@@ -71,11 +69,9 @@ pub struct AdoptionItem {
     pub provider_state: Option<ProviderState>,
     /// When the publisher last signed its catalog, if that was more than 30 days ago; otherwise
     /// `null`.
-    #[serde(default)]
     pub silent_since: Option<Moment>,
     /// Notices that support for the entry is ending or that it has a successor. Includes both read
     /// and unread notices.
-    #[serde(default)]
     pub notices: Vec<InboxItem>,
 }
 

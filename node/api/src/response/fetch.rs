@@ -18,13 +18,10 @@ pub struct FetchData {
     #[serde(flatten)]
     pub release: crate::ReleaseLabel,
     /// Whether the files are available only because of `despite_recall`.
-    #[serde(default)]
     pub recalled: bool,
     /// Whether the node knows of a change by the publisher that it has not received. It may be a recall.
-    #[serde(default)]
     pub behind: bool,
     /// Whether the disk is too full for the publisher's changes, so that a recall would not arrive.
-    #[serde(default)]
     pub refuses_changes: bool,
     /// Whether the node has had no contact to any member for 24 hours, so that a recall cannot have arrived.
     pub out_of_touch: bool,
@@ -46,7 +43,6 @@ pub struct FetchData {
     /// asked.
     pub holders: Vec<Publisher>,
     /// The file or folder that the command wrote.
-    #[serde(default)]
     pub to: Option<String>,
 }
 

@@ -62,7 +62,6 @@ pub struct InboxItem {
     pub dependents: Vec<crate::RefInfo>,
     /// Number of further messages from the same county that are not listed. They appear once the
     /// listed messages have been read.
-    #[serde(default)]
     pub more: u64,
     pub read: bool,
     /// Suggested next command.

@@ -13,7 +13,6 @@ use crate::{Moment, Publisher};
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PeersData {
     pub items: Vec<PeerItem>,
-    #[serde(default)]
     pub silent: Vec<crate::SilentMember>,
 }
 
@@ -32,7 +31,6 @@ pub struct PeerItem {
     /// The address in use, or the last one tried.
     pub address: Option<String>,
     /// An address at which the peer accepts connections, if one is known.
-    #[serde(default)]
     pub listens_at: Option<String>,
     /// Whether this node opened the connection.
     pub outbound: bool,
@@ -53,7 +51,6 @@ pub struct PeerItem {
     /// Time of the next dial attempt.
     pub retry_at: Option<Moment>,
     /// Why the peer is unreachable, if known.
-    #[serde(default)]
     pub unreached: Option<UnreachablePeer>,
 }
 
@@ -64,7 +61,6 @@ pub struct UnreachablePeer {
     pub address: Option<String>,
     pub reason: UnreachedReason,
     /// The status with which a web server answered in place of the node.
-    #[serde(default)]
     pub http_status: Option<u16>,
 }
 

@@ -12,7 +12,6 @@ pub struct PublisherData {
     pub publisher: Publisher,
     /// When the publisher last signed its catalog, if it has left or that was more than 30 days ago;
     /// otherwise `null`.
-    #[serde(default)]
     pub silent_since: Option<crate::Moment>,
     /// Whether the publisher has left the network. Its entries and vouches stay.
     pub has_left: bool,

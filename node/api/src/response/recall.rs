@@ -10,7 +10,6 @@ use crate::{Day, UntrustedText};
 
 /// How a release is named. The default stands for an unknown one.
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
-#[serde(default)]
 pub struct ReleaseLabel {
     /// 16 hex digits; `null` for an entry without releases.
     pub release_id: Option<String>,
@@ -20,7 +19,7 @@ pub struct ReleaseLabel {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub number: Option<u64>,
     /// Whether another release has the same number too, so that only the IDs differ. Omitted if false.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub needs_id: bool,
 }
 
@@ -234,7 +233,6 @@ pub struct Unresolved {
     /// Whether the objection that raised the warning is still known to apply.
     pub is_in_force: bool,
     /// The release on offer, unless it is the subject of a warning.
-    #[serde(default)]
     pub offered: Option<ReleaseLabel>,
 }
 

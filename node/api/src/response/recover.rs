@@ -79,7 +79,6 @@ pub struct RecoveredEntry {
     /// Title of the entry, unless it is withdrawn.
     pub title: Option<UntrustedText>,
     /// Whether the entry only mirrors a public list, as the starter content does.
-    #[serde(default)]
     pub is_mirror: bool,
     /// Reason code of the withdrawal; `null` if the entry is not withdrawn.
     pub withdrawn: Option<String>,

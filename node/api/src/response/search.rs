@@ -63,12 +63,10 @@ pub struct SearchHit {
     /// UTF-8 byte ranges of the matches in `snippet`, in ascending order.
     pub marks: Vec<Range<usize>>,
     /// The matching words in the entry's files or their names, if only they make it a hit.
-    #[serde(default)]
     pub in_document: Vec<UntrustedText>,
     #[serde(flatten)]
     pub usage: Usage,
     /// Only set for a funding programme.
-    #[serde(default)]
     pub programme: Option<Programme>,
 }
 

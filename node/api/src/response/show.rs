@@ -24,7 +24,6 @@ pub struct ShowData {
     /// The description, in Markdown.
     pub description: Option<UntrustedText>,
     /// The README of software that has no description, if this node holds it.
-    #[serde(default)]
     pub readme: Option<Readme>,
     /// Kind-specific fields, keyed as in the schema.
     pub body: Map<String, Value>,
@@ -36,18 +35,14 @@ pub struct ShowData {
     #[serde(rename = "files_list")]
     pub files: Vec<File>,
     /// The path that the entry lists as its first documentation, or the only one that it lists.
-    #[serde(default)]
     pub first_file: Option<UntrustedText>,
     /// The counties that use the entry.
     pub adopters_list: Vec<Adopter>,
     /// Sorted names of the counties that have it in operation.
-    #[serde(default)]
     pub used_by: Vec<UntrustedText>,
     /// The counties that stopped using the entry.
-    #[serde(default)]
     pub ended_list: Vec<Adopter>,
     /// Reported costs.
-    #[serde(default)]
     pub costs: CostSummary,
     pub tasks_list: Vec<TaskInfo>,
     /// At most four for each county.
@@ -60,15 +55,11 @@ pub struct ShowData {
     pub size: Option<CountySize>,
 
     /// The recalls of this release, with active ones first. A lifted recall stays listed for 90 days.
-    #[serde(default)]
     pub recalls: Vec<crate::RecallInfo>,
     /// The recalls of other releases.
-    #[serde(default)]
     pub other_recalls: Vec<crate::RecallInfo>,
     /// The messages with an open warning about this entry or, if it is ours, about what it builds on.
-    #[serde(default)]
     pub unresolved: Vec<crate::InboxItem>,
-    #[serde(default)]
     pub own_use: OwnUse,
     /// Changes since the version that this county adopted; `null` unless requested.
     pub diff: Option<Vec<Difference>>,
@@ -76,7 +67,6 @@ pub struct ShowData {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub update: Option<crate::Update>,
     /// The releases of an asset, newest first.
-    #[serde(default)]
     pub releases: Vec<crate::ReleaseInfo>,
     /// The ID of the release that is shown, if the request has named one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -255,7 +245,6 @@ pub struct Readme {
 
 /// Summary of who uses an entry and what it costs, as shown in entry lists.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
-#[serde(default)]
 pub struct Usage {
     /// Reported costs.
     pub costs: CostSummary,
@@ -264,7 +253,6 @@ pub struct Usage {
     /// The publisher's contact.
     pub contact: Option<ContactInfo>,
     /// Whether the entry's stated end of maintenance has passed.
-    #[serde(default)]
     pub maintenance_ended: bool,
 }
 

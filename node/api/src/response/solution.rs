@@ -18,7 +18,6 @@ pub struct KnownSolution {
     /// Names of the counties that use the solution.
     pub used_by: Vec<UntrustedText>,
     /// Whether its publisher has recalled the current version.
-    #[serde(default)]
     pub recalled: bool,
 }
 

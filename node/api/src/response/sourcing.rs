@@ -16,13 +16,11 @@ pub struct Related {
     pub reference: EntryName,
     pub kind: EntryKind,
     /// Whether it is software, which then builds on the shown entry.
-    #[serde(default)]
     pub is_software: bool,
     /// Whether it is listed only because it names the repository of this mirror.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_same_repository: bool,
     /// Whether it is a service that other counties can join.
-    #[serde(default)]
     pub is_joinable: bool,
     pub title: UntrustedText,
     pub summary: Option<UntrustedText>,
@@ -39,6 +37,5 @@ pub struct Related {
     /// The text of an answer, in Markdown.
     pub text: Option<UntrustedText>,
     /// Number of its files.
-    #[serde(default)]
     pub files: u64,
 }

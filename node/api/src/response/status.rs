@@ -30,7 +30,6 @@ pub struct StatusData {
     pub catalog: CatalogStatus,
     pub replica: Replica,
     pub members: Members,
-    #[serde(default)]
     pub files: KeptFiles,
     pub inbox: Inbox,
     /// Number of proposals that wait for approval; `null` if their directory is unreadable.
@@ -95,7 +94,6 @@ pub struct PeerCounts {
     /// Number of nodes in the address book.
     pub known: u64,
     /// Whether the network has other members, and none of their nodes is connected.
-    #[serde(default)]
     pub cut_off: bool,
 }
 
@@ -113,16 +111,12 @@ pub struct TrafficStatus {
     /// Bytes of gossip messages received, excluding duplicates.
     pub gossip_received_bytes: u64,
     /// Number of catalogs that were fetched and stored.
-    #[serde(default)]
     pub pulls: u64,
     /// Number of messages that were rejected as invalid.
-    #[serde(default)]
     pub rejections: u64,
     /// Number of times that a peer was banned.
-    #[serde(default)]
     pub bans: u64,
     /// Number of times that a member was refused or disconnected for lack of slots.
-    #[serde(default)]
     pub turned_away: u64,
 }
 
@@ -148,7 +142,6 @@ pub struct CatalogStatus {
 #[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct Replica {
     /// The revision of each stored catalog, by the id of its publisher.
-    #[serde(default)]
     pub revisions: std::collections::BTreeMap<String, CatalogRevision>,
     /// Number of publishers with a verified catalog.
     pub publishers: u64,
@@ -185,7 +178,6 @@ pub struct Members {
     /// Former members that no longer have enough vouches.
     pub lapsed: Vec<Publisher>,
     /// Empty if the node is not running.
-    #[serde(default)]
     pub silent: Vec<SilentMember>,
     /// Number of members that vouch for the local publisher.
     pub vouches: u64,

@@ -42,7 +42,7 @@ fn at(seconds: u64) -> Composer {
 }
 
 fn item(what: &str, county: &str, id: impl std::fmt::Display) -> InboxItem {
-    let publisher = json!({"id": county, "slug": county, "name": county, "kind": "partner", "admission": "founding"});
+    let publisher = json!({"id": county, "slug": county, "name": county, "kind": "partner", "admission": "founding", "disputed": false});
     let recall =
         json!({"ref": "a/e", "by": county, "day": "2027-01-04", "releases": [], "reason": "Why"});
     serde_json::from_value(json!({
@@ -50,7 +50,7 @@ fn item(what: &str, county: &str, id: impl std::fmt::Display) -> InboxItem {
         "last_day": "2027-01-04", "charter_version": 2, "has_new_keys": false,
         "id": format!("{what} {county} {id}"), "what": what, "ref": format!("{county}/e{id}"),
         "publisher": publisher, "at": "2027-01-04T12:00:00Z", "title": "Secret", "read": true,
-        "next": "kreisnetz inbox",
+        "next": "kreisnetz inbox", "more": 0,
     }))
     .unwrap()
 }

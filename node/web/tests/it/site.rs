@@ -167,11 +167,13 @@ fn file_list(reference: &str) -> FetchData {
     let files = [MARKUP, "\u{202e}fdp.exe", &"W".repeat(200)].map(|path| {
         json!({
             "path": path, "size_bytes": u64::MAX, "held_bytes": 0, "sha256": "", "blake3": "",
+            "executable": false,
         })
     });
     let list = json!({
         "ref": reference.split('@').next(), "files": files, "dry_run": true, "holders": [], "origin": "entry",
         "total_bytes": 0, "fetched_bytes": 0, "resumed_bytes": 0, "out_of_touch": false, "lacks_mail": false,
+        "recalled": false, "behind": false, "refuses_changes": false,
     });
     serde_json::from_value(list).unwrap()
 }

@@ -37,3 +37,20 @@ fn writes_are_refused_on_the_read_socket() {
         "200 application/json"
     );
 }
+
+#[test]
+fn command_of_another_version_changes_nothing() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    node.publish_service("lotse", "Lotse");
+    let body = r#"{"slugs": ["lotse"], "reason": "mistake"}"#;
+
+    let options = ["-H", "kreisnetz-version: 0.0.1", "-d", body];
+    let (head, error) = send(node, "control.sock", "/v1/withdraw", &options);
+    assert_eq!(head, "412 application/json");
+    assert!(error.contains("restart the node"), "{error}");
+    assert!(node.title("uelzen/lotse").is_some());
+
+    let (head, error) = send(node, "control.sock", "/v1/withdraw", &["-d", body]);
+    assert_eq!(head, "200 application/json", "{error}");
+}

@@ -35,21 +35,3 @@ fn german_client_shows_the_error_of_a_running_node_in_german() {
         "{error}"
     );
 }
-
-#[test]
-fn german_client_shows_a_message_of_another_version_in_english() {
-    let town = town();
-    let node = &town.nodes[0];
-    forge_field(
-        node,
-        "/v1/entries/",
-        "/error/message_key",
-        "from-a-later-version",
-    );
-
-    let error = german_error(node);
-    assert!(
-        error.contains("Fehler: there is no entry uelzen/zzzzzz"),
-        "{error}"
-    );
-}

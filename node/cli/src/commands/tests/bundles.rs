@@ -10,11 +10,6 @@ use crate::commands::export::bundle;
 use crate::commands::import;
 
 fn imported() -> ImportData {
-    let newer = serde_json::json!({
-        "message": "a newer node says more\u{1b}[2J",
-        "message_key": "refused-moon_phase",
-        "args": {},
-    });
     let refused = |publisher, reason: &str, message| RejectedCatalog {
         publisher,
         id: Some("7f".repeat(32)),
@@ -34,7 +29,7 @@ fn imported() -> ImportData {
                 "hash_mismatch",
                 msg!("refused-hash_mismatch"),
             ),
-            refused(None, "moon_phase", serde_json::from_value(newer).unwrap()),
+            refused(None, "bad_identity", msg!("refused-bad_identity")),
         ],
         stored: vec![StoredCatalog {
             publisher: county("uelzen", "Uelzen", "03360"),

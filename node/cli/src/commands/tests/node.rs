@@ -2,8 +2,8 @@ use insta::assert_snapshot;
 use kreisnetz_api::health::CheckId;
 use kreisnetz_api::i18n::{Installation, Language, msg};
 use kreisnetz_api::{
-    AnswerSource, ApiResponse, Check, ForeignHead, ForeignHeads, KeysStatus, Members, NodeState,
-    StatusData,
+    AnswerSource, ApiResponse, Check, ForeignHead, ForeignHeads, KeptFiles, KeysStatus, Members,
+    NodeState, StatusData,
 };
 use serde_json::json;
 
@@ -15,16 +15,22 @@ use crate::render::screen::Screen;
 /// Returns the status of a degraded node.
 fn degraded() -> ApiResponse<StatusData> {
     let charter = json!({ "version": 1, "check_digits": "", "trustees": 0 });
-    let hint = json!({ "message": "kreisnetz peers", "message_key": "later", "args": {} });
+    let ago = msg!("ago-days", count = 9_u64);
+    let lag = Check::failed(CheckId::Lag, msg!("check-lag", ago), msg!("check-lag-hint"));
+    let lost = Check::failed(
+        CheckId::FilesLost,
+        msg!("check-files_lost", files = "store.redb"),
+        msg!("check-files_lost-hint"),
+    );
     let data = json!({
         "state": "degraded",
         "version": "1.0.0",
         "uptime_s": 3 * 86_400 + 7,
         "publisher": county("luechow-dannenberg", "Lüchow-Dannenberg", "03354"),
         "network": { "id": "7".repeat(64), "name": "kreisnetz", "charter": charter },
-        "peers": { "connected": 9, "known": 41 },
+        "peers": { "connected": 9, "known": 41, "cut_off": false },
         "catalog": { "epoch": 1, "seq": 17, "entries": 12, "records": 14, "issued": "2026-11-16T09:00:00Z", "held_by": 9 },
-        "replica": { "publishers": 41, "entries": 1284, "records": 1400, "bytes": 1, "reconciled_at": "2026-11-23T12:59:18Z", "lag_s": 42 },
+        "replica": { "revisions": {}, "publishers": 41, "entries": 1284, "records": 1400, "bytes": 1, "reconciled_at": "2026-11-23T12:59:18Z", "lag_s": 42 },
         "members": Members { admitted: 41, ..Members::default() },
         "inbox": {},
         "proposals": 0,
@@ -34,11 +40,8 @@ fn degraded() -> ApiResponse<StatusData> {
         },
         "store": { "format": 1, "bytes": 1 },
         "backup": { "last_at": "2026-11-14T09:00:00Z" },
-        "checks": [
-            { "id": "no_peers", "level": "ok", "message": "no fault found", "message_key": "later", "args": {} },
-            { "id": "lag", "level": "warning", "message": "last compared 9 days ago", "message_key": "later", "args": {}, "hint": hint },
-            { "id": "from_tomorrow", "level": "error", "message": "told", "message_key": "later", "args": {} },
-        ],
+        "files": KeptFiles::default(),
+        "checks": [lag, lost],
     });
     wrap_response(serde_json::from_value(data).unwrap())
 }
@@ -85,7 +88,10 @@ fn uses_colour_only_if_enabled() {
             ..screen(Language::English)
         },
     );
-    assert!(coloured.contains("\u{1b}[33m!\u{1b}[0m last"), "{coloured}");
+    assert!(
+        coloured.contains("\u{1b}[33m!\u{1b}[0m the catalogs"),
+        "{coloured}"
+    );
     assert!(!status::render(&degraded(), &screen(Language::English)).contains('\u{1b}'));
 }
 

@@ -5,9 +5,10 @@ use std::sync::Arc;
 use axum::Router;
 use axum::extract::Request;
 use axum::http::{HeaderValue, Method, StatusCode, Uri, header};
+use axum::middleware::{self, Next};
 use axum::routing::{MethodFilter, on};
 use futures::future::BoxFuture;
-use kreisnetz_api::endpoint::{self, Endpoint, Route, Visit, kind};
+use kreisnetz_api::endpoint::{self, Endpoint, Route, VERSION, VERSION_HEADER, Visit, kind};
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::{AliveRequest, ExportRequest, OpenApiRequest, openapi};
 use kreisnetz_query::Query;
@@ -68,6 +69,20 @@ pub(super) fn router(node: Node, access: Access) -> Router {
     router
         .fallback(unknown_route)
         .method_not_allowed_fallback(wrong_method)
+        .layer(middleware::from_fn(compare_versions))
+}
+
+/// Refuses the command line of another version, which would misread the response. Other clients name none.
+async fn compare_versions(request: Request, next: Next) -> Reply {
+    let mut reply = match request.headers().get(VERSION_HEADER) {
+        Some(version) if version != VERSION => {
+            Err::<Reply, _>(endpoint::other_version()).into_reply()
+        }
+        _ => next.run(request).await,
+    };
+    let version = HeaderValue::from_static(VERSION);
+    reply.headers_mut().insert(VERSION_HEADER, version);
+    reply
 }
 
 /// An API endpoint with its types erased, to reduce compile time.
