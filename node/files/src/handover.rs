@@ -15,6 +15,7 @@ use kreisnetz_blobs::Blob;
 use kreisnetz_catalog::Keeper;
 use kreisnetz_entries::manifest::{Manifest, group_count};
 use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_net::streams::SyncStream;
 use kreisnetz_replica::derived::visits::{self, Visit};
 use kreisnetz_replica::files::{AssetFiles, Demand};
 use tokio::time::{Instant, sleep, timeout};
@@ -113,7 +114,7 @@ impl Upload {
     }
 
     /// Asks a keeper about the asset. Returns `None` if the stream fails.
-    async fn ask(&self, stream: &mut FileStream) -> Option<Held> {
+    async fn ask(&self, stream: &mut FileStream<SyncStream>) -> Option<Held> {
         let set = self.asset.id();
         let summary = self.asset.summary;
         match session::have(stream, set).await? {

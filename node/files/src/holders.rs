@@ -149,7 +149,10 @@ impl<'a> Search<'a> {
             Answer::Has(held) => (Answer::Has(()), Some(held)),
             Answer::Lacks => (Answer::Lacks, None),
             Answer::NoRoom => (Answer::NoRoom, None),
-            Answer::Busy => (Answer::Busy, None),
+            Answer::Busy => {
+                tracing::debug!(peer = %holder.contact.peer(), "holder is busy");
+                (Answer::Busy, None)
+            }
         };
         let mut answers = self.answers();
         answers.insert(holder.publisher, kind);

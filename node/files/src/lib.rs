@@ -16,6 +16,7 @@ mod holders;
 mod housekeeping;
 mod keepers;
 mod lanes;
+mod leased_stream;
 mod manifest;
 pub mod pictures;
 mod pipeline;

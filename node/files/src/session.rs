@@ -1,6 +1,7 @@
 //! The requesting side of a file stream.
 
 use std::ops::Range;
+use std::sync::Arc;
 use std::time::Duration;
 
 use futures::{AsyncRead, AsyncReadExt, AsyncWrite};
@@ -9,7 +10,7 @@ use kreisnetz_blobs::Blob;
 use kreisnetz_entries::manifest::MANIFEST_BYTES_MAX;
 use kreisnetz_identity::Digest;
 use kreisnetz_net::frames::{self, FrameError};
-use kreisnetz_net::streams::{OpenError, SyncStream};
+use kreisnetz_net::streams::OpenError;
 use kreisnetz_protocol::compression::{self, Dictionary};
 use kreisnetz_protocol::limits::{IDLE_MS_MAX, TRANSFER_FRAME_BYTES_MAX, TRANSFER_RATE_MIN};
 use kreisnetz_protocol::{Have, MessageError, Offence, Reason, TransferRequest, TransferResponse};
@@ -19,6 +20,7 @@ use tracing::Span;
 
 use super::Assets;
 use super::lanes::{Turn, Urgency};
+use super::leased_stream::{LeasedStream, lease};
 
 /// How long a peer may send nothing.
 pub(super) const IDLE_TIMEOUT: Duration = Duration::from_millis(IDLE_MS_MAX);
@@ -29,12 +31,11 @@ const REDIAL_INTERVAL: Duration = Duration::from_secs(2);
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// A stream to a holder, and what is needed to inflate its next response.
-pub(super) struct FileStream<S = SyncStream> {
+pub(super) struct FileStream<S = LeasedStream> {
     io: S,
     dictionary: Dictionary,
     span: Span,
-    /// It ends after `io` is closed.
-    turn: Option<Turn>,
+    turn: Option<Arc<Turn>>,
 }
 
 impl<S> FileStream<S> {
@@ -49,7 +50,7 @@ impl<S> FileStream<S> {
 
     /// See [`Turn::is_short`].
     pub(super) fn has_short_turn(&self) -> bool {
-        self.turn.as_ref().is_some_and(Turn::is_short)
+        self.turn.as_deref().is_some_and(Turn::is_short)
     }
 }
 
@@ -64,6 +65,11 @@ pub(super) enum PeerError {
 }
 
 impl PeerError {
+    /// Returns what this says in place of an answer. A busy peer may close a stream before we have asked.
+    fn answer<T>(self) -> Option<Answer<T>> {
+        (self == Self::Unavailable).then_some(Answer::Busy)
+    }
+
     pub(super) const fn offence(self) -> Option<Offence> {
         match self {
             Self::Unavailable => None,
@@ -95,15 +101,15 @@ pub(super) async fn open(
     let place = assets.lanes.enter(peer, urgency).await;
     // Those who wait behind a dial that fails do not dial one after the other.
     let deadline = Instant::now() + assets.timing.dial_timeout;
-    let turn = place.wait().await;
+    let turn = Arc::new(place.wait().await);
     let mut dialled: Option<Instant> = None;
 
     loop {
         match net.open_files(peer).await.ok()? {
             Ok(stream) => {
                 return Some(Answer::Has(FileStream {
-                    turn: Some(turn),
-                    ..FileStream::new(stream, peer)
+                    turn: Some(Arc::clone(&turn)),
+                    ..FileStream::new(lease(stream, turn), peer)
                 }));
             }
             Err(OpenError::NotConnected) if Instant::now() >= deadline => return None,
@@ -138,20 +144,28 @@ pub(super) enum Answer<T> {
 /// Requests the manifest of `set`, and returns it without verifying it.
 pub(super) async fn manifest(stream: &mut FileStream, set: Digest) -> Option<Answer<Vec<u8>>> {
     let request = TransferRequest::Manifest { set };
-    write(stream, &request).await.ok()?;
-    read_body(stream, MANIFEST_BYTES_MAX, IDLE_TIMEOUT)
-        .await
-        .ok()
+    let answer = async {
+        write(stream, &request).await?;
+        read_body(stream, MANIFEST_BYTES_MAX, IDLE_TIMEOUT).await
+    };
+    answer.await.map_or_else(PeerError::answer, Some)
 }
 
-pub(super) async fn have(stream: &mut FileStream, set: Digest) -> Option<Answer<Have>> {
-    write(stream, &TransferRequest::Have { set }).await.ok()?;
-    match read_header(stream, idle_deadline()).await.ok()? {
-        TransferResponse::Have(Have { files: 0, bytes: 0 }) => Some(Answer::Lacks),
-        TransferResponse::Have(have) => Some(Answer::Has(have)),
-        TransferResponse::NoRoom => Some(Answer::NoRoom),
-        TransferResponse::Busy => Some(Answer::Busy),
-        _ => None,
+pub(super) async fn have(
+    stream: &mut FileStream<impl AsyncRead + AsyncWrite + Unpin>,
+    set: Digest,
+) -> Option<Answer<Have>> {
+    let header = async {
+        write(stream, &TransferRequest::Have { set }).await?;
+        read_header(stream, idle_deadline()).await
+    };
+    match header.await {
+        Ok(TransferResponse::Have(Have { files: 0, bytes: 0 })) => Some(Answer::Lacks),
+        Ok(TransferResponse::Have(have)) => Some(Answer::Has(have)),
+        Ok(TransferResponse::NoRoom) => Some(Answer::NoRoom),
+        Ok(TransferResponse::Busy) => Some(Answer::Busy),
+        Ok(_) => None,
+        Err(error) => error.answer(),
     }
 }
 

@@ -104,6 +104,32 @@ fn small_download_passes_two_large_ones() {
 }
 
 #[test]
+fn downloads_that_take_turns_are_never_refused() {
+    const SIZES: [usize; 4] = [900_000, 900_001, 900_002, 900_003];
+    let mut town = Town::founded(2);
+    town.nodes[0].set("assets.upload_rate", "256KiB");
+    town.nodes[1].set("assets.keep_copies", "false");
+    town.nodes[1].set("log.level", "debug");
+    town.nodes.iter_mut().for_each(Node::spawn);
+    town.nodes.iter().for_each(Node::wait_ready);
+    let [publisher, user] = &town.nodes[..] else {
+        unreachable!()
+    };
+    for bytes in SIZES {
+        publish(publisher, &format!("p{bytes}"), bytes);
+    }
+    wait_version(user, &format!("uelzen/p{}", SIZES[3]), "2.1.0");
+
+    std::thread::scope(|scope| {
+        for bytes in SIZES {
+            scope.spawn(move || download(user, &format!("uelzen/p{bytes}")));
+        }
+    });
+    assert!(SIZES.iter().all(|bytes| is_intact(user, *bytes)));
+    assert!(!user.log().contains("holder is busy"), "{}", user.log());
+}
+
+#[test]
 fn node_that_keeps_no_copies_drops_them() {
     let mut town = Town::started(2);
     let [publisher, keeper] = &mut town.nodes[..] else {
