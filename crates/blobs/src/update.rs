@@ -54,17 +54,19 @@ impl SavedFolder {
         plan::steps(&self.root, old, new, keep, |_| Ok(true))
     }
 
-    /// Returns the files of `manifest` that the folder has, and those that it lacks or has changed.
-    pub fn compare(&self, manifest: &Manifest) -> Result<[Vec<SafePath>; 2], ExportError> {
-        let [mut equal, mut different] = [Vec::new(), Vec::new()];
+    /// Returns the files of `manifest` that the folder has, those that it has changed, and those that it lacks.
+    pub fn compare(&self, manifest: &Manifest) -> Result<[Vec<SafePath>; 3], ExportError> {
+        let [mut equal, mut changed, mut missing] = [Vec::new(), Vec::new(), Vec::new()];
         for file in tree(manifest)? {
             let place = Place::find(&self.root, file.path().as_str())?;
             if place.holds(file)? {
                 equal.push(file.path().clone());
+            } else if place.is_whole && place.kind().is_some() {
+                changed.push(file.path().clone());
             } else {
-                different.push(file.path().clone());
+                missing.push(file.path().clone());
             }
         }
-        Ok([equal, different])
+        Ok([equal, changed, missing])
     }
 }

@@ -244,6 +244,24 @@ fn folder_is_not_taken_for_a_release_that_only_adds_or_removes_a_file() {
 }
 
 #[test]
+fn edited_file_speaks_for_the_release_that_has_it() {
+    let town = adopted();
+    let user = &town.nodes[1];
+    release(&town, "1.1", "rm README");
+    for edited in ["app/VERSION", "app/README"] {
+        fs::write(path(user, edited), "geändert").unwrap();
+    }
+    data(user, "update app --forget");
+    let refused = run_line(user, "update app --from uelzen/app@1.1");
+    assert_refused(&refused, &["closer to uelzen/app@1.0"]);
+
+    data(
+        user,
+        "update app --from uelzen/app@1.0 --keep VERSION --keep README",
+    );
+}
+
+#[test]
 fn interrupted_update_is_finished_even_after_its_recall() {
     let town = adopted();
     let [maker, user] = &town.nodes[..] else {

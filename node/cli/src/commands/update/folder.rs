@@ -146,7 +146,11 @@ impl<'c> Updater<'c> {
             return Err(failure!("error-usage-from_version", ref = release)
                 .hint(msg!("hint-not_found-version", ref = release)));
         }
-        let (listed, equal, different) = self.compare(session, release.to_owned()).await?;
+        let (listed, files) = self.compare(session, release.to_owned()).await?;
+        let named_fit = fit(&files);
+        let [equal, changed, missing] = files;
+        let (equal, mut different) = (equal.len(), [changed, missing].concat());
+        different.sort();
         let (folder, count) = (&self.disk.named, different.len());
         // Only a person who has seen the list can know that a folder is that far from its release.
         let is_asked = session.needs_confirmation() && session.is_interactive();
@@ -164,10 +168,7 @@ impl<'c> Updater<'c> {
         for path in different {
             text += &format!("  {path}\n");
         }
-        if let Some(closer) = self
-            .closer_release(session, &listed, fit(equal, count))
-            .await
-        {
+        if let Some(closer) = self.closer_release(session, &listed, named_fit).await {
             let closer = format!("{}@{}", listed.reference, closer.pin());
             if is_unseen {
                 return Err(failure!("error-usage-from_other", folder, release, closer)
@@ -201,16 +202,16 @@ impl<'c> Updater<'c> {
         Ok(item)
     }
 
-    /// Returns how many files of `release` the folder has, and those that it lacks or has changed.
+    /// Returns the files of `release` that are equal in the folder, changed, and missing.
     async fn compare(
         &self,
         session: &mut Session<'_>,
         release: String,
-    ) -> Result<(FetchData, usize, Vec<SafePath>), Failure> {
+    ) -> Result<(FetchData, [Vec<SafePath>; 3]), Failure> {
         let listed = self.list_files(session, release, None, true).await?;
         let manifest = manifest_of(self.client, &listed).await?;
-        let [equal, different] = self.disk.with(|folder| folder.compare(&manifest))?;
-        Ok((listed, equal.len(), different))
+        let files = self.disk.with(|folder| folder.compare(&manifest))?;
+        Ok((listed, files))
     }
 
     /// Looks before and after `named` for a release that fits the folder better. An update from the wrong
@@ -229,10 +230,10 @@ impl<'c> Updater<'c> {
         for side in [newer, releases[own + 1..].iter().collect()] {
             for ReleaseInfo { label, .. } in side {
                 let release = format!("{}@{}", named.reference, label.pin());
-                let Ok((_, equal, different)) = self.compare(session, release).await else {
+                let Ok((_, files)) = self.compare(session, release).await else {
                     break;
                 };
-                match fit(equal, different.len()) {
+                match fit(&files) {
                     better if better > best => (best, closest) = (better, Some(label.clone())),
                     // A file with the version in it differs from each release but one.
                     same if same == best => {}
@@ -488,9 +489,10 @@ impl<'c> Updater<'c> {
     }
 }
 
-/// Rates how well a release fits a folder, from the numbers of its files that are equal there and that are not.
-const fn fit(equal: usize, different: usize) -> isize {
-    equal.cast_signed() - different.cast_signed()
+/// Rates how well a release fits a folder. A file that the county has edited still speaks for the releases
+/// that have it.
+const fn fit([equal, changed, missing]: &[Vec<SafePath>; 3]) -> isize {
+    (2 * equal.len() + changed.len()).cast_signed() - missing.len().cast_signed()
 }
 
 fn describe(item: &FolderItem, after: ReleaseLabel, steps: &[Step]) -> FolderUpdate {
