@@ -56,10 +56,11 @@ impl Share {
         let mut sources = Vec::new();
         let mut without_section = None;
         for name in self.top_files(release::is_changelog) {
-            match self
-                .read(name, problems)
-                .map(|text| release::notes(&text, version))
-            {
+            let section = |text: String| {
+                let is_whole = !self.is_read_in_part(name) || release::has_end(&text, version);
+                release::notes(&text, version).filter(|_| is_whole)
+            };
+            match self.read(name, problems).map(section) {
                 Some(Some(notes)) => sources.push((name, notes)),
                 Some(None) => without_section = Some(name),
                 None => {}

@@ -216,6 +216,11 @@ pub(super) fn without_comments(text: &str) -> String {
     kept + &text[copied..]
 }
 
+/// Whether the section for `version` ends within the `start` of a changelog, so that no more text changes it.
+pub(super) fn has_end(start: &str, version: &str) -> bool {
+    notes(start, version) == notes(&format!("{start}\n\nmore"), version)
+}
+
 /// Returns the section of `changelog` for exactly this `version`.
 pub(super) fn notes(changelog: &str, version: &str) -> Option<String> {
     let version = bare_version(version)?;

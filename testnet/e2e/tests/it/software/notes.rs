@@ -98,3 +98,17 @@ fn author_learns_what_is_left_out() {
         &["first 512 KiB", "shortened to 2,000"],
     );
 }
+
+#[test]
+fn section_that_is_read_only_in_part_gives_no_notes() {
+    let project = Project::new("");
+    project.run(FIRST).ok();
+    // The limit of 512 KiB lies between the two items.
+    project.commit(
+        r"{ yes x | head -c 524270; printf '\n## 2.0\n- eins\n\n\n\n\n\n- zwei\n'; } >CHANGELOG.md",
+    );
+    project.sh("git tag v2.0");
+    let published = project.run(NEXT).ok();
+    assert_says(&published, &["first 512 KiB"]);
+    assert!(!published.stdout.contains("eins"), "{published:?}");
+}
