@@ -125,8 +125,8 @@ struct Reader<'a> {
     is_code: bool,
     /// Whether the current line of HTML has text, which a cell would have to stand apart from.
     has_line: bool,
-    /// Whether a cell has begun, and its first text has not come yet.
-    is_new_cell: bool,
+    /// The number of cells that have begun since the last text of the line.
+    new_cells: usize,
     /// The number of open links, pictures and blocks of code. An address in them is not made a link.
     verbatim: usize,
 }
@@ -240,14 +240,16 @@ impl<'a> Reader<'a> {
         self.is_code = false;
     }
 
-    /// Puts a bar between the texts of two cells in a line. A table that only arranges pictures gets none.
+    /// Puts a bar between the cells in a line, also after an empty one. A table that only arranges pictures gets none.
     fn separate_cells(&mut self, piece: &Piece) {
         let is_text = matches!(piece, Piece::Text(text) if !text.trim().is_empty());
         match piece {
-            Piece::Cell => self.is_new_cell = true,
-            Piece::LineBreak | Piece::Block(_) => self.has_line = false,
+            Piece::Cell => self.new_cells += 1,
+            Piece::LineBreak | Piece::Block(_) => (self.has_line, self.new_cells) = (false, 0),
+            Piece::Picture { .. } if !self.has_line => self.new_cells = 0,
             _ if is_text || matches!(piece, Piece::LinkStart(_)) => {
-                if std::mem::take(&mut self.is_new_cell) && self.has_line {
+                let cells = std::mem::take(&mut self.new_cells);
+                for _ in usize::from(!self.has_line)..cells {
                     self.push(Event::Text(" | ".into()));
                 }
                 self.has_line |= is_text;
@@ -354,6 +356,12 @@ mod tests {
     fn cells_of_an_html_table_stay_apart() {
         let source = "<table><tr><td>Port 80</td><td>offen</td></tr></table>";
         assert_eq!(seen(source).trim(), "Port 80 | offen");
+
+        let source = "<table><tr><th></th><th>Frei</th><th>Pro</th></tr>\
+            <tr><td>10<sup>3</sup> Zeilen</td><td></td><td>ja</td></tr></table>";
+        let text = seen(source);
+        assert!(text.contains("| Frei | Pro"), "{text}");
+        assert!(text.contains("10^3 Zeilen |  | ja"), "{text}");
     }
 
     #[test]

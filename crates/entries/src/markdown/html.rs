@@ -90,6 +90,7 @@ fn read_start(tag: &StartTag<()>, pieces: &mut Vec<Piece>) {
             address,
             description: attribute("alt").unwrap_or_default(),
         }),
+        "sup" => Some(Piece::Text("^".to_owned())),
         "td" | "th" => Some(Piece::Cell),
         "br" | "p" | "li" => Some(Piece::LineBreak),
         "pre" => Some(Piece::Block(Tag::CodeBlock(CodeBlockKind::Indented))),
