@@ -47,11 +47,11 @@ const MESH_MAX: usize = (CONNECTIONS_IN_MAX + CONNECTIONS_OUT_MAX) as usize;
 
 /// Maximum number of messages in the send queue for one peer. Each queue holds its own copies. What
 /// does not fit is dropped, and the next greeting recovers it.
-const QUEUE_MAX: usize = 16;
+const QUEUE_MAX: usize = 12;
 
 const _: () = assert!(
-    MESH_MAX * QUEUE_MAX * kreisnetz_catalog::HEAD_BYTES_MAX <= 140 << 20,
-    "full send queues must fit into the node's memory"
+    MESH_MAX * QUEUE_MAX * kreisnetz_catalog::HEAD_BYTES_MAX <= 105 << 20,
+    "full send queues must leave a node enough memory to accept guests"
 );
 
 /// How long a message may wait in a send queue. Through a slow tunnel, it waits for the file data before it.
