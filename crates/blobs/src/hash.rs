@@ -1,6 +1,6 @@
 //! Computes SHA-256 and BLAKE3 of a file in one pass, in bounded memory.
 
-use std::io::{self, BufReader, Read, Write};
+use std::io::{self, BufRead, BufReader, Read, Write};
 
 use aws_lc_rs::digest::{Context, SHA256};
 
@@ -83,43 +83,38 @@ pub(crate) fn sha256(source: impl Read) -> io::Result<[u8; 32]> {
     Ok(sha256.finish())
 }
 
-pub(crate) struct FileDigests {
-    pub(crate) bytes: u64,
-    pub(crate) sha256: [u8; 32],
-    pub(crate) blake3: [u8; 32],
+/// What a manifest says about the content of a file.
+#[derive(Debug)]
+pub struct FileDigests {
+    pub bytes: u64,
+    pub sha256: [u8; 32],
+    pub blake3: [u8; 32],
 }
 
-/// Hashes `source`, calling `on_progress` with the length of each read. Stops after `limit + 1`
-/// bytes, so that the caller can detect oversized input.
-pub(crate) fn hash(
-    source: impl Read,
-    limit: u64,
-    mut on_progress: impl FnMut(u64),
-) -> io::Result<FileDigests> {
-    let mut sha256 = Sha256::new();
-    let mut blake3 = blake3::Hasher::new();
-    let mut source = source.take(limit.saturating_add(1));
-    let mut buffer = vec![0; source.limit().min(BUFFER_BYTES as u64) as usize];
-    let mut bytes = 0;
+impl FileDigests {
+    /// Reads `source` to its end.
+    pub fn of(mut source: impl BufRead) -> io::Result<Self> {
+        let mut sha256 = Sha256::new();
+        let mut blake3 = blake3::Hasher::new();
+        loop {
+            let part = match source.fill_buf() {
+                Ok([]) => break,
+                Ok(part) => part,
+                Err(error) if error.kind() == io::ErrorKind::Interrupted => continue,
+                Err(error) => return Err(error),
+            };
+            sha256.update(part);
+            blake3.update(part);
+            let bytes = part.len();
+            source.consume(bytes);
+        }
 
-    loop {
-        let read = match source.read(&mut buffer) {
-            Ok(0) => break,
-            Ok(read) => read,
-            Err(error) if error.kind() == io::ErrorKind::Interrupted => continue,
-            Err(error) => return Err(error),
-        };
-        sha256.update(&buffer[..read]);
-        blake3.update(&buffer[..read]);
-        bytes += read as u64;
-        on_progress(read as u64);
+        Ok(Self {
+            bytes: blake3.count(),
+            sha256: sha256.finish(),
+            blake3: blake3.finalize().into(),
+        })
     }
-
-    Ok(FileDigests {
-        bytes,
-        sha256: sha256.finish(),
-        blake3: blake3.finalize().into(),
-    })
 }
 
 #[cfg(test)]
@@ -129,7 +124,7 @@ mod tests {
 
     #[test]
     fn hashes_match_published_test_vectors() {
-        let digests = hash(&b"abc"[..], 3, |_| {}).unwrap();
+        let digests = FileDigests::of(&b"abc"[..]).unwrap();
         assert_eq!(
             hex::encode(digests.sha256),
             "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"
@@ -138,12 +133,5 @@ mod tests {
             hex::encode(digests.blake3),
             "6437b3ac38465133ffb63b75273a8db548c558465d79db03fd359c6cd5bd9d85"
         );
-    }
-
-    #[test]
-    fn stops_hashing_when_size_limit_is_exceeded() {
-        let mut steps = 0;
-        let digests = hash(io::repeat(7), 1_000_000, |bytes| steps += bytes).unwrap();
-        assert_eq!((digests.bytes, steps), (1_000_001, 1_000_001));
     }
 }

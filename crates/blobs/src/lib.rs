@@ -1,6 +1,6 @@
 //! Content-addressed storage for the files of assets, with incremental verification.
 //!
-//! A file is identified by its BLAKE3 root and its size ([`Blob`]). [`scan()`] computes both for
+//! A file is identified by its BLAKE3 root and its size ([`Blob`]). [`FileDigests`] computes both for
 //! the files of a draft. [`BlobStore`] stores complete and partial files. Partial files are filled
 //! from their start in 16 KiB groups, each verified before it is written ([`PartialFile::receive`]). [`accept_manifest`]
 //! validates a manifest from a peer, [`Export`] writes an asset to a folder, and [`SavedFolder`]
@@ -39,7 +39,6 @@ mod list;
 mod outboard;
 mod partial;
 mod safe_open;
-mod scan;
 mod scan_error;
 mod store;
 mod update;
@@ -49,8 +48,10 @@ pub use accept::{InvalidManifest, ManifestSummary, accept_manifest};
 pub use blob::Blob;
 pub use export::{Export, ExportError, create_beneath};
 pub use gaps::Gaps;
+pub use hash::FileDigests;
+pub use list::list;
 pub use partial::{PartialFile, ReceiveError};
-pub use scan::{Progress, ScannedFile, list, open_beneath, scan};
+pub use safe_open::open_beneath;
 pub use scan_error::ScanError;
 pub use store::{
     Audience, BlobStore, Checksums, FileSet, ImportError, Kept, Limits, Purpose, ReadError,

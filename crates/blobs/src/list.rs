@@ -1,7 +1,8 @@
 //! Lists the files under a draft's paths without reading them.
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 use std::os::fd::OwnedFd;
+use std::path::Path;
 
 use kreisnetz_entries::manifest::{ASSET_BYTES_MAX, FILE_BYTES_MAX, FILES_MAX};
 use rustix::fs::Dir;
@@ -9,36 +10,35 @@ use rustix::fs::Dir;
 use crate::ScanError;
 use crate::safe_open::{self, FileKind};
 
-/// The paths and sizes of the files found so far.
+/// Returns the sorted paths of the files at `path` under `root`, and those of the skipped files:
+/// symlinks, cache directories, and the names that match `is_excluded`.
+///
+/// Paths are separated by `/`. No symlink below `root` is followed.
+///
+/// # Errors
+///
+/// Fails if `path` cannot be listed, or if its files exceed the limits of an asset.
+pub fn list(
+    root: &Path,
+    path: &str,
+    is_excluded: impl Fn(&str) -> bool,
+) -> Result<(Vec<String>, Vec<String>), ScanError> {
+    let (folder, name) = safe_open::parent(root, path)?;
+    let mut listing = Listing::default();
+    listing.visit(&folder, &name, path, &is_excluded)?;
+    listing.skipped.sort();
+    Ok((listing.files.into_iter().collect(), listing.skipped))
+}
+
+/// The files found so far.
 #[derive(Debug, Default)]
-pub(crate) struct Listing {
-    files: BTreeMap<String, u64>,
+struct Listing {
+    files: BTreeSet<String>,
     bytes: u64,
     skipped: Vec<String>,
 }
 
 impl Listing {
-    /// Adds a file, or all files in a folder. Skips symlinks, cache directories and excluded names.
-    pub(crate) fn add(
-        &mut self,
-        root: &OwnedFd,
-        path: &str,
-        is_excluded: &dyn Fn(&str) -> bool,
-    ) -> Result<(), ScanError> {
-        let (folder, name) = safe_open::parent(root, path)?;
-        self.visit(&folder, &name, path, is_excluded)
-    }
-
-    /// Returns the total size.
-    pub(crate) const fn bytes(&self) -> u64 {
-        self.bytes
-    }
-
-    /// Returns the file sizes by path, and the skipped paths.
-    pub(crate) fn into_parts(self) -> (BTreeMap<String, u64>, Vec<String>) {
-        (self.files, self.skipped)
-    }
-
     fn visit(
         &mut self,
         folder: &OwnedFd,
@@ -93,7 +93,7 @@ impl Listing {
     }
 
     fn add_file(&mut self, path: &str, size: u64) -> Result<(), ScanError> {
-        if self.files.contains_key(path) {
+        if self.files.contains(path) {
             return Ok(());
         }
         let path = path.to_owned();
@@ -108,7 +108,7 @@ impl Listing {
             return Err(ScanError::TooManyFiles { path });
         }
         self.bytes = bytes;
-        self.files.insert(path, size);
+        self.files.insert(path);
         Ok(())
     }
 }

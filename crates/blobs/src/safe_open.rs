@@ -18,7 +18,7 @@ pub(crate) enum FileKind {
 }
 
 /// Opens the root folder. The root itself may be a symlink.
-pub(crate) fn root(path: &Path) -> Result<OwnedFd, ScanError> {
+fn open_root(path: &Path) -> Result<OwnedFd, ScanError> {
     let flags = OFlags::RDONLY | OFlags::DIRECTORY | OFlags::CLOEXEC;
     open(path, flags, Mode::empty()).map_err(|error| ScanError::at(&path.to_string_lossy(), error))
 }
@@ -108,12 +108,10 @@ pub(crate) fn folder(parent: &OwnedFd, name: &str, path: &str) -> Result<OwnedFd
 }
 
 /// Opens the parent folder of `path`. Returns the folder and the file's name on disk.
-pub(crate) fn parent(root: &OwnedFd, path: &str) -> Result<(OwnedFd, String), ScanError> {
+pub(crate) fn parent(root: &Path, path: &str) -> Result<(OwnedFd, String), ScanError> {
     let mut parts = components(path)?;
     let name = parts.pop().unwrap_or_default().to_owned();
-    let mut current = root
-        .try_clone()
-        .map_err(|error| ScanError::at(path, error))?;
+    let mut current = open_root(root)?;
     for part in parts {
         let part = on_disk_name(&current, part);
         // Opening a symlink only reports "not a directory", so its type gives the better error.
@@ -124,10 +122,14 @@ pub(crate) fn parent(root: &OwnedFd, path: &str) -> Result<(OwnedFd, String), Sc
     Ok((current, name))
 }
 
-/// Opens a file for reading, and returns its size.
-pub(crate) fn file(root: &OwnedFd, path: &str) -> Result<(File, u64), ScanError> {
+/// Opens a file under `root`, and follows no symlink below it.
+///
+/// # Errors
+///
+/// Fails if the path is invalid, is not a regular file or cannot be opened.
+pub fn open_beneath(root: &Path, path: &str) -> Result<File, ScanError> {
     let (folder, name) = parent(root, path)?;
-    // Without NONBLOCK, a pipe swapped in for the file would block the scan forever.
+    // Without NONBLOCK, a pipe swapped in for the file would block forever.
     let flags = OFlags::RDONLY | OFlags::NOFOLLOW | OFlags::NONBLOCK | OFlags::CLOEXEC;
     let file = openat(&folder, name.as_str(), flags, Mode::empty())
         .map_err(|error| ScanError::at(path, error))?;
@@ -137,8 +139,5 @@ pub(crate) fn file(root: &OwnedFd, path: &str) -> Result<(File, u64), ScanError>
             path: path.to_owned(),
         });
     }
-    Ok((
-        File::from(file),
-        u64::try_from(stat.st_size).unwrap_or(u64::MAX),
-    ))
+    Ok(File::from(file))
 }

@@ -47,9 +47,6 @@ pub enum ScanError {
         /// The first file that exceeds the limit.
         path: String,
     },
-    /// The size changed while the file was read.
-    #[error("{path}: changed while being read")]
-    Changed { path: String },
     #[error("{path}: {source}")]
     Io { path: String, source: io::Error },
 }

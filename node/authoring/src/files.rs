@@ -12,17 +12,16 @@ use std::path::Path;
 use self::inspection::{Candidate, Inspection};
 use self::public::PublicFiles;
 use self::remarks::{Remark, enumerate};
+use self::staged::StagedFile;
 use file_format::FileFormat;
-use kreisnetz_api::failure::{ErrorCode, Failure, failure};
+use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{DraftText, Problem, ProblemLevel};
 use kreisnetz_entries::draft::Draft;
 use kreisnetz_entries::manifest::{FileMode, ManifestFile, hazards};
 use kreisnetz_entries::path::{PICTURE_COPIES, SafePath, WHOLE_FOLDER};
 use kreisnetz_entries::schema;
-use kreisnetz_home::{
-    FOLDER_MODE, SECRET_MODE, create_folder, io_failure, open_file, read_file, read_prefix, replace,
-};
+use kreisnetz_home::{FOLDER_MODE, SECRET_MODE, create_folder, io_failure, read_file, replace};
 
 use crate::publiccode::has_contacts;
 
@@ -38,13 +37,12 @@ mod passwords;
 pub(crate) mod public;
 pub(crate) mod remarks;
 mod secrets;
+mod staged;
 pub(crate) mod staging;
 pub(crate) mod tree;
 
 pub use staging::stage;
 
-/// Number of bytes at the start of each file that are scanned for secrets and dumps.
-const SCANNED_BYTES: u64 = 1024 * 1024;
 /// Maximum size of a file that is loaded to find its metadata.
 const INSPECTED_BYTES_MAX: u64 = 64 << 20;
 
@@ -104,7 +102,7 @@ pub(crate) fn admit(
 
     let mut inspection = Inspection::new(input, public);
     let mut admitted = Vec::new();
-    for name in staged_names(folder).map_err(|error| io_failure(folder, &error))? {
+    for name in staged::names(folder).map_err(|error| io_failure(folder, &error))? {
         let Some(listing) = listed
             .iter()
             .find(|file| is_within(&name, file.path.as_str()))
@@ -122,11 +120,11 @@ pub(crate) fn admit(
         };
 
         let staged = folder.join(&name);
-        let failed = |error| io_failure(&staged, &error);
-        let start = read_prefix(&staged, SCANNED_BYTES).map_err(failed)?;
-        let format = open_file(&staged)
-            .and_then(FileFormat::from_reader)
-            .map_err(failed)?;
+        let StagedFile {
+            start,
+            format,
+            mut digests,
+        } = StagedFile::read(folder, &name)?;
         let file_name = path.parts().last().unwrap_or_default().to_lowercase();
         if names::is_publiccode(&file_name) && has_contacts(&start) {
             inspection.remarks.warn(Remark::FilesContacts, &name);
@@ -135,11 +133,13 @@ pub(crate) fn admit(
         let is_in_tree = is_verbatim(input, &name) && !listing.is_picture;
         if is_cleanable(format) && !is_in_tree {
             clean_image(&staged, &name, listing.is_picture, &mut report)?;
+            digests = StagedFile::read(folder, &name)?.digests;
         } else if metadata::may_occur(format) && !(is_in_tree && draft.is_software()) {
             report_metadata(&staged, &name, format, &mut report);
         }
 
-        let file = hash(folder, path)?.with_mode(mode(input, &name, &start));
+        let file = ManifestFile::new(path, digests.bytes, digests.sha256, digests.blake3)
+            .with_mode(mode(input, &name, &start));
         // A release has few new files among many, and the others had their remarks when they were new.
         if !(is_in_tree && current.contains(file.sha256())) {
             let candidate = Candidate {
@@ -185,39 +185,6 @@ fn is_within(name: &str, listed: &str) -> bool {
 
 fn is_verbatim(input: &DraftText, name: &str) -> bool {
     input.verbatim.iter().any(|listed| is_within(name, listed))
-}
-
-/// Returns the sorted paths of all files below `folder`, which need not exist.
-fn staged_names(folder: &Path) -> io::Result<BTreeSet<String>> {
-    let mut names = BTreeSet::new();
-    let mut pending = Vec::new();
-    if folder.is_dir() {
-        pending.push(String::new());
-    }
-    while let Some(parent) = pending.pop() {
-        for entry in std::fs::read_dir(folder.join(&parent))? {
-            let entry = entry?;
-            let name = format!("{parent}{}", entry.file_name().display());
-            if entry.file_type()?.is_dir() {
-                pending.push(name + "/");
-            } else {
-                names.insert(name);
-            }
-        }
-    }
-    Ok(names)
-}
-
-fn hash(folder: &Path, path: SafePath) -> Result<ManifestFile, Failure> {
-    let scanned =
-        kreisnetz_blobs::scan(folder, &[path.as_str()], |_| {}).map_err(Failure::internal)?;
-    let hashed = scanned.first().ok_or(ErrorCode::Internal)?;
-    Ok(ManifestFile::new(
-        path,
-        hashed.size(),
-        *hashed.sha256(),
-        *hashed.blake3(),
-    ))
 }
 
 fn mode(input: &DraftText, name: &str, content: &[u8]) -> FileMode {
@@ -283,6 +250,7 @@ fn report_metadata(path: &Path, name: &str, format: FileFormat, report: &mut imp
 
 #[cfg(test)]
 mod tests {
+    use kreisnetz_api::failure::ErrorCode;
     use std::io::Write;
     use std::os::fd::OwnedFd;
 

@@ -13,7 +13,7 @@ use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 
 use super::{BlobStore, FileSet, lock};
 use crate::Blob;
-use crate::hash::{hash, sha256};
+use crate::hash::sha256;
 
 /// Minimum size of a file whose checksum is cached.
 const CACHED_BYTES_MIN: u64 = 1024 * 1024;
@@ -121,7 +121,7 @@ impl BlobStore {
                 // Only BLAKE3 can tell a damaged file from a false manifest.
                 if sha256 != *file.sha256() {
                     data.rewind()?;
-                    if hash(&data, blob.size(), |_| {})?.blake3 != *blob.root() {
+                    if !blob.matches(&data) {
                         self.demote(&blob)?;
                         return Err(ReadError::Incomplete);
                     }

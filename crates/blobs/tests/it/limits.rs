@@ -2,9 +2,11 @@
 
 use std::fs::{self, File};
 
-use kreisnetz_blobs::{ScanError, scan};
+use kreisnetz_blobs::ScanError;
 use kreisnetz_entries::manifest::{FILE_BYTES_MAX, FILES_MAX};
 use kreisnetz_entries::path::PATH_PARTS_MAX;
+
+use crate::support::listed;
 
 #[test]
 fn rejects_oversized_file_without_reading() {
@@ -13,10 +15,7 @@ fn rejects_oversized_file_without_reading() {
         .unwrap()
         .set_len(FILE_BYTES_MAX + 1)
         .unwrap();
-    let error = scan(folder.path(), &["film.mp4"], |_| {
-        panic!("no file should be read")
-    })
-    .unwrap_err();
+    let error = listed(folder.path(), "film.mp4").unwrap_err();
     assert!(
         matches!(&error, ScanError::FileTooLarge { path, size } if path == "film.mp4" && *size == FILE_BYTES_MAX + 1),
         "{error}"
@@ -26,19 +25,17 @@ fn rejects_oversized_file_without_reading() {
 #[test]
 fn rejects_oversized_asset_without_reading() {
     let folder = tempfile::tempdir().unwrap();
+    fs::create_dir(folder.path().join("data")).unwrap();
     for number in 1..=4 {
-        File::create(folder.path().join(format!("{number}.bin")))
+        File::create(folder.path().join(format!("data/{number}.bin")))
             .unwrap()
             .set_len(FILE_BYTES_MAX)
             .unwrap();
     }
-    fs::write(folder.path().join("5.bin"), "x").unwrap();
-    let paths = ["1.bin", "2.bin", "3.bin", "4.bin", "5.bin"];
-    let error = scan(folder.path(), &paths, |_| panic!("no file should be read")).unwrap_err();
-    assert!(
-        matches!(&error, ScanError::AssetTooLarge { path, .. } if path == "5.bin"),
-        "{error}"
-    );
+    assert_eq!(listed(folder.path(), "data").unwrap().len(), 4);
+    fs::write(folder.path().join("data/5.bin"), "x").unwrap();
+    let error = listed(folder.path(), "data").unwrap_err();
+    assert!(matches!(error, ScanError::AssetTooLarge { .. }), "{error}");
 }
 
 #[test]
@@ -48,13 +45,10 @@ fn enforces_file_count_limit() {
     for number in 0..FILES_MAX {
         File::create(folder.path().join(format!("many/{number}"))).unwrap();
     }
-    assert_eq!(
-        scan(folder.path(), &["many"], |_| {}).unwrap().len(),
-        FILES_MAX
-    );
+    assert_eq!(listed(folder.path(), "many").unwrap().len(), FILES_MAX);
     File::create(folder.path().join("many/more")).unwrap();
     assert!(matches!(
-        scan(folder.path(), &["many"], |_| {}),
+        listed(folder.path(), "many"),
         Err(ScanError::TooManyFiles { .. })
     ));
 }
@@ -65,10 +59,10 @@ fn enforces_depth_limit() {
     let deep = vec!["d"; PATH_PARTS_MAX - 1].join("/");
     fs::create_dir_all(folder.path().join(&deep).join("d")).unwrap();
     fs::write(folder.path().join(&deep).join("a.txt"), "a").unwrap();
-    assert_eq!(scan(folder.path(), &["d"], |_| {}).unwrap().len(), 1);
+    assert_eq!(listed(folder.path(), "d").unwrap().len(), 1);
     fs::write(folder.path().join(&deep).join("d/b.txt"), "b").unwrap();
     assert!(matches!(
-        scan(folder.path(), &["d"], |_| {}),
+        listed(folder.path(), "d"),
         Err(ScanError::TooDeep { .. })
     ));
 }

@@ -4,7 +4,9 @@ use std::fs;
 use std::os::unix::fs::symlink;
 use std::os::unix::net::UnixListener;
 
-use kreisnetz_blobs::{ScanError, list, scan};
+use kreisnetz_blobs::{ScanError, list};
+
+use crate::support::listed;
 
 #[test]
 fn never_follows_symlinks() {
@@ -22,7 +24,7 @@ fn never_follows_symlinks() {
         ("folder/secret.txt", "folder/secret.txt"),
         ("docs/dangling", "docs/dangling"),
     ] {
-        let error = scan(root, &[input], |_| {}).unwrap_err();
+        let error = listed(root, input).unwrap_err();
         assert!(
             matches!(&error, ScanError::Symlink { path } if path == link),
             "{input}: {error}"
@@ -53,9 +55,7 @@ fn root_may_be_symlink() {
     fs::write(folder.path().join("home/a.txt"), "a").unwrap();
     symlink(folder.path().join("home"), folder.path().join("short")).unwrap();
     assert_eq!(
-        scan(&folder.path().join("short"), &["a.txt"], |_| {})
-            .unwrap()
-            .len(),
+        listed(&folder.path().join("short"), "a.txt").unwrap().len(),
         1
     );
 }
@@ -64,7 +64,7 @@ fn root_may_be_symlink() {
 fn rejects_socket() {
     let folder = tempfile::tempdir().unwrap();
     let _socket = UnixListener::bind(folder.path().join("socket")).unwrap();
-    let error = scan(folder.path(), &["socket"], |_| {}).unwrap_err();
+    let error = listed(folder.path(), "socket").unwrap_err();
     assert!(
         matches!(&error, ScanError::SpecialFile { path } if path == "socket"),
         "{error}"
@@ -76,7 +76,7 @@ fn rejects_path_whose_parent_is_a_file() {
     let folder = tempfile::tempdir().unwrap();
     fs::write(folder.path().join("a.txt"), "a").unwrap();
     assert!(matches!(
-        scan(folder.path(), &["a.txt/b.txt"], |_| {}),
+        listed(folder.path(), "a.txt/b.txt"),
         Err(ScanError::Io { .. })
     ));
 }

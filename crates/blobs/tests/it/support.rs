@@ -1,6 +1,8 @@
 //! Test fixtures.
 
-use kreisnetz_blobs::{Blob, BlobStore, Limits};
+use std::path::Path;
+
+use kreisnetz_blobs::{Blob, BlobStore, Limits, ScanError, list};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use sha2::Digest as _;
 use tempfile::TempDir;
@@ -84,4 +86,10 @@ pub(crate) fn manifest(files: &[(&str, &[u8])]) -> Manifest {
             .collect(),
     )
     .unwrap()
+}
+
+/// Lists the files at `path`, and excludes none.
+pub(crate) fn listed(root: &Path, path: &str) -> Result<Vec<String>, ScanError> {
+    let (files, _skipped) = list(root, path, |_| false)?;
+    Ok(files)
 }

@@ -5,9 +5,9 @@ use std::sync::LazyLock;
 use file_format::{FileFormat, Kind};
 use regex::bytes::Regex;
 
-use super::SCANNED_BYTES;
 use super::names::{SPREADSHEETS, has_extension};
 use super::secrets::narrow;
+use super::staged::SCANNED_BYTES;
 
 /// The starts of SQLite's log and journal, and of the dumps of PostgreSQL, Redis and SQL Server.
 const SIGNATURES: [&[u8]; 6] = [

@@ -25,7 +25,7 @@ use super::{datasets, passwords, secrets};
 pub(super) struct Candidate<'a> {
     pub(super) file: &'a ManifestFile,
     pub(super) location: &'a Path,
-    /// Its first [`SCANNED_BYTES`](super::SCANNED_BYTES).
+    /// Its first [`SCANNED_BYTES`](super::staged::SCANNED_BYTES).
     pub(super) start: &'a [u8],
     pub(super) format: FileFormat,
     /// Whether it belongs to a checkout or to a folder of software.

@@ -17,7 +17,7 @@ use kreisnetz_entries::manifest::{
 };
 use kreisnetz_entries::path::{PATH_PARTS_MAX, SafePath};
 use kreisnetz_entries::readme;
-use kreisnetz_home::{Home, io_failure, open_file, read_prefix};
+use kreisnetz_home::{Home, io_failure, open_file};
 use unicode_normalization::UnicodeNormalization;
 
 use super::attributes::Attributes;
@@ -382,11 +382,12 @@ impl Tree {
         let sparse = checkout.sparse_paths()?;
         for file in self.files() {
             let name = self.name_of(file);
-            let staged = target.join(file.path().as_str());
-            let start = read_prefix(&staged, LFS_POINTER.len() as u64);
-            if start.is_ok_and(|start| start == LFS_POINTER) {
+            let path = target.join(file.path().as_str());
+            let failed = |error| io_failure(&path, &error);
+            let mut staged = BufReader::new(open_file(&path).map_err(failed)?);
+            if staged.fill_buf().map_err(failed)?.starts_with(LFS_POINTER) {
                 remarks.warn(Remark::FilesLfs, file.path().as_str());
-            } else if !sparse.contains(name) && !self.is_unchanged(file, &staged) {
+            } else if !sparse.contains(name) && !self.is_unchanged(file, staged) {
                 remarks.warn(Remark::FilesUncommitted, name);
             }
         }
@@ -395,16 +396,14 @@ impl Tree {
 
     /// Whether the working tree has `file` as it was committed and `staged`. Asking git would run the
     /// repository's filters.
-    fn is_unchanged(&self, file: &ManifestFile, staged: &Path) -> bool {
+    fn is_unchanged(&self, file: &ManifestFile, staged: BufReader<File>) -> bool {
         if let FileMode::Link(_) = file.mode() {
             let path = self.folder.join(self.name_of(file));
             let target = self.home.as_user(&path, || path.read_link());
             return target.is_ok_and(|target| link(target.as_os_str().as_bytes()) == *file.mode());
         }
-        match (self.open(file), open_file(staged)) {
-            (Ok(local), Ok(committed)) => is_equal_without_returns(local, committed),
-            _ => false,
-        }
+        self.open(file)
+            .is_ok_and(|local| is_equal_without_returns(BufReader::new(local), staged))
     }
 }
 
@@ -433,8 +432,7 @@ fn link_targets(
 }
 
 /// Whether two files are equal apart from carriage returns, which git may add on checkout.
-fn is_equal_without_returns(one: File, other: File) -> bool {
-    let (mut one, mut other) = (BufReader::new(one), BufReader::new(other));
+fn is_equal_without_returns(mut one: BufReader<File>, mut other: BufReader<File>) -> bool {
     // Going through single bytes is slow, so it begins only where the files differ.
     while let (Ok(part), Ok(other_part)) = (one.fill_buf(), other.fill_buf())
         && !part.is_empty()

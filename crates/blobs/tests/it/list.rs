@@ -1,11 +1,12 @@
 //! Listing and hashing files.
 
 use std::fs;
-use std::io::Write;
-use std::path::Path;
+use std::io::{BufReader, Write};
 use std::process::Command;
 
-use kreisnetz_blobs::{Progress, ScanError, ScannedFile, scan};
+use kreisnetz_blobs::{FileDigests, ScanError, open_beneath};
+
+use crate::support::listed;
 
 /// Creates a draft folder with a few files.
 fn draft() -> tempfile::TempDir {
@@ -20,69 +21,31 @@ fn draft() -> tempfile::TempDir {
     folder
 }
 
-fn paths(files: &[ScannedFile]) -> Vec<&str> {
-    files.iter().map(ScannedFile::path).collect()
-}
-
-fn scanned(root: &Path, input: &[&str]) -> Result<Vec<ScannedFile>, ScanError> {
-    scan(root, input, |_| {})
-}
-
 #[test]
 fn folders_are_listed_recursively_and_sorted() {
     let folder = draft();
-    let files = scanned(folder.path(), &["docs", "README.md"]).unwrap();
     assert_eq!(
-        paths(&files),
-        [
-            "README.md",
-            "docs/.hidden",
-            "docs/b.txt",
-            "docs/de/Größe.txt"
-        ]
-    );
-    assert_eq!(
-        files.iter().map(ScannedFile::size).collect::<Vec<_>>(),
-        [7, 10, 600_000, 0]
-    );
-}
-
-#[test]
-fn deduplicates_files() {
-    let folder = draft();
-    let files = scanned(
-        folder.path(),
-        &["docs/b.txt", "docs/de", "docs", "docs/b.txt"],
-    )
-    .unwrap();
-    assert_eq!(
-        paths(&files),
+        listed(folder.path(), "docs").unwrap(),
         ["docs/.hidden", "docs/b.txt", "docs/de/Größe.txt"]
     );
 }
 
 #[test]
-fn digests_match_content() {
+fn digests_agree_with_sha256sum_and_blake3() {
     let folder = draft();
-    let files = scanned(folder.path(), &["docs/b.txt"]).unwrap();
-    assert_eq!(*files[0].blake3(), *blake3::hash(&[7; 600_000]).as_bytes());
-    assert_eq!(
-        *files[0].sha256(),
-        <[u8; 32]>::from(<sha2::Sha256 as sha2::Digest>::digest([7; 600_000]))
-    );
-}
+    let mut sums = tempfile::NamedTempFile::new().unwrap();
+    for path in listed(folder.path(), "docs").unwrap() {
+        let file = open_beneath(folder.path(), &path).unwrap();
+        let digests = FileDigests::of(BufReader::new(file)).unwrap();
+        writeln!(sums, "{}  {path}", hex::encode(digests.sha256)).unwrap();
 
-#[test]
-fn digests_agree_with_sha256sum() {
-    let folder = draft();
-    let files = scanned(folder.path(), &["docs", "README.md"]).unwrap();
-    let mut list = tempfile::NamedTempFile::new().unwrap();
-    for file in &files {
-        writeln!(list, "{}  {}", hex::encode(file.sha256()), file.path()).unwrap();
+        let content = fs::read(folder.path().join(&path)).unwrap();
+        assert_eq!(digests.bytes, content.len() as u64);
+        assert_eq!(digests.blake3, *blake3::hash(&content).as_bytes());
     }
     let check = Command::new("sha256sum")
         .args(["--strict", "-c"])
-        .arg(list.path())
+        .arg(sums.path())
         .current_dir(folder.path())
         .output()
         .unwrap();
@@ -90,32 +53,10 @@ fn digests_agree_with_sha256sum() {
 }
 
 #[test]
-fn progress_reaches_total_size() {
-    let folder = draft();
-    let mut reports = Vec::new();
-    scan(folder.path(), &["docs", "README.md"], |progress| {
-        reports.push(progress)
-    })
-    .unwrap();
-    assert!(reports.is_sorted_by(|a, b| a.done < b.done));
-    assert!(
-        reports.len() > 3,
-        "large file should report progress repeatedly: {reports:?}"
-    );
-    assert_eq!(
-        reports.last(),
-        Some(&Progress {
-            done: 600_017,
-            total: 600_017
-        })
-    );
-}
-
-#[test]
 fn error_for_missing_file_includes_its_path() {
     let folder = draft();
     for name in ["docs/none.txt", "none/b.txt", "none"] {
-        let error = scanned(folder.path(), &["README.md", name]).unwrap_err();
+        let error = listed(folder.path(), name).unwrap_err();
         assert!(
             matches!(&error, ScanError::NotFound { path } if path == name),
             "{error}"
@@ -124,7 +65,7 @@ fn error_for_missing_file_includes_its_path() {
     }
     let gone = folder.path().join("gone");
     assert!(matches!(
-        scanned(&gone, &[]),
+        listed(&gone, "docs"),
         Err(ScanError::NotFound { .. })
     ));
 }
@@ -136,15 +77,15 @@ fn normalises_decomposed_names() {
     fs::create_dir(&decomposed).unwrap();
     fs::write(decomposed.join("Menu\u{308}.pdf"), "x").unwrap();
     for input in ["Pläne", "Pläne/Menü.pdf", "Pla\u{308}ne/Menü.pdf"] {
-        let found = scanned(folder.path(), &[input]).unwrap();
+        let found = listed(folder.path(), input).unwrap();
         assert_eq!(found.len(), 1, "{input}");
     }
-    let found = scanned(folder.path(), &["Pläne"]).unwrap();
-    assert_eq!(found[0].path(), "Pläne/Menü.pdf");
-    assert!(kreisnetz_blobs::open_beneath(folder.path(), found[0].path()).is_ok());
+    let found = listed(folder.path(), "Pläne").unwrap();
+    assert_eq!(found[0], "Pläne/Menü.pdf");
+    assert!(open_beneath(folder.path(), &found[0]).is_ok());
     fs::write(decomposed.join("Menü.pdf"), "another").unwrap();
     assert!(matches!(
-        scanned(folder.path(), &["Pläne"]),
+        listed(folder.path(), "Pläne"),
         Err(ScanError::NameCollision { .. })
     ));
 }
@@ -165,7 +106,7 @@ fn rejects_paths_outside_root() {
         "b.txt\0",
     ] {
         assert!(
-            matches!(scanned(&inner, &[name]), Err(ScanError::OutsideRoot { .. })),
+            matches!(listed(&inner, name), Err(ScanError::OutsideRoot { .. })),
             "{name:?}"
         );
     }
@@ -185,7 +126,7 @@ fn rejects_non_utf8_names() {
         "Latin-1",
     )
     .unwrap();
-    let error = scanned(folder.path(), &["docs"]).unwrap_err();
+    let error = listed(folder.path(), "docs").unwrap_err();
     assert!(
         matches!(&error, ScanError::NotUtf8 { path } if path == "docs/gr\u{fffd}\u{fffd}e.txt"),
         "{error}"
