@@ -9,6 +9,7 @@ use super::sources::{Source, Standing};
 use crate::backoff::Pace;
 use crate::limits::{BATCH_CATALOGS_MAX, LATE_MS, TRANSFER_RATE_MIN};
 use crate::need::{Lane, Need};
+use crate::neighbour::Neighbour;
 use crate::pull::{Progress, Pull};
 use crate::pulls::{Running, delta_base};
 use crate::requests::{DeltaPull, Purpose, Sent};
@@ -32,8 +33,8 @@ impl<P: Clone + Ord> Engine<P> {
     /// Sends one request, or sets aside needs that have to wait. Returns whether it did either.
     fn advance_lane(&mut self, lane: Lane) -> bool {
         let now = self.now.millis;
-        let mut neighbours = self.neighbours.values();
-        if !neighbours.any(|neighbour| neighbour.retries.due(lane, now).next().is_some()) {
+        let is_due = |neighbour: &Neighbour| neighbour.retries.due(lane, now).next().is_some();
+        if !self.neighbours.values().any(is_due) {
             return false;
         }
         // Followed publishers are few, so they bypass the byte limits and the window.
@@ -42,8 +43,9 @@ impl<P: Clone + Ord> Engine<P> {
             return false;
         }
 
-        let sources = self.free_sources(is_urgent);
+        let sources = self.free_sources(is_urgent, is_due);
         let mut yielded = None;
+        let mut has_set_aside = false;
         for source in &sources {
             let due = self.neighbours[&source.peer].retries.due(lane, now);
             let publishers = due.filter_map(|(_, need)| need.publisher());
@@ -51,17 +53,18 @@ impl<P: Clone + Ord> Engine<P> {
 
             let count = candidates.len();
             candidates.retain(|publisher| !self.set_aside(&source.peer, *publisher));
-            let has_set_aside = candidates.len() < count;
+            has_set_aside |= candidates.len() < count;
 
             let chosen = self.choose(source, &sources, &candidates, is_urgent);
             if !chosen.is_empty() {
                 self.start_pull(source, chosen);
                 return true;
             }
-            if has_set_aside {
-                return true;
-            }
             yielded = yielded.or(candidates.first().copied());
+        }
+        // Many sources offer the same catalog. Starting over after each would rank them all again.
+        if has_set_aside {
+            return true;
         }
 
         // Each source may have yielded its candidates to one that has not looked that far.

@@ -14,6 +14,7 @@ use crate::limits::{
     DELTAS_PER_PEER, GUESSES_MAX, GUEST_PULL_MS, MEMBER_PULL_MS, PULL_BYTES_PER_PEER, TIMED_OUT_MS,
 };
 use crate::need::Need;
+use crate::neighbour::Neighbour;
 use crate::requests::{Load, Pool, Sent};
 use crate::turns::{LastTurn, Party, Turns};
 
@@ -99,16 +100,23 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Returns the neighbours that offer something and have a free slot, the least loaded first,
+    /// Returns the wanted neighbours that have a free slot, the least loaded first,
     /// and otherwise in turn. Unless `is_urgent`, a neighbour that is sending large catalogs has none.
-    pub(super) fn free_sources(&self, is_urgent: bool) -> Vec<Source<P>> {
+    pub(super) fn free_sources(
+        &self,
+        is_urgent: bool,
+        is_wanted: impl Fn(&Neighbour) -> bool,
+    ) -> Vec<Source<P>> {
         let loads = self.requests.loads();
         let mut sources = Vec::new();
         for (peer, neighbour) in &self.neighbours {
+            if neighbour.offers.is_empty() || !is_wanted(neighbour) {
+                continue;
+            }
             let load = loads.get(peer).copied().unwrap_or_default();
             let is_free = load.requests < DELTAS_PER_PEER
                 && (is_urgent || has_room(load, neighbour.catalog_bytes));
-            if is_free && !neighbour.offers.is_empty() {
+            if is_free {
                 let source = Source {
                     peer: peer.clone(),
                     standing: self.standing(peer),
@@ -192,7 +200,7 @@ impl<P: Clone + Ord> Engine<P> {
             return;
         }
 
-        let mut members = self.free_sources(false);
+        let mut members = self.free_sources(false, |_| true);
         members.retain(|source| source.standing < Standing::Guest);
         for (sent, publishers) in slow {
             let standing = self.standing_during(&sent);
