@@ -79,8 +79,11 @@ impl Glossary {
         for word in &words {
             german.extend(self.get(word, 0));
         }
-        for (first, second) in words.iter().zip(words.iter().skip(1)) {
-            german.extend(self.get(&format!("{first}{second}"), first.len()));
+        let mut pair = String::new();
+        for [first, second] in words.array_windows() {
+            pair.clone_from(first);
+            pair.push_str(second);
+            german.extend(self.get(&pair, first.len()));
         }
     }
 

@@ -7,23 +7,35 @@ use super::Language;
 
 /// Lowercases a word and strips accents. For German, also maps `ae` to `a`, `ß` to `ss` and so on.
 pub(crate) fn fold(word: &str, language: Language) -> String {
-    let lower: String = if word.is_ascii() {
-        word.to_ascii_lowercase()
+    let mut folded = String::new();
+    fold_into(&mut folded, word, language);
+    folded
+}
+
+/// Like [`fold`], in a buffer that the words of a text can share.
+pub(crate) fn fold_into<'a>(buffer: &'a mut String, word: &str, language: Language) -> &'a str {
+    buffer.clear();
+    if word.is_ascii() {
+        buffer.push_str(word);
+        buffer.make_ascii_lowercase();
     } else {
-        word.nfkd()
-            .filter(|c| !is_combining_mark(*c))
-            .flat_map(char::to_lowercase)
-            .collect()
-    };
-    match language {
-        Language::English => lower,
-        Language::German if lower.contains('ß') => collapse_digraphs(lower.replace('ß', "ss")),
-        Language::German => collapse_digraphs(lower),
+        let letters = word.nfkd().filter(|c| !is_combining_mark(*c));
+        buffer.extend(letters.flat_map(char::to_lowercase));
+        if language == Language::German {
+            *buffer = buffer.replace('ß', "ss");
+        }
     }
+
+    let mut pairs = buffer.as_bytes().array_windows();
+    if language == Language::German && pairs.any(|pair| matches!(pair, [b'a' | b'o' | b'u', b'e']))
+    {
+        collapse_digraphs(buffer);
+    }
+    buffer
 }
 
 /// Drops the `e` from `ae`, `oe` and `ue` where they spell an umlaut.
-fn collapse_digraphs(mut word: String) -> String {
+fn collapse_digraphs(word: &mut String) {
     let mut before = [' '; 2];
     word.retain(|c| {
         let [second_last, last] = before;
@@ -32,7 +44,6 @@ fn collapse_digraphs(mut word: String) -> String {
             || !matches!(last, 'a' | 'o' | 'u')
             || matches!(second_last, 'a' | 'e' | 'i' | 'o' | 'u' | 'q')
     });
-    word
 }
 
 #[cfg(test)]

@@ -115,6 +115,7 @@ pub(crate) fn for_each_word(text: &str, mut visit: impl FnMut(&str, Place)) {
     let mut previous_end = 0;
     let mut groups = groups::split(&text);
     let mut group = Group::default();
+    let mut buffer = String::new();
     while groups.read_into(&mut group) {
         let gap = &text[previous_end..group.parts[0].start];
         if gap.contains(['.', ',', ';', ':', '!', '?', '\n']) {
@@ -133,7 +134,8 @@ pub(crate) fn for_each_word(text: &str, mut visit: impl FnMut(&str, Place)) {
 
         for part in &group.parts {
             let raw = &text[part.clone()];
-            if is_content_word(raw, language, capitals) {
+            let folded = fold::fold_into(&mut buffer, raw, language);
+            if is_content_word(raw, folded, language, capitals) {
                 let place = Place {
                     position,
                     may_be_compound: language == Language::German,
@@ -172,21 +174,27 @@ fn composed(text: &str) -> Cow<'_, str> {
 }
 
 /// Whether `raw` is short enough for a word, and no stop word.
-fn is_content_word(raw: &str, language: Language, capitals: Capitalization) -> bool {
+fn is_content_word(raw: &str, folded: &str, language: Language, capitals: Capitalization) -> bool {
     is_indexable(raw)
-        && (!words::is_stop_word(&fold::fold(raw, language), language)
-            || capitals.marks_content_word(raw))
+        && (!words::is_stop_word(folded, language) || capitals.marks_content_word(raw))
 }
 
 /// Returns the language of which a text has more stop words, if any.
 pub(crate) fn language_of(text: &str) -> Option<Language> {
-    let count = |language| {
-        let words = text.split_whitespace();
-        words
-            .filter(|word| words::is_stop_word(&fold::fold(word, language), language))
-            .count()
-    };
-    match count(Language::German).cmp(&count(Language::English)) {
+    let mut buffer = String::new();
+    let mut german = 0_usize;
+    let mut english = 0;
+    for word in text.split_whitespace() {
+        for (language, count) in [
+            (Language::German, &mut german),
+            (Language::English, &mut english),
+        ] {
+            if words::is_stop_word(fold::fold_into(&mut buffer, word, language), language) {
+                *count += 1;
+            }
+        }
+    }
+    match german.cmp(&english) {
         Ordering::Greater => Some(Language::German),
         Ordering::Less => Some(Language::English),
         Ordering::Equal => None,
@@ -226,8 +234,8 @@ pub(crate) fn tokenize_query(typed: &str) -> Vec<Token> {
 
 fn analyze_form(raw: &str, capitals: Capitalization) -> Option<Form> {
     [Language::German, Language::English]
-        .iter()
-        .all(|language| is_content_word(raw, *language, capitals))
+        .into_iter()
+        .all(|language| is_content_word(raw, &fold::fold(raw, language), language, capitals))
         .then(|| Form::new(raw))
 }
 
