@@ -160,7 +160,8 @@ fn run(
     DiskSpace::new(&home).make_space();
 
     block_on(async {
-        let opened = retry_while_in_use(|| startup.open_storage())?;
+        let mut opened = retry_while_in_use(|| startup.open_storage())?;
+        opened.0.save_received_rows();
         // Otherwise the end of the command would wait for an index that it does not use.
         if !has_web {
             opened.0.pause_index();

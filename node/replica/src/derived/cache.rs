@@ -8,6 +8,7 @@ use std::os::unix::fs::MetadataExt;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_home::{Home, SECRET_MODE, io_failure, read_file, replace};
+use kreisnetz_identity::PublisherId;
 use serde::Serialize;
 
 /// More than the rows of a full store take.
@@ -17,12 +18,40 @@ pub(super) type Fingerprint = [u8; blake3::OUT_LEN];
 /// The encoded statements of each catalog.
 pub(super) type Parts<'a> = BTreeMap<Fingerprint, &'a [u8]>;
 
+/// The parts of the catalogs that a command's node has received whole. The next command would
+/// otherwise parse all their entries again.
+#[derive(Debug, Default)]
+pub(crate) struct ReceivedParts(pub(super) BTreeMap<PublisherId, (Fingerprint, Vec<u8>)>);
+
+impl ReceivedParts {
+    /// Adds the parts to the file.
+    pub(crate) fn save(&self, home: &Home) {
+        if self.0.is_empty() {
+            return;
+        }
+        let content = read(home).unwrap_or_default();
+        let mut parts = decode(&content);
+        for (fingerprint, part) in self.0.values() {
+            parts.insert(*fingerprint, part);
+        }
+        write(home, &parts);
+    }
+
+    pub(crate) fn clear(&mut self) {
+        self.0.clear();
+    }
+}
+
 pub(super) fn fingerprint(inputs: &impl Serialize) -> Fingerprint {
     blake3::hash(&encode(inputs)).into()
 }
 
 pub(super) fn encode(value: &impl Serialize) -> Vec<u8> {
     postcard::to_vec(value).expect("all sequences have a known length")
+}
+
+pub(super) fn decode(content: &[u8]) -> Parts<'_> {
+    postcard::from_bytes(content).unwrap_or_default()
 }
 
 /// Returns the content of the file, unless it is missing, damaged or from another build.

@@ -54,7 +54,7 @@ impl Node {
         self.world.store.put(&update).unwrap();
 
         let mut derived = Derived::clone(&self.snapshot.derived);
-        apply_update(&update, &mut derived, self.world.store.reader()).unwrap();
+        apply_update(&update, &mut derived, self.world.store.reader(), None).unwrap();
         derived.relink();
         self.snapshot.derived = Arc::new(derived);
     }

@@ -1,8 +1,7 @@
 //! Builds [`Derived`] from the store at startup, and updates it after each stored change. The
 //! update happens before the change is announced.
 
-use std::borrow::Cow;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZero;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -20,7 +19,7 @@ use kreisnetz_identity::{Digest, PublisherId, Timestamp};
 use kreisnetz_store::StoreReader;
 use serde::{Deserialize, Serialize};
 
-use super::cache::{self, Fingerprint, Parts};
+use super::cache::{self, Fingerprint, Parts, ReceivedParts};
 use super::known_publisher::ISSUED_MAX;
 use super::row::ListedRelease;
 use super::{Derived, KnownPublisher, Postdated, Recall, Row};
@@ -32,7 +31,6 @@ const PUBLISHERS_PER_THREAD_MIN: usize = 32;
 
 struct ScannedCatalog {
     known: KnownPublisher,
-    /// A hash of all that the statements depend on.
     fingerprint: Fingerprint,
     statements: Vec<(Slug, Statement)>,
 }
@@ -94,7 +92,7 @@ pub fn derive(db: &StoreReader) -> Result<Derived, Failure> {
 /// Every identity and head is still verified.
 pub fn derive_cached(db: &StoreReader, home: &Home) -> Result<Derived, Failure> {
     let content = cache::read(home).unwrap_or_default();
-    let cached: Parts<'_> = postcard::from_bytes(&content).unwrap_or_default();
+    let cached = cache::decode(&content);
     let catalogs = scan_in_parallel(db, &cached)?;
 
     let is_current = catalogs.len() == cached.len()
@@ -183,9 +181,8 @@ fn scan_catalog(
     let Some(known) = read_publisher(publisher, db)? else {
         return Ok(None);
     };
-    let root = known.head.as_ref().map(|head| head.root);
     let blocked = db.blocked_slugs(publisher).map_err(read_failure)?;
-    let fingerprint = cache::fingerprint(&(publisher, root, blocked, is_former));
+    let fingerprint = fingerprint_of(&known, &blocked, is_former);
 
     let statements = match cached
         .get(&fingerprint)
@@ -199,6 +196,16 @@ fn scan_catalog(
         fingerprint,
         statements,
     }))
+}
+
+/// Hashes all that the statements of a catalog depend on.
+fn fingerprint_of(
+    known: &KnownPublisher,
+    blocked: &BTreeSet<Slug>,
+    is_former: bool,
+) -> Fingerprint {
+    let root = known.head.as_ref().map(|head| head.root);
+    cache::fingerprint(&(known.identity.publisher(), root, blocked, is_former))
 }
 
 fn read_statements(
@@ -348,6 +355,7 @@ pub(crate) fn apply_update(
     update: &VerifiedUpdate,
     derived: &mut Derived,
     db: &StoreReader,
+    received: Option<&mut ReceivedParts>,
 ) -> Result<(), Failure> {
     let publisher = update.head().publisher;
     let blocked = db.blocked_slugs(&publisher).map_err(read_failure)?;
@@ -359,18 +367,35 @@ pub(crate) fn apply_update(
         }
     }
 
+    let Some(known) = derived.publisher(&publisher).cloned() else {
+        return Ok(());
+    };
+    let is_former = derived.former.contains_key(&publisher);
+    let mut statements = Vec::with_capacity(update.changed().len());
     for leaf in update.changed() {
-        let entry_key = EntryKey::new(publisher, leaf.slug().clone());
-        let unblocked = if blocked.contains(leaf.slug()) {
-            None
+        let statement = if blocked.contains(leaf.slug()) {
+            Statement::default()
         } else {
-            Some(leaf)
+            read_statement(&known, leaf, is_former, update.entries(), db)?
         };
-        update_entry(&entry_key, unblocked, update.entries(), derived, db)?;
+        statements.push((leaf.slug().clone(), statement));
     }
+
+    if let Some(ReceivedParts(parts)) = received {
+        if statements.len() == update.leaves().len() && blocked.is_empty() {
+            let fingerprint = fingerprint_of(&known, &blocked, is_former);
+            parts.insert(publisher, (fingerprint, cache::encode(&statements)));
+        } else {
+            // The earlier part may have the text of an entry that this update erases.
+            parts.remove(&publisher);
+        }
+    }
+
     for slug in update.removed() {
-        let entry_key = EntryKey::new(publisher, slug.clone());
-        update_entry(&entry_key, None, update.entries(), derived, db)?;
+        statements.push((slug.clone(), Statement::default()));
+    }
+    for (slug, statement) in statements {
+        apply(&known, &EntryKey::new(publisher, slug), statement, derived);
     }
     Ok(())
 }
@@ -388,28 +413,31 @@ pub(crate) fn update_entry(
         return Ok(());
     };
     let is_former = derived.former.contains_key(&entry_key.publisher);
-    let statement = match leaf.zip(entry_bytes(leaf, received, db)?) {
-        Some((leaf, bytes)) => Statement::read(&known, leaf, &bytes, is_former),
+    let statement = match leaf {
+        Some(leaf) => read_statement(&known, leaf, is_former, received, db)?,
         None => Statement::default(),
     };
     apply(&known, entry_key, statement, derived);
     Ok(())
 }
 
-/// Returns the encoded entry of a live leaf, from `received` or else from the store.
-fn entry_bytes<'a>(
-    leaf: Option<&Leaf>,
-    received: &'a BTreeMap<Digest, Vec<u8>>,
+/// Reads the entry of `leaf` from `received`, or else from the store.
+fn read_statement(
+    known: &KnownPublisher,
+    leaf: &Leaf,
+    is_former: bool,
+    received: &BTreeMap<Digest, Vec<u8>>,
     db: &StoreReader,
-) -> Result<Option<Cow<'a, [u8]>>, Failure> {
-    let Some((digest, _)) = leaf.and_then(Leaf::entry) else {
-        return Ok(None);
+) -> Result<Statement, Failure> {
+    let Some((digest, _)) = leaf.entry() else {
+        return Ok(Statement::default());
     };
+    let read = |bytes: &[u8]| Statement::read(known, leaf, bytes, is_former);
     if let Some(bytes) = received.get(&digest) {
-        return Ok(Some(Cow::Borrowed(bytes.as_slice())));
+        return Ok(read(bytes));
     }
     let stored = db.entry(&digest).map_err(read_failure)?;
-    Ok(stored.map(Cow::from))
+    Ok(stored.as_deref().map(read).unwrap_or_default())
 }
 
 /// Loads an entry without its unknown and invalid fields. Returns `None` if it is unavailable.

@@ -16,6 +16,7 @@ use super::command::{Command, Put};
 use super::state::{Step, respond};
 use super::verify::verify;
 use super::{Storage, StorageHandle, admission};
+use crate::derived::cache::ReceivedParts;
 use crate::derived::{KnownPublisher, MembershipView};
 use kreisnetz_home::disk_space::SpaceLevel;
 use kreisnetz_home::failpoint::Failpoint;
@@ -38,6 +39,11 @@ impl Storage {
     /// Leaves the indexing of many changes until a search waits for it.
     pub fn pause_index(&self) {
         self.backlog.pause();
+    }
+
+    /// Saves the rows of new catalogs when the storage thread ends, for the next command.
+    pub fn save_received_rows(&mut self) {
+        self.received_parts = Some(ReceivedParts::default());
     }
 
     /// Sets the minimum time between two rewrites of the store file.
@@ -108,6 +114,9 @@ impl Storage {
                 tracing::error!(%failure, "storage thread failed");
                 return Err(failure);
             }
+        }
+        if let Some(received) = &self.received_parts {
+            received.save(&self.home);
         }
         Ok(())
     }

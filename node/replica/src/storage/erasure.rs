@@ -285,6 +285,9 @@ impl Storage {
         }
         delete_store_leftovers(&self.erasure.home)?;
         cache::delete(&self.erasure.home)?;
+        if let Some(received) = &mut self.received_parts {
+            received.clear();
+        }
         let bytes = self.store.used_bytes();
         let bytes = bytes.map_err(|error| storage_failure(&error))?;
         if !DiskSpace::new(&self.erasure.home).fits(bytes) {

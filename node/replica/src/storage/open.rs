@@ -109,6 +109,7 @@ pub fn open_with_lag(
         tidied_on: jiff::civil::Date::MIN,
         disk_space: DiskSpace::new(home),
         erasure: ErasureState::new(home),
+        received_parts: None,
         charter_file: home.charter(),
         home: home.clone(),
         saved_local_releases: Arc::default(),

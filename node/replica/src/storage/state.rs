@@ -17,6 +17,7 @@ use super::erasure_state::ErasureState;
 use super::open_files::OpenFiles;
 use crate::Snapshot;
 use crate::derived::Silence;
+use crate::derived::cache::ReceivedParts;
 use crate::derived::update::{apply_update, update_entry};
 use crate::derived::{Derived, KnownPublisher, LocalReleases, MembershipView, NOBODY, Postdated};
 use crate::index::backlog::Backlog;
@@ -48,6 +49,8 @@ pub struct Storage {
     pub(crate) tidied_on: Date,
     pub(crate) disk_space: DiskSpace,
     pub(crate) erasure: ErasureState,
+    /// Collected only by the node of a command.
+    pub(crate) received_parts: Option<ReceivedParts>,
 }
 
 /// Whether the storage thread continues after a command, or exits because of a disk failure.
@@ -94,7 +97,8 @@ impl Storage {
                 self.advance_head(known, update.head())?;
             }
             changed_publishers.insert(publisher);
-            apply_update(update, &mut derived, self.store.reader())?;
+            let received = self.received_parts.as_mut();
+            apply_update(update, &mut derived, self.store.reader(), received)?;
             changes += 1 + update.changed().len() + update.removed().len();
         }
 

@@ -215,6 +215,20 @@ fn status_finds_damage_behind_saved_rows() {
     node.line("status --json").fails(41, "store_damaged");
 }
 
+#[test]
+fn connect_saves_the_rows_for_the_next_command() {
+    let town = Town::started(1);
+    let uelzen = &town.nodes[0];
+    uelzen.publish_service("lotse", "Sperrling");
+
+    let reader = town.visitor("reader");
+    reader.run(&["connect", &invitation(uelzen)]).ok();
+    let rows = || std::fs::read(reader.home.join("index/rows")).unwrap();
+    let saved = rows();
+    assert_eq!(reader.search("Sperrling"), ["uelzen/lotse"]);
+    assert!(rows() == saved, "the search has derived the rows again");
+}
+
 /// `connect` dials twice: for the charter, and then for the catalogs. Both are turned away once.
 #[test]
 fn connect_waits_for_a_busy_node() {
