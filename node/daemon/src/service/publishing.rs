@@ -6,7 +6,7 @@ use kreisnetz_api::{
     AssetDraftsRequest, PublishData, PublishRequest, RecallRequest, VouchData, VouchRequest,
     WithdrawRequest,
 };
-use kreisnetz_api::{DraftRequest, DraftText, LatestRequest, UndoRequest};
+use kreisnetz_api::{DraftRequest, DraftText, LatestRequest, SyncRequest, UndoRequest};
 use kreisnetz_catalog::CATALOG_BYTES_MAX;
 use kreisnetz_entries::vocabulary::Stage;
 
@@ -56,6 +56,11 @@ impl Handler for UndoRequest {
 impl Handler for WithdrawRequest {
     async fn handle(self, node: &Node) -> ApiResult<PublishData> {
         node.home.require_publisher()?;
+        // Vouches that have not arrived here may have admitted the county, which would lose its
+        // membership with ours. Waiting costs nothing, as a withdrawal acts only once it is passed on.
+        if self.vouch.is_some() && !self.dry_run {
+            SyncRequest {}.handle(node).await?;
+        }
         let response = node.authoring.withdraw(self).await?;
         node.erase_copies().await;
         Ok(response)

@@ -219,6 +219,30 @@ fn one_county_cannot_withdraw_a_membership() {
 }
 
 #[test]
+fn node_that_has_missed_an_admission_cannot_withdraw_its_vouch() {
+    let mut town = Town::started(2);
+    town.join("03351", "celle");
+    let withdraw = format!("vouch {} --withdraw", id(&town.nodes[2]));
+    vouch(&town.nodes[0], &town.nodes[2]);
+    run_line(&town.nodes[0], &withdraw).ok();
+
+    vouch(&town.nodes[0], &town.nodes[2]);
+    town.nodes[0].publish_service("bus", "Rufbus");
+    town.nodes[1].wait_title("uelzen/bus", "Rufbus");
+    town.nodes[0].stop();
+    vouch(&town.nodes[1], &town.nodes[2]);
+    wait_members(&town.nodes[1..2], 3);
+    for node in &mut town.nodes[1..] {
+        node.stop();
+    }
+    assert_refused(&run_line(&town.nodes[0], &withdraw), &["no other node"]);
+
+    start(&mut town.nodes[..2]);
+    town.nodes[0].wait_peers(1);
+    assert_refused(&run_line(&town.nodes[0], &withdraw), &["trustees"]);
+}
+
+#[test]
 #[ignore = "slow: takes five seconds or more"]
 fn block_of_a_voucher_asks_about_those_who_depend_on_it() {
     let town = town();
