@@ -409,12 +409,12 @@ impl<'a> Planner<'a> {
             );
             return Ok(());
         }
+        // The entry would replace the tombstone, which is the only record of the erasure.
         if leaf.is_some_and(|leaf| leaf.is_erased()) {
-            self.report(
-                ProblemLevel::Warning,
-                &input.path,
-                msg!("problem-draft_erased", %slug),
-            );
+            self.set.problems.push(Problem {
+                file: input.path.clone(),
+                ..releases::repeat(msg!("problem-draft_erased", %slug), input)
+            });
         }
 
         let folder = input

@@ -732,11 +732,9 @@ async fn rejects_reuse_of_ineligible_entries() {
             refused("uelzen/buergerbus").await.code(),
             ErrorCode::Withdrawn
         );
-        uelzen
-            .authoring
-            .publish(uelzen.stage("buergerbus").0)
-            .await
-            .unwrap();
+        let mut again = uelzen.stage("buergerbus").0;
+        again.drafts[0].allow_repeat = true;
+        uelzen.authoring.publish(again).await.unwrap();
     }
     assert_eq!(coesfeld.seq(), 0, "nothing was signed");
 }

@@ -470,7 +470,7 @@ fn at(draft: &Draft, key: &str, problem: Problem) -> Problem {
 }
 
 /// Returns a problem that is an error unless the author of `input` has allowed repeats.
-fn repeat(message: Message, input: &DraftText) -> Problem {
+pub(super) fn repeat(message: Message, input: &DraftText) -> Problem {
     let level = if input.allow_repeat {
         ProblemLevel::Warning
     } else {

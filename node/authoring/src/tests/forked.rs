@@ -94,8 +94,13 @@ async fn erased_entry_is_not_republished_by_accident() {
     there.replicate_to(&here).await;
     let plain = here.publish_on(&base, true).await.unwrap();
     assert_eq!(outcome(&plain), (0, vec!["draft_withdrawn"]));
-    let named = here.publish_on(&base, false).await.unwrap();
-    assert_eq!(outcome(&named), (1, vec!["draft_erased"]));
+    let named = here.publish_on(&base, false).await.unwrap_err();
+    assert_eq!(named.problems()[0].slug, "draft_erased");
+
+    let mut request = here.stage("buergerbus").0;
+    request.drafts[0].allow_repeat = true;
+    let allowed = here.authoring.publish(request).await.unwrap().data;
+    assert_eq!(outcome(&allowed), (1, vec!["draft_erased"]));
 }
 
 #[tokio::test]

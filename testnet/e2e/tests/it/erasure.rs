@@ -275,7 +275,9 @@ fn withdrawn_personal_data_is_eventually_deleted() {
 
     // Reusing the slug must not restore the erased data.
     publisher.write_draft("kuubu", &service("Portal"));
-    publisher.publish_draft("kuubu", &["--yes"]).ok();
+    publisher
+        .publish_draft("kuubu", &["--yes", "--allow-repeat"])
+        .ok();
     for (node, port) in town.nodes.iter().zip(&ports) {
         node.wait_title(marked.reference, "Portal");
         assert_eq!(marked.leaking_responses(node, *port), [""; 0]);

@@ -76,7 +76,7 @@ fn entry_that_was_erased_and_published_again_has_no_default() {
     let town = restored_after(|node| {
         node.withdraw("bus", "personal-data");
         node.write_draft("bus", &service("Das Amt"));
-        node.publish_draft("bus", &["--yes"]).ok();
+        node.publish_draft("bus", &["--yes", "--allow-repeat"]).ok();
         node.withdraw("kita", "mistake");
     });
     let node = &town.nodes[0];
@@ -203,7 +203,9 @@ fn entry_that_both_sides_of_a_fork_have_changed_has_no_default() {
     crate::charter::start(&mut town.nodes);
     town.nodes[0].withdraw("bus", "personal-data");
     town.nodes[0].write_draft("bus", &service("Das Amt"));
-    town.nodes[0].publish_draft("bus", &["--yes"]).ok();
+    town.nodes[0]
+        .publish_draft("bus", &["--yes", "--allow-repeat"])
+        .ok();
     town.nodes[1].wait_title("uelzen/bus", "Das Amt");
     for node in &mut town.nodes {
         node.stop();
