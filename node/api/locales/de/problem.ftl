@@ -266,6 +266,7 @@ problem-unknown_value = „{ $actual }“ ist nicht erlaubt; erlaubt: { $allowed
 problem-unknown_value_nearest = „{ $actual }“ ist nicht erlaubt; meinten Sie „{ $nearest }“?
     .form = Diese Auswahl ist hier nicht möglich. Bitte wählen Sie eine andere.
 problem-use_exists = Diese Nutzung ist bereits eingetragen ({ $actual }); ändern Sie stattdessen diesen Eintrag
+problem-version_leap = { $actual } würde nicht angeboten, weil { $before } weit über allen anderen Versionen liegt. Falls { $before } ein Tippfehler ist, veröffentlichen Sie die zugehörigen Dateien zunächst erneut mit der richtigen Versionsnummer
 problem-version_lower = { $actual } ist niedriger als { $before } und wird daher zurückgestellt: Diese Version lässt sich gezielt herunterladen, wird aber nicht angeboten
 problem-version_preliminary = { $actual } ist eine Vorabversion und wird daher zurückgestellt: Sie lässt sich gezielt herunterladen, wird aber nicht angeboten
 problem-version_unclear = der Name endet nicht eindeutig auf eine Version; nennen Sie diese mit --version

@@ -261,6 +261,7 @@ problem-unknown_value = "{ $actual }" is not allowed; allowed: { $allowed }
 problem-unknown_value_nearest = "{ $actual }" is not allowed; did you mean "{ $nearest }"?
     .form = This choice is not possible here. Please choose another.
 problem-use_exists = this use is already published as { $actual }; change that entry instead
+problem-version_leap = { $actual } would not be on offer, because { $before } is much higher than all other versions. If { $before } is a typing error, first publish its files again with the right version
 problem-version_lower = { $actual } is lower than { $before }, so this release is set aside: it can be downloaded by its version, but is not on offer
 problem-version_preliminary = { $actual } is a pre-release, so it is set aside: it can be downloaded by its version, but is not on offer
 problem-version_unclear = the name does not clearly end in a version; give it with --version

@@ -307,6 +307,7 @@ impl Planner<'_> {
             if let Some(message) = why_set_aside(placement) {
                 let problem = warning(message).with_kind(ProblemKind::SetAside);
                 problems.push(at(draft, "version", problem));
+                repeats.extend(version_leap(placement).map(|message| ("version", message)));
             }
         }
         repeats.extend(used_version(placement).map(|message| ("version", message)));
@@ -492,6 +493,28 @@ fn why_set_aside(placement: &Placement<'_>) -> Option<Message> {
         }
         AsideReason::PreRelease => msg!("problem-version_preliminary", actual),
     })
+}
+
+/// Says so if the release is set aside for one whose version is far above all others, as 21.0 is above
+/// 2.0 and 2.1.1. If that is a typing error, no later release would be offered either.
+fn version_leap(placement: &Placement<'_>) -> Option<Message> {
+    let benchmark = placement.history.benchmark()?;
+    let others = placement.all.iter().filter(|other| *other != benchmark);
+    let highest = others.chain([placement.release]).filter_map(major).max()?;
+    // A factor suits both small numbers and years.
+    let is_leap = major(benchmark)? / 3 > highest;
+
+    let actual = placement.release.version.as_deref()?;
+    let before = benchmark.version.as_deref()?;
+    let is_lower = placement.reason_to_set_aside() == Some(AsideReason::Lower);
+    (is_leap && is_lower).then(|| msg!("problem-version_leap", actual, before))
+}
+
+/// Returns the first number in the version of `release`.
+fn major(release: &Release) -> Option<u64> {
+    let version = release.version.as_deref()?.trim_start_matches(['v', 'V']);
+    let mut numbers = version.split(|c: char| !c.is_ascii_digit());
+    numbers.next()?.parse().ok()
 }
 
 /// Says so if the release gets a version that other files have.

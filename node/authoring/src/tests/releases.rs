@@ -131,6 +131,35 @@ async fn unchanged_release_signs_nothing() {
 }
 
 #[tokio::test]
+async fn mistyped_version_does_not_set_the_next_release_aside() {
+    for versions in [&["2.0", "21.0"][..], &["v12.1.0"]] {
+        let node = maker_of(versions).await;
+        draft(&node, "Zeder", "2.1.1");
+        assert_eq!(errors(publish(&node).await), ["version_leap"]);
+
+        let (mut request, _) = node.stage(SLUG);
+        request.drafts[0].latest = Some(false);
+        node.authoring.publish(request).await.unwrap();
+        assert!(listed(&node).last().unwrap().is_aside);
+    }
+}
+
+#[tokio::test]
+async fn fix_for_an_old_line_needs_no_answer() {
+    for (versions, fix) in [
+        (&["0.9", "1.0"][..], "0.9.1"),
+        (&["1.9", "2.0", "3.0"], "1.9.1"),
+        (&["2020-07-29", "2022-07-31"], "2020-07-29a"),
+        (&["2.7", "2102", "2102.1"], "2.7.1"),
+    ] {
+        let node = maker_of(versions).await;
+        draft(&node, "Eiche", fix);
+        publish(&node).await.unwrap();
+        assert!(listed(&node).last().unwrap().is_aside, "{fix}");
+    }
+}
+
+#[tokio::test]
 async fn same_files_correct_their_release() {
     let mut node = maker_of(&["2.0", "21.0"]).await;
     node.authoring.sources.clock = Clock::fixed("2026-11-30T13:00:00Z").unwrap();
