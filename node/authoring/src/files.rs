@@ -25,6 +25,7 @@ use kreisnetz_home::{FOLDER_MODE, SECRET_MODE, create_folder, io_failure, read_f
 
 use crate::publiccode::has_contacts;
 
+mod archives;
 mod attributes;
 pub(crate) mod datasets;
 pub(crate) mod git;
@@ -43,7 +44,7 @@ pub(crate) mod tree;
 
 pub use staging::stage;
 
-/// Maximum size of a file that is loaded to find its metadata.
+/// Maximum number of bytes of a file that are loaded to inspect it.
 const INSPECTED_BYTES_MAX: u64 = 64 << 20;
 
 /// Writes `source` to a new file, creating its folder.
@@ -94,13 +95,13 @@ pub(crate) fn admit(
     public: &PublicFiles<'_>,
     problems: &mut Vec<Problem>,
 ) -> Result<Vec<ManifestFile>, Failure> {
+    let mut inspection = Inspection::new(input, draft.is_software(), current, public);
     let current: BTreeSet<_> = current.iter().map(ManifestFile::sha256).collect();
     let mut listed = draft.files();
     // A picture may also be in a listed folder. The first matching listing counts below, so
     // pictures come first.
     listed.sort_by_key(|file| !file.is_picture);
 
-    let mut inspection = Inspection::new(input, public);
     let mut admitted = Vec::new();
     for name in staged::names(folder).map_err(|error| io_failure(folder, &error))? {
         let Some(listing) = listed
@@ -148,6 +149,7 @@ pub(crate) fn admit(
                 start: &start,
                 format,
                 is_in_tree,
+                member: None,
             };
             inspection
                 .check(&candidate)?

@@ -2,6 +2,7 @@
 //! directly.
 #![allow(clippy::unwrap_used)]
 
+mod archives;
 mod cancelled;
 mod files;
 mod forked;

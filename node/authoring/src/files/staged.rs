@@ -11,7 +11,7 @@ use kreisnetz_blobs::{FileDigests, open_beneath};
 use kreisnetz_entries::manifest::FILE_BYTES_MAX;
 use kreisnetz_home::io_failure;
 
-/// Number of bytes at the start of each file that are scanned for secrets and dumps.
+/// Number of bytes at the start of each file that are scanned for dumps, and for secrets unless it is text.
 pub(super) const SCANNED_BYTES: u64 = 1024 * 1024;
 const BUFFER_BYTES: usize = 256 * 1024;
 

@@ -135,7 +135,7 @@ async fn document_is_recognised_by_its_content() {
     assert_eq!(slugs, ["file_metadata", "document_macros"]);
 }
 
-fn archive(members: &[(&str, &[u8])]) -> Vec<u8> {
+pub(super) fn archive(members: &[(&str, &[u8])]) -> Vec<u8> {
     let mut archive = zip::ZipWriter::new(Cursor::new(Vec::new()));
     for (name, content) in members {
         archive
