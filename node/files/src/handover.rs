@@ -15,20 +15,20 @@ use kreisnetz_blobs::Blob;
 use kreisnetz_catalog::Keeper;
 use kreisnetz_entries::manifest::{Manifest, group_count};
 use kreisnetz_identity::{Digest, PublisherId};
-use kreisnetz_net::streams::SyncStream;
 use kreisnetz_replica::derived::visits::{self, Visit};
 use kreisnetz_replica::files::{AssetFiles, Demand};
 use tokio::time::{Instant, sleep, timeout};
 
 use super::holders::Holder;
 use super::keepers::{FIRST_KEEPERS, keepers_of};
+use super::lanes::Urgency;
 use super::session::{Answer, FileStream};
 use super::{Assets, session};
 
 /// Maximum number of assets whose upload progress is queried per round. The limit keeps us within
 /// the peers' rate limits.
 const ROUND_ASSETS_MAX: usize = 16;
-/// Timeout for one node's progress report.
+/// Timeout for one node's progress report, from when the stream is open.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
 /// Age in seconds at which a keeper's proof is renewed.
 const PROOF_SECONDS: u64 = 24 * 60 * 60;
@@ -114,7 +114,7 @@ impl Upload {
     }
 
     /// Asks a keeper about the asset. Returns `None` if the stream fails.
-    async fn ask(&self, stream: &mut FileStream<SyncStream>) -> Option<Held> {
+    async fn ask(&self, stream: &mut FileStream) -> Option<Held> {
         let set = self.asset.id();
         let summary = self.asset.summary;
         match session::have(stream, set).await? {
@@ -162,7 +162,7 @@ pub(super) async fn run(assets: Assets) {
 }
 
 impl Assets {
-    /// Repeats [`Self::hand_over`] until each set has a holder, from which the other keepers fetch it.
+    /// Repeats [`Self::visit`] until each set has a holder, from which the other keepers fetch it.
     async fn visit_keepers(&self) -> Result<(), Failure> {
         let mut uploads = self.uploads(1).await?;
         let mut pause = FIRST_PAUSE;
@@ -172,7 +172,7 @@ impl Assets {
                 pause = PAUSE_MIN;
             }
             sleep(pause).await;
-            self.hand_over(&mut uploads).await?;
+            self.visit(&mut uploads, Urgency::Background).await?;
 
             let before = uploads.assets.len();
             uploads.assets.retain(|upload| upload.holders.is_empty());
@@ -235,9 +235,18 @@ impl Assets {
         })
     }
 
+    /// Visits the keepers once, for a user who is waiting. Returns the progress of each asset.
+    pub async fn hand_over(&self, uploads: &mut Uploads) -> Result<Vec<HandoverAsset>, Failure> {
+        self.visit(uploads, Urgency::User).await
+    }
+
     /// Connects to the keepers, and asks the connected ones how far they are. Returns the progress
     /// of each asset.
-    pub async fn hand_over(&self, uploads: &mut Uploads) -> Result<Vec<HandoverAsset>, Failure> {
+    async fn visit(
+        &self,
+        uploads: &mut Uploads,
+        urgency: Urgency,
+    ) -> Result<Vec<HandoverAsset>, Failure> {
         let candidates = self.candidates();
         let nodes = self.reachable_nodes().await;
         let connected = self.connected_members().await;
@@ -260,7 +269,7 @@ impl Assets {
                 // This also keeps an existing connection open.
                 let _ = self.net.connect(node.contact.clone()).await;
                 if node.is_connected {
-                    probes.push(self.probe(node, &uploads.assets, indices));
+                    probes.push(self.probe(node, &uploads.assets, indices, urgency));
                 }
             }
         }
@@ -308,12 +317,17 @@ impl Assets {
         node: &Holder,
         uploads: &[Upload],
         indices: &[usize],
+        urgency: Urgency,
     ) -> Vec<(usize, PublisherId, Held)> {
-        let peer = node.contact.peer();
+        // The wait for a turn has no timeout. Otherwise a keeper from which we are copying much would
+        // never be asked, and would seem to lack our files.
+        let Some(Answer::Has(mut stream)) = session::open(self, &node.contact, urgency).await
+        else {
+            return Vec::new();
+        };
+
         let mut answers = Vec::new();
         let exchange = async {
-            let stream = self.net.open_files(peer).await.ok()?.ok()?;
-            let mut stream = FileStream::new(stream, peer);
             for &index in indices {
                 answers.push((
                     index,

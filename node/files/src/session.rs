@@ -151,10 +151,7 @@ pub(super) async fn manifest(stream: &mut FileStream, set: Digest) -> Option<Ans
     answer.await.map_or_else(PeerError::answer, Some)
 }
 
-pub(super) async fn have(
-    stream: &mut FileStream<impl AsyncRead + AsyncWrite + Unpin>,
-    set: Digest,
-) -> Option<Answer<Have>> {
+pub(super) async fn have(stream: &mut FileStream, set: Digest) -> Option<Answer<Have>> {
     let header = async {
         write(stream, &TransferRequest::Have { set }).await?;
         read_header(stream, idle_deadline()).await

@@ -12,7 +12,7 @@ use rustix::process::{Pid, Signal, kill_process};
 
 use crate::charter::start;
 use crate::compromised_keys::wait_version;
-use crate::durability::{is_intact, publish};
+use crate::durability::{is_intact, publish, write};
 use crate::firewalls::town;
 use crate::portals::restart_with_web;
 use crate::software::{assert_refused, assert_says, checkout, download, run};
@@ -101,6 +101,34 @@ fn small_download_passes_two_large_ones() {
     wait_for("both downloads to begin", || have_begun(user, LARGE));
     download(user, "uelzen/small");
     assert!(!LARGE.iter().any(|bytes| is_intact(user, *bytes)));
+}
+
+#[test]
+#[ignore = "slow: takes five seconds or more"]
+fn handover_takes_turns_with_two_downloads() {
+    // They end within a holder's turn, so they give up a stream only to somebody who waits for it.
+    const LARGE: [usize; 2] = [1_900_000, 1_900_001];
+    let mut town = Town::founded(2);
+    town.nodes[0].set("assets.upload_rate", "64KiB");
+    town.nodes[1].set("assets.keep_copies", "false");
+    start(&mut town.nodes);
+    let [keeper, author] = &town.nodes[..] else {
+        unreachable!()
+    };
+    for (slug, bytes) in [("one", LARGE[0]), ("two", LARGE[1])] {
+        publish(keeper, slug, bytes);
+    }
+    wait_version(author, "uelzen/two", "2.1.0");
+
+    let _large = ["one", "two"].map(|slug| {
+        let mut command = author.command(&["download", &format!("uelzen/{slug}"), "--to"]);
+        Running(command.arg(town.folder().join(slug)).spawn().unwrap())
+    });
+    wait_for("both downloads to begin", || have_begun(author, LARGE));
+    write(author, "small", 1_000);
+    author.publish_with(&["--yes", "--wait", "1"]).ok();
+    assert!(is_intact(keeper, 1_000));
+    assert!(!LARGE.iter().any(|bytes| is_intact(author, *bytes)));
 }
 
 #[test]
