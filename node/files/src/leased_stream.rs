@@ -54,7 +54,9 @@ impl Drop for Lease {
         runtime.spawn(async move {
             let closing = async move {
                 stream.close().await?;
-                // A response that nobody waits for any more ends this too, and the stream is reset.
+                // Until the peer closes or resets its end, it may answer our next stream with BUSY.
+                // A response that nobody waits for any more ends the wait early. We send no reset
+                // then, because yamux resets only a stream that is dropped without being closed.
                 stream.read(&mut [0]).await
             };
             let _ = timeout(CLOSING_MAX, closing).await;

@@ -65,7 +65,8 @@ pub(super) enum PeerError {
 }
 
 impl PeerError {
-    /// Returns what this says in place of an answer. A busy peer may close a stream before we have asked.
+    /// Returns what this says in place of an answer. A peer answers one stream too many with BUSY, and
+    /// resets any further one, so a reset means the same as BUSY.
     fn answer<T>(self) -> Option<Answer<T>> {
         (self == Self::Unavailable).then_some(Answer::Busy)
     }
