@@ -19,6 +19,7 @@ use tokio::time::{Instant, sleep};
 
 use super::download::{Download, Ground, Missing, TURN_MAX, TurnEnd};
 use super::holders::{Dials, Holder, Search, Sender, first_answer};
+use super::listed::{assets_of, is_current};
 use super::session::{FileStream, PeerError};
 use super::{Assets, session};
 
@@ -211,7 +212,7 @@ impl Assets {
     async fn is_past(&self, asset: &AssetFiles) -> Result<bool, Failure> {
         let publisher = asset.entry_key.publisher;
         let listed = self
-            .run_blocking(move |assets| Ok(assets.assets_of(&publisher)))
+            .run_blocking(move |assets| Ok(assets_of(&assets.store_view.snapshot(), &publisher)))
             .await?;
         let mut listed = listed.iter().flatten();
         Ok(listed.any(|(files, demand)| files.id() == asset.id() && *demand == Demand::Past))
@@ -253,7 +254,7 @@ impl Assets {
 
     async fn is_still_current(&self, set: &FileSet) -> Result<bool, Failure> {
         let set = set.clone();
-        self.run_blocking(move |assets| Ok(assets.is_current(&set)))
+        self.run_blocking(move |assets| Ok(is_current(&assets.store_view.snapshot(), &set)))
             .await
     }
 

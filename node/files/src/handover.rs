@@ -22,6 +22,7 @@ use tokio::time::{Instant, sleep, timeout};
 use super::holders::Holder;
 use super::keepers::{FIRST_KEEPERS, keepers_of};
 use super::lanes::Urgency;
+use super::listed::assets_of;
 use super::session::{Answer, FileStream};
 use super::{Assets, session};
 
@@ -192,9 +193,8 @@ impl Assets {
     }
 
     fn read_uploads(&self, wanted: usize) -> Result<Uploads, Failure> {
-        let own = self.store_view.snapshot().own_id();
-        let all = self
-            .assets_of(&own)
+        let snapshot = self.store_view.snapshot();
+        let all = assets_of(&snapshot, &snapshot.own_id())
             .ok_or_else(|| Failure::internal("the own assets could not be read"))?;
         let all: Vec<_> = all
             .into_iter()

@@ -15,8 +15,10 @@ mod handover;
 mod holders;
 mod housekeeping;
 mod keepers;
+mod keeping;
 mod lanes;
 mod leased_stream;
+mod listed;
 mod manifest;
 pub mod pictures;
 mod pipeline;
@@ -64,7 +66,7 @@ pub struct Assets {
     /// Set once it is decided which files are served.
     is_serving: tokio::sync::watch::Sender<bool>,
     /// The assets that [`Self::tidy`] has read.
-    cache: Arc<Mutex<retention::AssetCache>>,
+    cache: Arc<Mutex<listed::ListedSets>>,
     /// The file sets that this node should keep, and has failed to fetch.
     lacking: tokio::sync::watch::Sender<BTreeMap<Digest, housekeeping::Lacking>>,
     /// The file sets that were complete, and now lack something.
@@ -137,7 +139,7 @@ pub async fn run(assets: Assets, stop: CancellationToken) {
     tokio::select! {
         () = handover::run(assets.clone()) => {}
         () = scrub::run(assets.clone()) => {}
-        () = retention::hide_removed(assets.clone()) => {}
+        () = keeping::hide_removed(assets.clone()) => {}
         () = housekeeping::run(assets, stop) => {}
     }
 }
@@ -146,5 +148,5 @@ pub async fn run(assets: Assets, stop: CancellationToken) {
 pub async fn serve_only(assets: Assets) {
     // Files are withheld until the first round.
     assets.tidy().await;
-    retention::hide_removed(assets).await;
+    keeping::hide_removed(assets).await;
 }
