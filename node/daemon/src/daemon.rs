@@ -161,10 +161,7 @@ fn spawn_common_tasks(node: &Node, parts: Tasks) {
     tasks.spawn_until_stop("lost_entries", forks::save_lost_entries(node.clone()));
     tasks.spawn_until_stop("sweeping", sweeping::run(node.clone()));
     tasks.spawn_until_stop("erasure", erasure::run(node.clone()));
-    tasks.spawn_until_stop(
-        "pictures",
-        kreisnetz_files::pictures::run(node.assets.clone()),
-    );
+    tasks.spawn_until_stop("pictures", node.assets.pictures.clone().run());
     if let Some(isolation) = parts.isolation {
         tasks.spawn_until_stop("isolation", isolation.run());
     }

@@ -39,7 +39,7 @@ use kreisnetz_authoring::Authoring;
 use kreisnetz_authoring::proposals::Proposals;
 use kreisnetz_catalog::{Head, Rank};
 use kreisnetz_entries::LocalNode;
-use kreisnetz_files::Assets;
+use kreisnetz_files::{Assets, Handles};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::clock::Clock;
 use kreisnetz_home::config::LoadedConfig;
@@ -178,15 +178,14 @@ impl Node {
         this_node: Option<watch::Receiver<LocalNode>>,
         supervisor: Supervisor,
     ) -> Self {
-        let Assets {
+        let Handles {
             net,
             book,
             storage,
             store_view,
             clock,
             timing,
-            ..
-        } = assets.clone();
+        } = assets.handles.clone();
         let disk_space = DiskSpace::new(&home);
 
         let contact = settings.config.node.contact.clone();

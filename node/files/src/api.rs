@@ -5,19 +5,19 @@ use std::fs::File;
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{Failure, failure};
-use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{FetchData, FetchProgress, FileOrigin, Publisher};
-use kreisnetz_blobs::{Blob, ReadError};
+use kreisnetz_api::{FetchData, FetchProgress, FileOrigin};
+use kreisnetz_blobs::Blob;
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_home::blocking::spawn_blocking;
-use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_identity::Digest;
 use kreisnetz_query::{Offer, PermittedAsset, describe_file};
-use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::files::{AssetFiles, NamedAsset, checksum_mismatch, write_failure};
 use tokio::sync::watch;
 
-use super::Assets;
+use super::archive::Archive;
 use super::fetch::{FetchOutcome, FileSelection, distinct_bytes};
+use super::stored::{is_stored, not_stored, read_verified};
+use super::{Assets, run_blocking};
 
 impl Assets {
     /// Downloads the selected files of an asset, or only plans the download in a dry run.
@@ -61,8 +61,8 @@ impl Assets {
         } else if dry_run {
             self.predict_fetch(files, &selection).await?
         } else {
-            let fetching = self.fetch_patiently(files, &selection, progress);
-            self.unless_changed(&files.set(), fetching).await?
+            let fetching = self.fetcher.fetch_patiently(files, &selection, progress);
+            self.fetcher.unless_changed(&files.set(), fetching).await?
         };
 
         let mut listed = self.describe_files(files.id(), &manifest).await?;
@@ -88,13 +88,13 @@ impl Assets {
             total_bytes: fetched + resumed,
             fetched_bytes: fetched,
             resumed_bytes: resumed,
-            holders: self.describe_holders(&holders),
+            holders: self.peers.describe_holders(&holders),
             to: None,
         })
     }
 
     async fn is_behind(&self, asset: &NamedAsset) -> bool {
-        let status = self.net.status().await;
+        let status = self.handles.net.status().await;
         status.is_ok_and(|status| status.awaited.contains(&asset.entry_key.publisher))
     }
 
@@ -119,7 +119,7 @@ impl Assets {
         files: &AssetFiles,
         selection: &FileSelection,
     ) -> Result<FetchOutcome, Failure> {
-        let plan = self.plan(files, selection).await?;
+        let plan = self.fetcher.plan(files, selection).await?;
         let total = distinct_bytes(&plan.manifest, selection);
         Ok(FetchOutcome {
             manifest: plan.manifest,
@@ -127,6 +127,11 @@ impl Assets {
             resumed: plan.stored_bytes,
             holders: plan.holders,
         })
+    }
+
+    /// Whether all files of the set `id` are stored.
+    pub fn is_stored(&self, id: &Digest) -> bool {
+        is_stored(&self.store, id)
     }
 
     /// Lists an asset's files with their download progress. Empty if the manifest is not stored, and
@@ -164,40 +169,25 @@ impl Assets {
         let missing = || failure!("error-not_found-ref", ref = format!("{reference}/{path}"));
         let file = manifest.file(path).ok_or_else(missing)?;
 
-        let assets = self.clone();
+        let store = Arc::clone(&self.store);
         let file = file.clone();
-        let open = move || Ok::<_, Failure>((assets.read_verified(&id, &file)?, file.size()));
+        let open = move || Ok::<_, Failure>((read_verified(&store, &id, &file)?, file.size()));
         spawn_blocking(open).await.map_err(Failure::internal)?
     }
 
-    /// Verifies a file's checksums and opens it. Blocking.
-    pub(super) fn read_verified(&self, id: &Digest, file: &ManifestFile) -> Result<File, Failure> {
-        if !self.store.holds(id, &file.into()) {
-            return Err(not_stored());
-        }
-        let opened = self.store.read(file);
-        opened.map_err(|error| self.read_failure(id, error))
-    }
-
-    /// Explains why a file of the set `id` cannot be read. If the SHA-256 does not match, marks the
-    /// set as invalid and deletes its files.
-    pub(super) fn read_failure(&self, id: &Digest, error: ReadError) -> Failure {
-        match error {
-            ReadError::Incomplete => not_stored(),
-            ReadError::Io(error) => Failure::internal(format!("reading a stored file: {error}")),
-            ReadError::ChecksumMismatch => {
-                tracing::warn!(event = "false_checksum", set = %id, "manifest has a wrong SHA-256; deleting its files");
-                if let Err(error) = self.store.set_valid(id, false) {
-                    return write_failure(&error);
-                }
-                self.collect_garbage();
-                checksum_mismatch()
-            }
-        }
+    /// Prepares a zip archive of an asset's files. Fails with `files_incomplete` unless all files
+    /// are stored.
+    pub async fn archive(&self, asset: &PermittedAsset) -> Result<Archive, Failure> {
+        let (set, manifest) = self.stored_manifest(asset).await?;
+        let store = Arc::clone(&self.store);
+        let clock = self.handles.clock;
+        let name = asset.label.folder_name(&asset.reference.replace('/', "-"));
+        let prepare = move || Archive::new(store, clock, set, manifest, &name);
+        spawn_blocking(prepare).await.map_err(Failure::internal)?
     }
 
     /// Returns the id and the manifest of an asset's file set.
-    pub(super) async fn stored_manifest(
+    async fn stored_manifest(
         &self,
         asset: &NamedAsset,
     ) -> Result<(Digest, Arc<Manifest>), Failure> {
@@ -211,10 +201,10 @@ impl Assets {
     }
 
     async fn read_manifest(&self, id: Digest) -> Result<Option<Arc<Manifest>>, Failure> {
-        self.run_blocking(move |assets| {
-            assets
-                .manifests
-                .get(&assets.store, id)
+        let store = Arc::clone(&self.store);
+        run_blocking(&self.manifests, move |manifests| {
+            manifests
+                .get(&store, id)
                 .map_err(|error| write_failure(&error))
         })
         .await
@@ -240,30 +230,11 @@ impl Assets {
 
         spawn_blocking(list).await.map_err(Failure::internal)?
     }
-
-    pub fn describe_holders(&self, holders: &BTreeSet<PublisherId>) -> Vec<Publisher> {
-        let Snapshot {
-            derived,
-            membership,
-            ..
-        } = self.store_view.snapshot();
-        holders
-            .iter()
-            .filter_map(|id| Some(membership.publisher(derived.publisher(id)?)))
-            .collect()
-    }
 }
 
 impl Offer for Assets {
     /// Other files are not offered, because that would reveal which ones the staff have downloaded.
     fn includes(&self, asset: &AssetFiles, is_own: bool) -> bool {
-        let id = asset.id();
-        let is_offered =
-            self.offers_files && asset.is_free && !self.unoffered.borrow().contains(&id);
-        (is_own || is_offered) && self.is_stored(&id)
+        (is_own || self.keeper.offers(asset)) && self.is_stored(&asset.id())
     }
-}
-
-pub(super) fn not_stored() -> Failure {
-    failure!("error-files_incomplete-not_held").hint(msg!("hint-files_incomplete-not_held"))
 }

@@ -5,51 +5,50 @@ use std::io::{self, Read, Write};
 use std::sync::Arc;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_blobs::Blob;
+use kreisnetz_blobs::{Blob, BlobStore};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
-use kreisnetz_home::blocking::spawn_blocking;
+use kreisnetz_home::clock::Clock;
 use kreisnetz_identity::Digest;
-use kreisnetz_query::PermittedAsset;
 use kreisnetz_replica::bundle::chunks::into_failure;
 use kreisnetz_replica::files::hazard_failure;
 use zip::DateTime;
 
-use super::Assets;
-use crate::api::not_stored;
+use crate::stored::{not_stored, read_failure, read_verified};
 use crate::zip_stream::ZipStream;
 
 /// A fully stored asset that can be written as a zip archive.
 pub struct Archive {
-    assets: Assets,
+    store: Arc<BlobStore>,
+    clock: Clock,
     set: Digest,
     manifest: Arc<Manifest>,
     /// Name of the archive and of its only top-level folder.
     pub name: String,
 }
 
-impl Assets {
-    /// Prepares a zip archive of an asset's files. Fails with `files_incomplete` unless all files
-    /// are stored.
-    pub async fn archive(&self, asset: &PermittedAsset) -> Result<Archive, Failure> {
-        let (set, manifest) = self.stored_manifest(asset).await?;
-        let archive = Archive {
-            assets: self.clone(),
+impl Archive {
+    /// Fails with `files_incomplete` unless all files are stored. Blocking.
+    pub(super) fn new(
+        store: Arc<BlobStore>,
+        clock: Clock,
+        set: Digest,
+        manifest: Arc<Manifest>,
+        name: &str,
+    ) -> Result<Self, Failure> {
+        let archive = Self {
+            store,
+            clock,
             set,
             manifest,
-            name: portable_path(&asset.label.folder_name(&asset.reference.replace('/', "-"))),
+            name: portable_path(name),
         };
-
-        let checked = spawn_blocking(move || {
-            let mut blobs = archive.tree()?.into_iter().map(Blob::from);
-            let is_stored = blobs.all(|blob| archive.assets.store.holds(&set, &blob));
-            Ok::<_, Failure>(is_stored.then_some(archive))
-        });
-        let archive = checked.await.map_err(Failure::internal)??;
-        archive.ok_or_else(not_stored)
+        let mut blobs = archive.tree()?.into_iter().map(Blob::from);
+        if !blobs.all(|blob| archive.store.holds(&set, &blob)) {
+            return Err(not_stored());
+        }
+        Ok(archive)
     }
-}
 
-impl Archive {
     /// Returns the number of files, with which the memory for a zip archive grows.
     pub fn file_count(&self) -> usize {
         self.manifest.files().len()
@@ -67,7 +66,7 @@ impl Archive {
 
         let day = self.today().unwrap_or_default();
         let open = move |file: &ManifestFile| {
-            let content = self.assets.read_verified(&self.set, file);
+            let content = read_verified(&self.store, &self.set, file);
             content.map_err(io::Error::other)
         };
         ZipStream::new(members, day, open).map_err(Failure::internal)
@@ -88,8 +87,9 @@ impl Archive {
             None => self.tree()?,
         };
         for file in files {
-            let opened = self.assets.store.open_unverified(file);
-            let mut content = opened.map_err(|error| self.assets.read_failure(&self.set, error))?;
+            let opened = self.store.open_unverified(file);
+            let mut content =
+                opened.map_err(|error| read_failure(&self.store, &self.set, error))?;
             io::copy(&mut content, &mut output).map_err(failed)?;
         }
         output.flush().map_err(failed)
@@ -102,7 +102,7 @@ impl Archive {
     }
 
     fn today(&self) -> Option<DateTime> {
-        let day = kreisnetz_home::clock::day_of(self.assets.clock.now());
+        let day = kreisnetz_home::clock::day_of(self.clock.now());
         let month = day.month().unsigned_abs();
         let date = day.day().unsigned_abs();
         DateTime::from_date_and_time(day.year().unsigned_abs(), month, date, 0, 0, 0).ok()

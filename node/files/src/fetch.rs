@@ -1,6 +1,10 @@
 //! Fetches the files of one asset: reserves space, gives each holder a turn, and checks the result.
 
+mod manifest;
+mod small_file;
+
 use std::collections::BTreeSet;
+use std::sync::Arc;
 use std::time::Duration;
 
 use kreisnetz_api::FetchProgress;
@@ -9,19 +13,26 @@ use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_blobs::{Blob, BlobStore, Checksums, FileSet, Purpose, WriteError};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_home::blocking::spawn_blocking;
+use kreisnetz_home::clock::Clock;
+use kreisnetz_home::timing::Timing;
 use kreisnetz_identity::{Digest, PublisherId};
-use kreisnetz_net::handle::Link;
+use kreisnetz_net::handle::{Link, NetworkHandle};
 use kreisnetz_replica::derived::KnownPublisher;
 use kreisnetz_replica::files::{AssetFiles, Demand, entry_changed, room_failure, write_failure};
+use kreisnetz_replica::storage::StoreView;
 use libp2p::PeerId;
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 
 use super::download::{Download, Ground, Missing, TURN_MAX, TurnEnd};
-use super::holders::{Dials, Holder, Search, Sender, first_answer};
-use super::listed::{assets_of, is_current};
-use super::session::{FileStream, PeerError};
-use super::{Assets, session};
+use super::handles::Handles;
+use super::holders::{Dials, Search, Sender, first_answer};
+use super::lacking::LackingSets;
+use super::listed::{assets_of, entry_name, is_current};
+use super::peers::{Holder, Peers};
+use super::session::{FileStream, PeerError, Streams};
+use super::stored::read_verified;
+use super::{run_blocking, session};
 
 /// Minimum number of fruitless rounds before a fetch fails. Hostile holders can stretch one round
 /// beyond the `fetch_timeout`.
@@ -30,7 +41,7 @@ const STALLED_ROUNDS_MIN: u32 = 3;
 /// keeps a fetch waiting no longer than a slow holder could.
 const REPORTED_STEP_BYTES: u64 = 256 * 1024;
 /// Pause after a round that yielded nothing.
-pub(super) const RETRY_INTERVAL: Duration = Duration::from_secs(2);
+const RETRY_INTERVAL: Duration = Duration::from_secs(2);
 /// Longest pause between two attempts to fetch files that have just been published.
 const RETRY_INTERVAL_MAX: Duration = Duration::from_secs(10);
 /// Interval for checking whether the publisher has been blocked during a fetch.
@@ -91,12 +102,12 @@ pub struct FetchOutcome {
 
 /// Result of a dry run.
 #[derive(Clone, Debug)]
-pub struct FetchPlan {
-    pub manifest: Manifest,
+pub(super) struct FetchPlan {
+    pub(super) manifest: Manifest,
     /// Bytes already stored.
-    pub(crate) stored_bytes: u64,
+    pub(super) stored_bytes: u64,
     /// Members that the files could be requested from.
-    pub holders: BTreeSet<PublisherId>,
+    pub(super) holders: BTreeSet<PublisherId>,
 }
 
 /// What the holders have sent during one download.
@@ -133,9 +144,45 @@ fn incomplete(progress: &FetchProgress) -> Failure {
     progress.failure(ErrorCode::FilesIncomplete, summary)
 }
 
-impl Assets {
+/// Downloads files into the store. It is told which ones, and does not decide how long they stay.
+#[derive(Debug)]
+pub struct Fetcher {
+    store: Arc<BlobStore>,
+    peers: Arc<Peers>,
+    streams: Arc<Streams>,
+    lacking: LackingSets,
+    net: NetworkHandle,
+    store_view: StoreView,
+    clock: Clock,
+    timing: Timing,
+}
+
+impl Fetcher {
+    pub(super) fn new(
+        handles: &Handles,
+        store: Arc<BlobStore>,
+        peers: Arc<Peers>,
+        streams: Arc<Streams>,
+        lacking: LackingSets,
+    ) -> Self {
+        Self {
+            store,
+            peers,
+            streams,
+            lacking,
+            net: handles.net.clone(),
+            store_view: handles.store_view.clone(),
+            clock: handles.clock,
+            timing: handles.timing,
+        }
+    }
+
+    pub(super) fn search<'a>(&'a self, asset: &'a AssetFiles, dials: Dials) -> Search<'a> {
+        Search::new(&self.peers, &self.streams, asset, dials)
+    }
+
     /// Determines what a download would transfer, and from whom. Downloads only the manifest.
-    pub async fn plan(
+    pub(super) async fn plan(
         &self,
         asset: &AssetFiles,
         selection: &FileSelection,
@@ -162,7 +209,7 @@ impl Assets {
     /// Like `fetch`, but keeps asking while the files may be on their way to a keeper. If
     /// their publisher accepts no connections, they cannot be had before they arrive there.
     pub async fn fetch_patiently(
-        &self,
+        self: &Arc<Self>,
         asset: &AssetFiles,
         selection: &FileSelection,
         progress: &watch::Sender<FetchProgress>,
@@ -174,7 +221,7 @@ impl Assets {
             FetchCause::Request
         };
 
-        let mut search = Search::new(self, asset, Dials::All);
+        let mut search = self.search(asset, Dials::All);
         search.progress = progress.clone();
 
         let deadline = Instant::now() + self.spread_time_left(&asset.entry_key.publisher);
@@ -187,7 +234,7 @@ impl Assets {
             if has_no_holder && self.is_past(asset).await? {
                 return Err(self.only_at_publisher(asset));
             }
-            let is_hopeless = search.is_refused() || self.candidates().is_empty();
+            let is_hopeless = search.is_refused() || self.peers.candidates().is_empty();
             if !has_no_holder || is_hopeless || Instant::now() >= deadline {
                 return result;
             }
@@ -211,9 +258,10 @@ impl Assets {
     /// Whether `asset` is a release that no keeper fetches.
     async fn is_past(&self, asset: &AssetFiles) -> Result<bool, Failure> {
         let publisher = asset.entry_key.publisher;
-        let listed = self
-            .run_blocking(move |assets| Ok(assets_of(&assets.store_view.snapshot(), &publisher)))
-            .await?;
+        let snapshot = self.store_view.snapshot();
+        let listed = spawn_blocking(move || assets_of(&snapshot, &publisher))
+            .await
+            .map_err(Failure::internal)?;
         let mut listed = listed.iter().flatten();
         Ok(listed.any(|(files, demand)| files.id() == asset.id() && *demand == Demand::Past))
     }
@@ -227,7 +275,7 @@ impl Assets {
         failure!("error-no_holder-past", publisher = publisher.as_str()).hint(msg!(
             "hint-no_holder-past",
             publisher,
-            ref = self.name(&asset.set())
+            ref = entry_name(&self.store_view, &asset.set())
         ))
     }
 
@@ -244,7 +292,7 @@ impl Assets {
                 changes.changed().await.map_err(Failure::internal)?;
             }
             self.store_view.snapshot().require_unblocked(&set.key())?;
-            Err(entry_changed(&self.name(set)))
+            Err(entry_changed(&entry_name(&self.store_view, set)))
         };
         tokio::select! {
             fetched = fetching => fetched,
@@ -254,8 +302,10 @@ impl Assets {
 
     async fn is_still_current(&self, set: &FileSet) -> Result<bool, Failure> {
         let set = set.clone();
-        self.run_blocking(move |assets| Ok(is_current(&assets.store_view.snapshot(), &set)))
+        let snapshot = self.store_view.snapshot();
+        spawn_blocking(move || is_current(&snapshot, &set))
             .await
+            .map_err(Failure::internal)
     }
 
     /// Returns how much longer the files of a publisher's latest change may need to reach a keeper.
@@ -271,7 +321,7 @@ impl Assets {
 
     /// Downloads and verifies the missing parts of an asset. A retry resumes the download.
     pub(super) async fn fetch(
-        &self,
+        self: &Arc<Self>,
         search: &Search<'_>,
         selection: &FileSelection,
         cause: FetchCause,
@@ -282,16 +332,16 @@ impl Assets {
         let id = asset.id();
         let publisher = asset.entry_key.publisher;
         let owned = AssetFiles::clone(asset);
-        self.run_blocking(move |assets| assets.admit(&owned, cause, 0))
-            .await?;
+        run_blocking(self, move |fetcher| fetcher.admit(&owned, cause, 0)).await?;
         let (manifest, sender) = self.find_manifest(search).await?;
 
         let owned = AssetFiles::clone(asset);
         let files = manifest.clone();
         let wanted = selection.clone();
-        let (missing, missing_bytes) = self
-            .run_blocking(move |assets| assets.prepare(&owned, &files, &wanted, cause))
-            .await?;
+        let (missing, missing_bytes) = run_blocking(self, move |fetcher| {
+            fetcher.prepare(&owned, &files, &wanted, cause)
+        })
+        .await?;
 
         let total = distinct_bytes(&manifest, selection);
         let resumed = total - missing_bytes;
@@ -310,12 +360,13 @@ impl Assets {
         let wanted = selection.clone();
         let set = asset.set();
         let arrived = download.checksums;
-        self.run_blocking(move |assets| assets.verify_checksums(&set, &files, &wanted, &arrived))
-            .await?;
+        run_blocking(self, move |fetcher| {
+            fetcher.verify_checksums(&set, &files, &wanted, &arrived)
+        })
+        .await?;
 
         if *selection == FileSelection::All {
-            self.lacking
-                .send_if_modified(|lacking| lacking.remove(&id).is_some());
+            self.lacking.remove(&id);
         }
         Ok(FetchOutcome {
             fetched: missing_bytes,
@@ -323,17 +374,6 @@ impl Assets {
             holders,
             manifest,
         })
-    }
-
-    /// Runs `work` on a blocking thread.
-    pub(super) async fn run_blocking<T: Send + 'static>(
-        &self,
-        work: impl FnOnce(&Self) -> Result<T, Failure> + Send + 'static,
-    ) -> Result<T, Failure> {
-        let assets = self.clone();
-        spawn_blocking(move || work(&assets))
-            .await
-            .map_err(Failure::internal)?
     }
 
     /// Records the file set and checks that there is room for it. Returns the missing files and
@@ -377,9 +417,7 @@ impl Assets {
 
         // Peers must no longer be told that there is no room.
         if cause.purpose().is_copy() {
-            self.lacking.send_modify(|lacking| {
-                lacking.entry(id).and_modify(|set| set.has_no_room = false);
-            });
+            self.lacking.admit(id);
         }
         Ok((missing, bytes))
     }
@@ -540,7 +578,7 @@ impl Assets {
         let mut files: Vec<_> = manifest.files().iter().collect();
         files.retain(|file| selection.includes(file) && !arrived.confirms(file));
         for file in self.store.unconfirmed(set, files) {
-            self.read_verified(id, file)?;
+            read_verified(&self.store, id, file)?;
         }
 
         if *selection == FileSelection::All {

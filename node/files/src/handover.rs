@@ -6,25 +6,31 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{BuildHasher, RandomState};
 use std::ops::Range;
+use std::sync::Arc;
 use std::time::Duration;
 
 use futures::future::join_all;
 use kreisnetz_api::HandoverAsset;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_blobs::Blob;
+use kreisnetz_blobs::{Blob, BlobStore};
 use kreisnetz_catalog::Keeper;
 use kreisnetz_entries::manifest::{Manifest, group_count};
+use kreisnetz_home::clock::Clock;
 use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_net::handle::NetworkHandle;
 use kreisnetz_replica::derived::visits::{self, Visit};
 use kreisnetz_replica::files::{AssetFiles, Demand};
+use kreisnetz_replica::storage::{StorageHandle, StoreView};
 use tokio::time::{Instant, sleep, timeout};
 
-use super::holders::Holder;
+use super::handles::Handles;
 use super::keepers::{FIRST_KEEPERS, keepers_of};
 use super::lanes::Urgency;
 use super::listed::assets_of;
-use super::session::{Answer, FileStream};
-use super::{Assets, session};
+use super::peers::{Holder, Peers};
+use super::session::{Answer, FileStream, Streams};
+use super::stored::is_stored;
+use super::{run_blocking, session};
 
 /// Maximum number of assets whose upload progress is queried per round. The limit keeps us within
 /// the peers' rate limits.
@@ -141,35 +147,66 @@ impl Upload {
     }
 }
 
-/// Visits the keepers whenever that is due. Runs until the node stops.
-pub(super) async fn run(assets: Assets) {
-    let mut changes = assets.store_view.changes();
-    loop {
-        let head = changes.borrow_and_update().own_rank();
-        let published = async { changes.wait_for(|now| now.own_rank() != head).await.is_ok() };
-        let visiting = async {
-            while let Err(failure) = assets.visit_keepers().await {
-                tracing::warn!(event = "keepers_not_visited", %failure, "failed to check who keeps our files");
-                sleep(PAUSE_MAX).await;
-            }
-            std::future::pending().await
-        };
-        tokio::select! {
-            () = visiting, if head.is_some() => {}
-            () = sleep(REVIEW_INTERVAL) => {}
-            is_running = published => if !is_running { return },
-        }
-    }
+/// Gets our own files to their keepers.
+#[derive(Debug)]
+pub struct Handover {
+    store: Arc<BlobStore>,
+    peers: Arc<Peers>,
+    streams: Arc<Streams>,
+    net: NetworkHandle,
+    store_view: StoreView,
+    storage: StorageHandle,
+    clock: Clock,
+    poll_interval: Duration,
 }
 
-impl Assets {
+impl Handover {
+    pub(super) fn new(
+        handles: &Handles,
+        store: Arc<BlobStore>,
+        peers: Arc<Peers>,
+        streams: Arc<Streams>,
+    ) -> Self {
+        Self {
+            store,
+            peers,
+            streams,
+            net: handles.net.clone(),
+            store_view: handles.store_view.clone(),
+            storage: handles.storage.clone(),
+            clock: handles.clock,
+            poll_interval: handles.timing.poll_interval,
+        }
+    }
+
+    /// Visits the keepers whenever that is due. Runs until the node stops.
+    pub(super) async fn run(self: &Arc<Self>) {
+        let mut changes = self.store_view.changes();
+        loop {
+            let head = changes.borrow_and_update().own_rank();
+            let published = async { changes.wait_for(|now| now.own_rank() != head).await.is_ok() };
+            let visiting = async {
+                while let Err(failure) = self.visit_keepers().await {
+                    tracing::warn!(event = "keepers_not_visited", %failure, "failed to check who keeps our files");
+                    sleep(PAUSE_MAX).await;
+                }
+                std::future::pending().await
+            };
+            tokio::select! {
+                () = visiting, if head.is_some() => {}
+                () = sleep(REVIEW_INTERVAL) => {}
+                is_running = published => if !is_running { return },
+            }
+        }
+    }
+
     /// Repeats [`Self::visit`] until each set has a holder, from which the other keepers fetch it.
-    async fn visit_keepers(&self) -> Result<(), Failure> {
+    async fn visit_keepers(self: &Arc<Self>) -> Result<(), Failure> {
         let mut uploads = self.uploads(1).await?;
         let mut pause = FIRST_PAUSE;
         while !uploads.assets.is_empty() {
-            while self.connected_nodes().await.is_empty() {
-                sleep(self.timing.poll_interval).await;
+            while self.peers.connected_nodes().await.is_empty() {
+                sleep(self.poll_interval).await;
                 pause = PAUSE_MIN;
             }
             sleep(pause).await;
@@ -187,9 +224,8 @@ impl Assets {
     }
 
     /// Returns the sets that fewer than `wanted` keepers are known to have. `wanted` is at least 1.
-    pub async fn uploads(&self, wanted: usize) -> Result<Uploads, Failure> {
-        self.run_blocking(move |assets| assets.read_uploads(wanted))
-            .await
+    pub async fn uploads(self: &Arc<Self>, wanted: usize) -> Result<Uploads, Failure> {
+        run_blocking(self, move |handover| handover.read_uploads(wanted)).await
     }
 
     fn read_uploads(&self, wanted: usize) -> Result<Uploads, Failure> {
@@ -212,7 +248,7 @@ impl Assets {
         let mut assets = Vec::new();
         for asset in all {
             let id = asset.id();
-            if visits.get(&id).is_some_and(is_proven) || !self.is_stored(&id) {
+            if visits.get(&id).is_some_and(is_proven) || !is_stored(&self.store, &id) {
                 continue;
             }
             if let Ok(Some(manifest)) = self.store.manifest(&id) {
@@ -247,9 +283,9 @@ impl Assets {
         uploads: &mut Uploads,
         urgency: Urgency,
     ) -> Result<Vec<HandoverAsset>, Failure> {
-        let candidates = self.candidates();
-        let nodes = self.reachable_nodes().await;
-        let connected = self.connected_members().await;
+        let candidates = self.peers.candidates();
+        let nodes = self.peers.reachable_nodes().await;
+        let connected = self.peers.connected_members().await;
 
         // The assets take turns.
         let mut indices: Vec<usize> = (0..uploads.assets.len()).collect();
@@ -288,8 +324,8 @@ impl Assets {
                 slug: upload.asset.entry_key.slug.to_string(),
                 total_bytes: upload.asset.summary.bytes,
                 sent_bytes: upload.progress(uploads.wanted),
-                held_by: self.describe_holders(&upload.holders),
-                without_room: self.describe_holders(&upload.without_room),
+                held_by: self.peers.describe_holders(&upload.holders),
+                without_room: self.peers.describe_holders(&upload.without_room),
                 waiting: waiting.len() as u64,
             }
         };
@@ -321,8 +357,7 @@ impl Assets {
     ) -> Vec<(usize, PublisherId, Held)> {
         // The wait for a turn has no timeout. Otherwise a keeper from which we are copying much would
         // never be asked, and would seem to lack our files.
-        let Some(Answer::Has(mut stream)) = session::open(self, &node.contact, urgency).await
-        else {
+        let Some(Answer::Has(mut stream)) = self.streams.open(&node.contact, urgency).await else {
             return Vec::new();
         };
 

@@ -6,22 +6,18 @@ use std::time::Duration;
 
 use futures::StreamExt;
 use futures::stream::FuturesUnordered;
-use kreisnetz_address::Contact;
 use kreisnetz_api::FetchProgress;
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Value, msg};
-use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_net::handle::Link;
-use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::files::AssetFiles;
 use tokio::sync::watch;
 use tokio::time::sleep;
 
-use super::Assets;
 use super::keepers::{FIRST_KEEPERS, keepers_of};
 use super::lanes::Urgency;
-use super::session::{self, Answer, FileStream};
+use super::peers::{Holder, Peers};
+use super::session::{Answer, FileStream, Streams};
 
 /// How long to wait for a holder's answer before also asking the next one.
 const HEDGE_DELAY: Duration = Duration::from_secs(1);
@@ -30,14 +26,6 @@ const IN_FLIGHT_MAX: usize = 8;
 /// Maximum number of members that a failure names. A node asks all its neighbours, and may have
 /// hundreds.
 const NAMED_MAX: usize = 16;
-
-/// A node that may hold files.
-#[derive(Clone, Debug)]
-pub(super) struct Holder {
-    pub(super) publisher: PublisherId,
-    pub(super) contact: Contact,
-    pub(super) is_connected: bool,
-}
 
 /// A holder that has answered, and the stream on which it can be asked for files.
 pub(super) type Sender = (Holder, FileStream);
@@ -55,7 +43,8 @@ pub(super) enum Dials {
 
 /// The search for nodes that have the files of one asset.
 pub(super) struct Search<'a> {
-    assets: &'a Assets,
+    peers: &'a Peers,
+    streams: &'a Streams,
     pub(super) asset: &'a AssetFiles,
     dials: Dials,
     /// Also names who is asked, since a client may stop waiting before the fetch fails.
@@ -65,9 +54,15 @@ pub(super) struct Search<'a> {
 }
 
 impl<'a> Search<'a> {
-    pub(super) fn new(assets: &'a Assets, asset: &'a AssetFiles, dials: Dials) -> Self {
+    pub(super) fn new(
+        peers: &'a Peers,
+        streams: &'a Streams,
+        asset: &'a AssetFiles,
+        dials: Dials,
+    ) -> Self {
         Self {
-            assets,
+            peers,
+            streams,
             asset,
             dials,
             progress: watch::Sender::default(),
@@ -84,7 +79,7 @@ impl<'a> Search<'a> {
 
     /// Opens a stream to `holder`, or records that it is busy.
     pub(super) async fn open(&self, holder: &Holder) -> Option<FileStream> {
-        match session::open(self.assets, &holder.contact, self.urgency()).await {
+        match self.streams.open(&holder.contact, self.urgency()).await {
             Some(Answer::Has(stream)) => Some(stream),
             Some(other) => self.record(holder, other),
             None => {
@@ -98,12 +93,12 @@ impl<'a> Search<'a> {
 
     /// Returns the nodes of the keepers, the adopters and the publisher, the connected ones first.
     pub(super) async fn likely_holders(&self) -> Vec<Holder> {
-        self.take_likely(&mut self.assets.reachable_nodes().await)
+        self.take_likely(&mut self.peers.reachable_nodes().await)
     }
 
     /// Returns the likely holders, followed by the other connected nodes.
     pub(super) async fn all_holders(&self) -> Vec<Holder> {
-        let mut nodes = self.assets.reachable_nodes().await;
+        let mut nodes = self.peers.reachable_nodes().await;
         let mut holders = self.take_likely(&mut nodes);
         holders.extend(
             nodes
@@ -120,9 +115,9 @@ impl<'a> Search<'a> {
     }
 
     fn take_likely(&self, nodes: &mut BTreeMap<PublisherId, Vec<Holder>>) -> Vec<Holder> {
-        let keepers = keepers_of(self.asset, &self.assets.candidates());
+        let keepers = keepers_of(self.asset, &self.peers.candidates());
         let keepers: Vec<PublisherId> = keepers.iter().map(|keeper| keeper.member).collect();
-        let mut users = self.assets.adopters(self.asset);
+        let mut users = self.peers.adopters(self.asset);
         users.push(self.asset.entry_key.publisher);
 
         let mut holders = Vec::new();
@@ -168,7 +163,7 @@ impl<'a> Search<'a> {
 
     /// Whether waiting is pointless, because no keeper with an address that has answered has room.
     pub(super) fn is_refused(&self) -> bool {
-        let mut keepers = keepers_of(self.asset, &self.assets.candidates());
+        let mut keepers = keepers_of(self.asset, &self.peers.candidates());
         let answers = self.answers();
         keepers.retain(|keeper| keeper.has_address && answers.contains_key(&keeper.member));
         !keepers.is_empty()
@@ -204,11 +199,10 @@ impl<'a> Search<'a> {
     }
 
     fn names(&self, members: impl Iterator<Item = PublisherId>) -> Vec<String> {
-        let derived = self.assets.store_view.snapshot().derived;
         let mut seen = BTreeSet::new();
         let mut distinct = members.filter(|member| seen.insert(*member));
         let named = distinct.by_ref().take(NAMED_MAX);
-        let mut names: Vec<String> = named.map(|member| derived.slug_of(&member)).collect();
+        let mut names: Vec<String> = named.map(|member| self.peers.slug_of(&member)).collect();
         if distinct.next().is_some() {
             names.push("…".to_owned());
         }
@@ -239,63 +233,5 @@ pub(super) async fn first_answer<T, F: Future<Output = Option<T>>>(
         if let Some(answer) = answer {
             return Some((holder, answer));
         }
-    }
-}
-
-impl Assets {
-    /// Returns the nodes of other members that are connected or have an address.
-    pub(super) async fn reachable_nodes(&self) -> BTreeMap<PublisherId, Vec<Holder>> {
-        let reports = self.net.peers().await.unwrap_or_default();
-        let reports: BTreeMap<_, _> = reports
-            .into_iter()
-            .map(|report| (report.peer, report))
-            .collect();
-        let mut nodes = self.nodes();
-        nodes.remove(&self.store_view.snapshot().own_id());
-
-        let mut reachable: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for (publisher, nodes) in nodes {
-            for contact in nodes.into_iter().map(|node| node.contact) {
-                let report = reports.get(&contact.peer());
-                let is_connected =
-                    report.is_some_and(|report| matches!(report.link, Link::Connected { .. }));
-                let has_address = !contact.addresses().is_empty()
-                    || report.is_some_and(|report| !report.addresses.is_empty());
-                if is_connected || has_address {
-                    let holder = Holder {
-                        publisher,
-                        contact,
-                        is_connected,
-                    };
-                    reachable.entry(publisher).or_default().push(holder);
-                }
-            }
-        }
-        reachable
-    }
-
-    pub(super) async fn connected_nodes(&self) -> Vec<Holder> {
-        let nodes = self.reachable_nodes().await.into_values().flatten();
-        nodes.filter(|node| node.is_connected).collect()
-    }
-
-    pub async fn connected_members(&self) -> BTreeSet<PublisherId> {
-        let nodes = self.connected_nodes().await;
-        nodes.iter().map(|node| node.publisher).collect()
-    }
-
-    fn adopters(&self, asset: &AssetFiles) -> Vec<PublisherId> {
-        let Snapshot {
-            derived,
-            membership,
-            ..
-        } = self.store_view.snapshot();
-        let live = derived
-            .adoptions_of(&asset.entry_key)
-            .into_iter()
-            .filter(|adoption| {
-                adoption.stage != Stage::Ended && membership.is_member_or_own(&adoption.adopter)
-            });
-        live.map(|adoption| adoption.adopter).collect()
     }
 }

@@ -11,10 +11,9 @@ use std::time::Duration;
 
 use futures::StreamExt;
 use futures::stream::FuturesUnordered;
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_blobs::{FileSet, Purpose};
+use kreisnetz_blobs::Purpose;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_net::handle::NetworkEvent;
+use kreisnetz_net::handle::{NetworkEvent, NetworkHandle};
 use kreisnetz_net::translate::Direction;
 use kreisnetz_replica::Snapshot;
 use tokio::sync::broadcast::error::RecvError;
@@ -22,12 +21,14 @@ use tokio::sync::{broadcast, mpsc};
 use tokio::time::{Instant, sleep_until, timeout};
 use tokio_util::sync::CancellationToken;
 
-use super::Assets;
-use super::fetch::{FetchCause, FileSelection};
-use super::holders::{Dials, Search};
+use super::fetch::{FetchCause, Fetcher, FileSelection};
+use super::handles::Handles;
+use super::keeping::FileKeeper;
+use super::lacking::LackingSets;
+use super::listed::entry_name;
 use kreisnetz_replica::derived::{Derived, MembershipView};
 use kreisnetz_replica::files::AssetFiles;
-use kreisnetz_replica::storage::throttle;
+use kreisnetz_replica::storage::{StoreView, throttle};
 
 /// Maximum interval between rounds, so that failed fetches are retried.
 const ROUND_INTERVAL_MAX: Duration = Duration::from_secs(120);
@@ -43,29 +44,6 @@ const GC_EVERY_ROUNDS: u64 = 30;
 const TURNS_MAX: usize = 8;
 /// Maximum duration of one publisher's turn.
 const TURN_TIMEOUT: Duration = Duration::from_secs(120);
-/// New files usually reach a neighbour within this time, so their absence is no reason to dial.
-const SPREAD_TIME: Duration = Duration::from_secs(60);
-/// Minimum time between two searches for one set that dial other nodes.
-const DIAL_PAUSE: Duration = Duration::from_hours(1);
-
-/// A file set that this node should keep, and has failed to fetch.
-#[derive(Clone, Debug)]
-pub(super) struct Lacking {
-    pub(super) set: FileSet,
-    pub(super) purpose: Purpose,
-    /// Otherwise nobody has supplied the files.
-    pub(super) has_no_room: bool,
-    since: Instant,
-    /// Until then, only the neighbours are asked.
-    dials_from: Instant,
-}
-
-impl Lacking {
-    pub(super) fn is_new(&self) -> bool {
-        self.since.elapsed() < SPREAD_TIME
-    }
-}
-
 /// The file sets to fetch, for each of their publishers.
 type Due = BTreeMap<PublisherId, Vec<(AssetFiles, Purpose)>>;
 
@@ -124,87 +102,172 @@ impl Pauses {
     }
 }
 
-/// Runs housekeeping until `stop` is cancelled.
-pub(super) async fn run(assets: Assets, stop: CancellationToken) {
-    let (sender, receiver) = mpsc::channel(1);
-    tokio::select! {
-        () = stop.cancelled() => {}
-        () = run_rounds(&assets, sender) => {}
-        () = run_turns(&assets, receiver) => {}
-    }
+/// Lets the fetcher supply what the keeper lacks.
+#[derive(Debug)]
+pub(super) struct Housekeeping {
+    keeper: Arc<FileKeeper>,
+    fetcher: Arc<Fetcher>,
+    lacking: LackingSets,
+    net: NetworkHandle,
+    store_view: StoreView,
+    round_pause: Duration,
 }
 
-/// Plans the rounds, and sends what each of them is to fetch.
-async fn run_rounds(assets: &Assets, turns: mpsc::Sender<Due>) {
-    let mut changes = assets.store_view.changes();
-    let mut fork_changes = assets.store_view.fork_changes();
-    let mut retries = Retries::default();
-    let mut pauses = Pauses::new(assets.timing.round_pause);
-
-    for round_number in 0_u64.. {
-        let Ok(mut events) = assets.net.events() else {
-            return;
-        };
-        let mut memberships = assets.store_view.changes();
-        let membership = memberships.borrow_and_update().membership.clone();
-        let catalogs = stored_catalogs(&assets.store_view.snapshot().derived);
-
-        let start = Instant::now();
-        let planned = assets.plan_round(round_number.is_multiple_of(GC_EVERY_ROUNDS));
-        let missing = planned.await.unwrap_or_else(|failure| {
-            tracing::error!(event = "files_not_settled", %failure, "failed to decide which files are kept");
-            Vec::new()
-        });
-        let pause = throttle::pause_after(start.elapsed(), assets.timing.round_pause);
-        let earliest = pauses.next_round(Instant::now(), pause);
-
-        let due = assets.by_publisher(retries.due(&missing));
-        if turns.send(due).await.is_err() {
-            return;
+impl Housekeeping {
+    pub(super) fn new(
+        handles: &Handles,
+        keeper: Arc<FileKeeper>,
+        fetcher: Arc<Fetcher>,
+        lacking: LackingSets,
+    ) -> Self {
+        Self {
+            keeper,
+            fetcher,
+            lacking,
+            net: handles.net.clone(),
+            store_view: handles.store_view.clone(),
+            round_pause: handles.timing.round_pause,
         }
+    }
 
-        let next_round = async {
-            tokio::select! {
-                () = inbound_connection(&mut events), if !missing.is_empty() => {}
-                () = assets.needs_round.notified() => {}
-                Ok(()) = changes.changed() => {}
-                Ok(()) = fork_changes.changed() => {}
-                is_idle = assets.wait_for_retry() => retries.is_idle = is_idle,
-            }
-            sleep_until(earliest).await;
-        };
-        let membership_change = async {
-            let is_urgent = |now: &Snapshot| {
-                !Arc::ptr_eq(&now.membership, &membership)
-                    && is_urgent_change(&membership, &now.membership, &catalogs)
+    /// Runs housekeeping until `stop` is cancelled.
+    pub(super) async fn run(&self, stop: CancellationToken) {
+        let (sender, receiver) = mpsc::channel(1);
+        tokio::select! {
+            () = stop.cancelled() => {}
+            () = self.run_rounds(sender) => {}
+            () = self.run_turns(receiver) => {}
+        }
+    }
+
+    /// Plans the rounds, and sends what each of them is to fetch.
+    async fn run_rounds(&self, turns: mpsc::Sender<Due>) {
+        let mut changes = self.store_view.changes();
+        let mut fork_changes = self.store_view.fork_changes();
+        let mut retries = Retries::default();
+        let mut pauses = Pauses::new(self.round_pause);
+
+        for round_number in 0_u64.. {
+            let Ok(mut events) = self.net.events() else {
+                return;
             };
-            memberships.wait_for(is_urgent).await.is_ok()
-        };
-        tokio::select! {
-            is_open = membership_change => if !is_open { return },
-            () = next_round => {}
+            let mut memberships = self.store_view.changes();
+            let membership = memberships.borrow_and_update().membership.clone();
+            let catalogs = stored_catalogs(&self.store_view.snapshot().derived);
+
+            let start = Instant::now();
+            let planned = self
+                .keeper
+                .plan_round(round_number.is_multiple_of(GC_EVERY_ROUNDS));
+            let missing = planned.await.unwrap_or_else(|failure| {
+                tracing::error!(event = "files_not_settled", %failure, "failed to decide which files are kept");
+                Vec::new()
+            });
+            let pause = throttle::pause_after(start.elapsed(), self.round_pause);
+            let earliest = pauses.next_round(Instant::now(), pause);
+
+            let due = self.by_publisher(retries.due(&missing));
+            if turns.send(due).await.is_err() {
+                return;
+            }
+
+            let next_round = async {
+                tokio::select! {
+                    () = inbound_connection(&mut events), if !missing.is_empty() => {}
+                    () = self.keeper.round_requested() => {}
+                    Ok(()) = changes.changed() => {}
+                    Ok(()) = fork_changes.changed() => {}
+                    is_idle = self.lacking.wait_for_retry(self.round_pause, ROUND_INTERVAL_MAX) => retries.is_idle = is_idle,
+                }
+                sleep_until(earliest).await;
+            };
+            let membership_change = async {
+                let is_urgent = |now: &Snapshot| {
+                    !Arc::ptr_eq(&now.membership, &membership)
+                        && is_urgent_change(&membership, &now.membership, &catalogs)
+                };
+                memberships.wait_for(is_urgent).await.is_ok()
+            };
+            tokio::select! {
+                is_open = membership_change => if !is_open { return },
+                () = next_round => {}
+            }
         }
     }
-}
 
-/// Fetches what the latest round has found to be missing.
-async fn run_turns(assets: &Assets, mut rounds: mpsc::Receiver<Due>) {
-    let mut turns = Turns::default();
-    let mut waiting = Due::new();
-    let mut fetching = FuturesUnordered::new();
+    /// Fetches what the latest round has found to be missing.
+    async fn run_turns(&self, mut rounds: mpsc::Receiver<Due>) {
+        let mut turns = Turns::default();
+        let mut waiting = Due::new();
+        let mut fetching = FuturesUnordered::new();
 
-    loop {
-        while let Some((publisher, earlier)) = turns.begin(waiting.keys().copied()) {
-            let sets = waiting.remove(&publisher).unwrap_or_default();
-            fetching.push(async move {
-                assets.take_turn(sets, earlier).await;
-                publisher
-            });
+        loop {
+            while let Some((publisher, earlier)) = turns.begin(waiting.keys().copied()) {
+                let sets = waiting.remove(&publisher).unwrap_or_default();
+                fetching.push(async move {
+                    self.take_turn(sets, earlier).await;
+                    publisher
+                });
+            }
+            tokio::select! {
+                Some(due) = rounds.recv() => waiting = due,
+                Some(publisher) = fetching.next() => turns.end(publisher),
+                else => return,
+            }
         }
-        tokio::select! {
-            Some(due) = rounds.recv() => waiting = due,
-            Some(publisher) = fetching.next() => turns.end(publisher),
-            else => return,
+    }
+
+    /// Groups assets by their publisher, and omits those of unknown publishers.
+    fn by_publisher(&self, missing: &[(AssetFiles, Purpose)]) -> Due {
+        let derived = self.store_view.snapshot().derived;
+        let mut groups = Due::new();
+        for item in missing {
+            let (asset, _) = item;
+            let publisher = asset.entry_key.publisher;
+            if derived.publisher(&publisher).is_some() {
+                groups.entry(publisher).or_default().push(item.clone());
+            }
+        }
+        groups
+    }
+
+    /// Fetches the `assets` of a publisher that has had `earlier` turns, for a limited time.
+    async fn take_turn(&self, mut assets: Vec<(AssetFiles, Purpose)>, earlier: usize) {
+        // Rotate the order, so that a slow asset does not starve the rest.
+        let first = earlier % assets.len();
+        assets.rotate_left(first);
+        // The publisher's daily limit goes to the sets that this node would drop last.
+        assets.sort_by_key(|(_, purpose)| Reverse(purpose.priority()));
+
+        let fetching = timeout(TURN_TIMEOUT, self.fetch_each(&assets));
+        if fetching.await.is_err() {
+            self.keeper.request_round();
+        }
+    }
+
+    async fn fetch_each(&self, assets: &[(AssetFiles, Purpose)]) {
+        for (asset, purpose) in assets {
+            let set = asset.set();
+            // The publisher's previous turn may have fetched it since the round was planned.
+            if self.keeper.is_checked(&set.id()) {
+                continue;
+            }
+
+            let dials = self.lacking.dials(&set.id());
+            let search = self.fetcher.search(asset, dials);
+            let fetching =
+                self.fetcher
+                    .fetch(&search, &FileSelection::All, FetchCause::Keep(*purpose));
+            let result = self.fetcher.unless_changed(&set, fetching).await;
+
+            let entry = entry_name(&self.store_view, &set);
+            match result {
+                Ok(fetched) => {
+                    tracing::info!(event = "files_kept", %entry, ?purpose, bytes = fetched.fetched, "fetched files to retain");
+                    self.keeper.request_round();
+                }
+                Err(failure) => self.lacking.record(set, &entry, *purpose, dials, &failure),
+            }
         }
     }
 }
@@ -285,121 +348,6 @@ async fn inbound_connection(events: &mut broadcast::Receiver<NetworkEvent>) {
             Ok(_) | Err(RecvError::Lagged(_)) => {}
             Err(RecvError::Closed) => return std::future::pending().await,
         }
-    }
-}
-
-impl Assets {
-    /// Returns the time until the next round if nothing happens. Nobody tells this node when a
-    /// neighbour has got new files, so it asks again at intervals that double.
-    fn retry_pause(&self) -> Duration {
-        let lacking = self.lacking.borrow();
-        let awaited = lacking.values().filter(|lacking| !lacking.has_no_room);
-        awaited
-            .map(|lacking| lacking.since.elapsed())
-            .fold(ROUND_INTERVAL_MAX, Duration::min)
-            .max(self.timing.round_pause)
-    }
-
-    /// Waits until failed fetches are to be retried. Returns whether that took the longest pause.
-    async fn wait_for_retry(&self) -> bool {
-        let mut lacking = self.lacking.subscribe();
-        let latest = Instant::now() + ROUND_INTERVAL_MAX;
-        let mut deadline = latest;
-        loop {
-            deadline = deadline.min(Instant::now() + self.retry_pause());
-            tokio::select! {
-                () = sleep_until(deadline) => return deadline == latest,
-                Ok(()) = lacking.changed() => {}
-            }
-        }
-    }
-
-    /// Groups assets by their publisher, and omits those of unknown publishers.
-    fn by_publisher(&self, missing: &[(AssetFiles, Purpose)]) -> Due {
-        let derived = self.store_view.snapshot().derived;
-        let mut groups = Due::new();
-        for item in missing {
-            let (asset, _) = item;
-            let publisher = asset.entry_key.publisher;
-            if derived.publisher(&publisher).is_some() {
-                groups.entry(publisher).or_default().push(item.clone());
-            }
-        }
-        groups
-    }
-
-    /// Fetches the `assets` of a publisher that has had `earlier` turns, for a limited time.
-    async fn take_turn(&self, mut assets: Vec<(AssetFiles, Purpose)>, earlier: usize) {
-        // Rotate the order, so that a slow asset does not starve the rest.
-        let first = earlier % assets.len();
-        assets.rotate_left(first);
-        // The publisher's daily limit goes to the sets that this node would drop last.
-        assets.sort_by_key(|(_, purpose)| Reverse(purpose.priority()));
-
-        let fetching = timeout(TURN_TIMEOUT, self.fetch_each(&assets));
-        if fetching.await.is_err() {
-            self.needs_round.notify_one();
-        }
-    }
-
-    async fn fetch_each(&self, assets: &[(AssetFiles, Purpose)]) {
-        for (asset, purpose) in assets {
-            let set = asset.set();
-            // The publisher's previous turn may have fetched it since the round was planned.
-            let kept = self.store.get(&set.id());
-            let is_checked = kept.is_some_and(|kept| kept.valid.is_some());
-            if is_checked && !self.damaged.borrow().contains(&set.id()) {
-                continue;
-            }
-
-            let dials = match self.lacking.borrow().get(&set.id()) {
-                Some(lacking) if lacking.dials_from <= Instant::now() => Dials::Few,
-                _ => Dials::Nobody,
-            };
-
-            let search = Search::new(self, asset, dials);
-            let fetching = self.fetch(&search, &FileSelection::All, FetchCause::Keep(*purpose));
-            match self.unless_changed(&set, fetching).await {
-                Ok(fetched) => {
-                    tracing::info!(event = "files_kept", entry = %self.name(&set), ?purpose, bytes = fetched.fetched, "fetched files to retain");
-                    self.needs_round.notify_one();
-                }
-                Err(failure) => self.record_lacking(set, *purpose, dials, &failure),
-            }
-        }
-    }
-
-    fn record_lacking(&self, set: FileSet, purpose: Purpose, dials: Dials, failure: &Failure) {
-        let id = set.id();
-        let now = Instant::now();
-        let has_no_room = matches!(failure.code(), ErrorCode::Quota | ErrorCode::DiskFull);
-        let before = self.lacking.borrow().get(&id).cloned();
-
-        let entry = self.name(&set);
-        let is_still_refused =
-            has_no_room && before.as_ref().is_some_and(|before| before.has_no_room);
-        if is_still_refused || failure.code() == ErrorCode::NoHolder {
-            tracing::debug!(%entry, %failure, "the files are still missing");
-        } else {
-            tracing::info!(event = "files_not_kept", %entry, ?purpose, %failure, "failed to fetch files; will retry");
-        }
-
-        let (since, dials_from) = match before {
-            None => (now, now + SPREAD_TIME),
-            Some(before) if dials == Dials::Nobody || has_no_room => {
-                (before.since, before.dials_from)
-            }
-            Some(before) => (before.since, now + DIAL_PAUSE),
-        };
-        let lacking = Lacking {
-            set,
-            purpose,
-            has_no_room,
-            since,
-            dials_from,
-        };
-        self.lacking
-            .send_modify(|all| drop(all.insert(id, lacking)));
     }
 }
 

@@ -1,26 +1,35 @@
 //! Carries out what the [policy](crate::retention) decides: hides and deletes file sets, and finds
 //! those that are to be fetched.
 
+mod damage;
 mod facts;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::PoisonError;
-use std::sync::atomic::Ordering;
+use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
+use damage::Damage;
 use facts::OwnAdoptions;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_blobs::{Kept, Purpose, Retention};
+use kreisnetz_blobs::{BlobStore, Kept, Purpose, Retention};
 use kreisnetz_home::blocking::spawn_blocking;
+use kreisnetz_home::clock::Clock;
 use kreisnetz_identity::Digest;
 use kreisnetz_query::FilesStatus;
 use kreisnetz_replica::files::{AssetFiles, Demand};
-use kreisnetz_replica::storage::throttle;
+use kreisnetz_replica::storage::{StoreView, throttle};
+use tokio::sync::{Notify, watch};
 use tokio::time::{Instant, sleep};
 
-use super::Assets;
+use super::handles::Handles;
+use super::keepers::OwnRanks;
+use super::lacking::LackingSets;
 use super::listed::ListedSets;
+use super::peers::Peers;
 use super::retention::{self, ForeignSet, Held, Listing, Policy, Settings};
+use super::run_blocking;
+use super::serving::FileServer;
+use super::stored::collect_garbage;
 
 /// Minimum time between two checks for erased entries.
 const PAUSE_MIN: Duration = Duration::from_millis(50);
@@ -32,28 +41,76 @@ struct Round {
     adoptions: OwnAdoptions,
 }
 
-/// Stops serving files as soon as their entry is erased or blocked, or their publisher is blocked.
-pub(super) async fn hide_removed(assets: Assets) {
-    let mut changes = assets.store_view.changes();
-    loop {
-        let checking = assets.clone();
-        let start = Instant::now();
-        let hidden = spawn_blocking(move || checking.hide()).await;
-        if hidden.is_err() {
-            return;
-        }
-
-        sleep(throttle::pause_after(start.elapsed(), PAUSE_MIN)).await;
-        tokio::select! {
-            Ok(()) = changes.changed() => {}
-            else => return,
-        }
-    }
+/// Decides in rounds which files stay in the store, and who gets them. It downloads nothing.
+#[derive(Debug)]
+pub struct FileKeeper {
+    store: Arc<BlobStore>,
+    peers: Arc<Peers>,
+    store_view: StoreView,
+    clock: Clock,
+    settings: Settings,
+    /// Locked for a whole round, so that only one runs at a time.
+    caches: Mutex<Caches>,
+    /// Notified when a file is damaged or erased, or a fetch may have displaced or repaired something.
+    needs_round: Notify,
+    /// Set once it is decided which files are served.
+    is_serving: watch::Sender<bool>,
+    lacking: LackingSets,
+    damage: Damage,
+    /// The file sets that are not offered, because the node cannot fetch them all in advance.
+    unoffered: watch::Sender<BTreeSet<Digest>>,
 }
 
-impl Assets {
+/// What one round leaves for the next.
+#[derive(Debug, Default)]
+struct Caches {
+    known: ListedSets,
+    ranks: OwnRanks,
+}
+
+impl FileKeeper {
+    pub(super) fn new(
+        handles: &Handles,
+        server: &FileServer,
+        peers: Arc<Peers>,
+        settings: Settings,
+    ) -> Self {
+        Self {
+            store: Arc::clone(&server.store),
+            peers,
+            store_view: handles.store_view.clone(),
+            clock: handles.clock,
+            settings,
+            caches: Mutex::default(),
+            needs_round: Notify::new(),
+            is_serving: server.is_serving.clone(),
+            lacking: server.lacking.clone(),
+            damage: Damage::default(),
+            unoffered: watch::Sender::default(),
+        }
+    }
+
+    /// Stops serving files as soon as their entry is erased or blocked, or their publisher is blocked.
+    pub(super) async fn hide_removed(self: &Arc<Self>) {
+        let mut changes = self.store_view.changes();
+        loop {
+            let keeper = Arc::clone(self);
+            let start = Instant::now();
+            let hidden = spawn_blocking(move || keeper.hide()).await;
+            if hidden.is_err() {
+                return;
+            }
+
+            sleep(throttle::pause_after(start.elapsed(), PAUSE_MIN)).await;
+            tokio::select! {
+                Ok(()) = changes.changed() => {}
+                else => return,
+            }
+        }
+    }
+
     /// Deletes the files that are no longer needed.
-    pub async fn tidy(&self) {
+    pub async fn tidy(self: &Arc<Self>) {
         if let Err(error) = self.plan_round(true).await {
             tracing::error!(%error, "housekeeping failed");
         }
@@ -69,34 +126,43 @@ impl Assets {
 
     /// Updates the retention of all file sets, and returns the assets to fetch.
     pub(super) async fn plan_round(
-        &self,
+        self: &Arc<Self>,
         is_gc_due: bool,
     ) -> Result<Vec<(AssetFiles, Purpose)>, Failure> {
-        let assets = self.clone();
-        let round = move || {
-            let mut known = assets.cache.lock().unwrap_or_else(PoisonError::into_inner);
-            assets.settle(&mut known, is_gc_due)
-        };
-        spawn_blocking(round).await.map_err(Failure::internal)?
+        run_blocking(self, move |keeper| keeper.settle(is_gc_due)).await
+    }
+
+    pub(super) fn request_round(&self) {
+        self.needs_round.notify_one();
+    }
+
+    pub(super) async fn round_requested(&self) {
+        self.needs_round.notified().await;
+    }
+
+    /// Whether all files of a set have arrived and were checked, and no damage has been found since.
+    pub(super) fn is_checked(&self, id: &Digest) -> bool {
+        let kept = self.store.get(id);
+        kept.is_some_and(|kept| kept.valid.is_some()) && !self.damage.contains(id)
+    }
+
+    /// Whether this node fetches the files of another member in advance, to offer them in public.
+    pub(super) fn offers(&self, asset: &AssetFiles) -> bool {
+        self.settings.offers_files
+            && asset.is_free
+            && !self.unoffered.borrow().contains(&asset.id())
     }
 
     /// Returns the data for the checks on files.
     pub fn status(&self) -> FilesStatus {
-        let lacking = self.lacking.borrow().clone();
-        let refused = lacking.values().filter(|lacking| lacking.has_no_room);
-        let unsupplied = lacking
-            .values()
-            .filter(|lacking| !lacking.has_no_room && !lacking.is_new());
         FilesStatus {
             kept: self.store.kept(),
-            refused: refused
-                .map(|lacking| (lacking.set.clone(), lacking.purpose))
-                .collect(),
-            unsupplied: unsupplied.map(|lacking| lacking.set.clone()).collect(),
+            refused: self.lacking.refused(),
+            unsupplied: self.lacking.unsupplied(),
             // Only a hint prints this, which is no reason to let the whole status fail.
             quota: self.store.quota().unwrap_or_default(),
-            damaged: self.damaged.borrow().clone(),
-            repairs: self.repairs.load(Ordering::Relaxed),
+            damaged: self.damage.sets(),
+            repairs: self.damage.repairs(),
         }
     }
 
@@ -110,23 +176,22 @@ impl Assets {
             };
             self.set_retention(&id, retention, Some(hidden));
             if hidden.is_erased && !retention.is_erased {
-                self.needs_round.notify_one();
+                self.request_round();
             }
         }
     }
 
-    fn settle(
-        &self,
-        known: &mut ListedSets,
-        mut is_gc_due: bool,
-    ) -> Result<Vec<(AssetFiles, Purpose)>, Failure> {
+    fn settle(&self, mut is_gc_due: bool) -> Result<Vec<(AssetFiles, Purpose)>, Failure> {
+        let mut caches = self.caches.lock().unwrap_or_else(PoisonError::into_inner);
+        let Caches { known, ranks } = &mut *caches;
+
         // Read the records before the catalogs, so that no record is newer than they are.
         let kept = self.store.kept();
         known.refresh(&self.store_view);
-        if self.offers_files {
+        if self.settings.offers_files {
             self.update_unoffered(known);
         }
-        let round = self.read_round(known, &kept)?;
+        let round = self.read_round(known, ranks, &kept)?;
 
         for (id, Kept { set, retention, .. }) in &kept {
             // A block that comes during the round must not be undone by it.
@@ -152,50 +217,22 @@ impl Assets {
         self.is_serving.send_replace(true);
 
         if is_gc_due {
-            self.collect_garbage();
+            collect_garbage(&self.store);
         }
         if let Err(error) = self.store.fit_total() {
             tracing::warn!(event = "copies_not_dropped", %error, "failed to drop the copies that exceed assets.total");
         }
 
-        self.update_damaged();
+        self.damage.update(&self.store, &self.store_view);
         let missing = self.missing_assets(known, &round);
         let ids: BTreeSet<Digest> = missing.iter().map(|(asset, _)| asset.id()).collect();
-        self.lacking
-            .send_modify(|lacking| lacking.retain(|id, _| ids.contains(id)));
+        self.lacking.retain(&ids);
         Ok(missing)
-    }
-
-    /// Finds the sets that were complete and now lack something, and logs what has changed.
-    fn update_damaged(&self) {
-        let before = self.damaged.borrow().clone();
-        let mut damaged = self.store.lost_records();
-        for id in damaged.difference(&before) {
-            tracing::warn!(event = "record_damaged", set = %id, "the record of some files is unreadable; will rebuild it");
-        }
-
-        for (id, kept) in self.store.kept() {
-            let was_complete = kept.valid == Some(true) || kept.retention.purpose == Purpose::Own;
-            if !was_complete || kept.retention.is_erased {
-                continue;
-            }
-            let entry = self.name(&kept.set);
-            if !self.is_stored(&id) {
-                damaged.insert(id);
-                if !before.contains(&id) {
-                    tracing::warn!(event = "files_damaged", %entry, "files are damaged or missing on this disk");
-                }
-            } else if before.contains(&id) {
-                tracing::info!(event = "files_repaired", %entry, "replaced the damaged pieces");
-                self.repairs.fetch_add(1, Ordering::Relaxed);
-            }
-        }
-        self.damaged.send_replace(damaged);
     }
 
     /// Returns the live assets that this node should keep but does not have in full.
     fn missing_assets(&self, known: &ListedSets, round: &Round) -> Vec<(AssetFiles, Purpose)> {
-        let damaged = self.damaged.borrow().clone();
+        let damaged = self.damage.sets();
         let held = |id: &Digest| match self.store.get(id) {
             None if damaged.contains(id) => Held::Lost,
             None => Held::Nothing,
@@ -215,6 +252,7 @@ impl Assets {
     fn read_round(
         &self,
         known: &ListedSets,
+        ranks: &mut OwnRanks,
         kept: &BTreeMap<Digest, Kept>,
     ) -> Result<Round, Failure> {
         let snapshot = self.store_view.snapshot();
@@ -223,15 +261,11 @@ impl Assets {
         let trusted = facts::trusted_sets(&snapshot)?;
         let adoptions = OwnAdoptions::of(&snapshot, |id| kept.contains_key(id));
 
-        let mut ranks = self.ranks.lock().unwrap_or_else(PoisonError::into_inner);
-        ranks.set_candidates(self.candidates());
+        ranks.set_candidates(self.peers.candidates());
         let policy = Policy {
             now: self.clock.now(),
-            settings: Settings {
-                keeps_copies: self.keeps_copies,
-                offers_files: self.offers_files,
-            },
-            accepts_new_duties: !self.is_ranking_incomplete(),
+            settings: self.settings,
+            accepts_new_duties: !self.peers.is_ranking_incomplete(),
             is_alarmed: trusted.is_some(),
         };
 
@@ -262,30 +296,6 @@ impl Assets {
         if let Err(error) = self.store.set_retention(id, seen, next) {
             tracing::error!(event = "files_not_settled", set = %id, %error, "failed to retire or delete files");
         }
-    }
-
-    pub(super) fn collect_garbage(&self) {
-        match self.store.collect_garbage() {
-            Ok(0) => {}
-            Ok(files) => tracing::debug!(
-                event = "files_collected",
-                files,
-                "deleted unreferenced files"
-            ),
-            Err(error) => {
-                tracing::error!(event = "files_not_collected", %error, "failed to delete unreferenced files")
-            }
-        }
-    }
-
-    pub fn is_stored(&self, id: &Digest) -> bool {
-        let manifest = self.store.manifest(id).ok().flatten();
-        manifest.is_some_and(|manifest| {
-            manifest
-                .files()
-                .iter()
-                .all(|file| self.store.holds(id, &file.into()))
-        })
     }
 
     /// Notes the files that may not all fit. Which of those are stored would show what the staff have

@@ -11,125 +11,97 @@ mod archive;
 pub mod conversion;
 mod download;
 mod fetch;
+mod handles;
 mod handover;
 mod holders;
 mod housekeeping;
 mod keepers;
 mod keeping;
+mod lacking;
 mod lanes;
 mod leased_stream;
 mod listed;
-mod manifest;
-pub mod pictures;
+mod peers;
+mod pictures;
 mod pipeline;
 mod recent_manifests;
 mod retention;
 mod scrub;
 mod serving;
 mod session;
+mod stored;
 mod zip_stream;
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::sync::atomic::AtomicU64;
-use std::sync::{Arc, Mutex};
-use std::time::Instant;
+use std::sync::Arc;
 
 pub use archive::Archive;
-pub use fetch::FileSelection;
-pub use handover::Uploads;
-use kreisnetz_blobs::{BlobStore, FileSet};
-use kreisnetz_home::clock::Clock;
-use kreisnetz_home::timing::Timing;
-use kreisnetz_identity::Digest;
-use kreisnetz_net::handle::NetworkHandle;
-use kreisnetz_replica::address_book::AddressBook;
-use kreisnetz_replica::storage::{StorageHandle, StoreView};
+pub use fetch::{Fetcher, FileSelection};
+pub use handles::Handles;
+pub use handover::{Handover, Uploads};
+use housekeeping::Housekeeping;
+pub use keeping::FileKeeper;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_blobs::BlobStore;
+use kreisnetz_home::blocking::spawn_blocking;
+use kreisnetz_home::config::Config;
+pub use peers::Peers;
+pub use pictures::PictureCache;
+use recent_manifests::RecentManifests;
+use retention::Settings;
 pub use serving::FileServer;
-use tokio::sync::Notify;
+use session::Streams;
 use tokio_util::sync::CancellationToken;
 
-/// Fetches asset files and tracks which are stored locally.
+/// Owns the parts that handle files, each of which has its own state. `api.rs` answers requests with them.
 #[derive(Clone, Debug)]
 pub struct Assets {
+    pub handles: Handles,
+    pub peers: Arc<Peers>,
+    pub fetcher: Arc<Fetcher>,
+    pub keeper: Arc<FileKeeper>,
+    pub handover: Arc<Handover>,
+    pub pictures: Arc<PictureCache>,
+    housekeeping: Arc<Housekeeping>,
     store: Arc<BlobStore>,
-    manifests: Arc<recent_manifests::RecentManifests>,
-    lanes: Arc<lanes::Lanes>,
-    pub net: NetworkHandle,
-    pub store_view: StoreView,
-    pub book: AddressBook,
-    pub storage: StorageHandle,
-    pub clock: Clock,
-    pub timing: Timing,
-    ranks: Arc<Mutex<keepers::OwnRanks>>,
-    /// Notified when a file is damaged or erased, or a fetch may have displaced or repaired something.
-    needs_round: Arc<Notify>,
-    /// Set once it is decided which files are served.
-    is_serving: tokio::sync::watch::Sender<bool>,
-    /// The assets that [`Self::tidy`] has read.
-    cache: Arc<Mutex<listed::ListedSets>>,
-    /// The file sets that this node should keep, and has failed to fetch.
-    lacking: tokio::sync::watch::Sender<BTreeMap<Digest, housekeeping::Lacking>>,
-    /// The file sets that were complete, and now lack something.
-    damaged: tokio::sync::watch::Sender<BTreeSet<Digest>>,
-    /// Number of file sets that were repaired since the start.
-    repairs: Arc<AtomicU64>,
-    /// Whether the node serves web pages.
-    serves_pages: tokio::sync::watch::Sender<bool>,
-    /// The picture task's current error, if any. Reported by `status`.
-    pub picture_error: tokio::sync::watch::Sender<Option<String>>,
-    /// Whether this node keeps all freely licensed files, to offer them in public.
-    pub offers_files: bool,
-    /// The file sets that are not offered, because the node cannot fetch them all in advance.
-    unoffered: tokio::sync::watch::Sender<BTreeSet<Digest>>,
-    /// Whether this node is willing to be a keeper.
-    pub keeps_copies: bool,
-    /// Start time of the node.
-    started: Instant,
+    manifests: Arc<RecentManifests>,
 }
 
 impl Assets {
-    pub fn new(
-        server: FileServer,
-        net: NetworkHandle,
-        book: AddressBook,
-        storage: StorageHandle,
-        clock: Clock,
-        timing: Timing,
-    ) -> Self {
-        let store_view = book.store_view().clone();
+    pub fn new(server: FileServer, handles: Handles, config: &Config) -> Self {
+        let settings = Settings {
+            keeps_copies: config.assets.keep_copies,
+            offers_files: config.web.offer_files,
+        };
+        let peers = Arc::new(Peers::new(&handles));
+        let streams = Arc::new(Streams::new(&handles));
+        let keeper = Arc::new(FileKeeper::new(&handles, &server, peers.clone(), settings));
+
+        let FileServer { store, lacking, .. } = server;
+        let fetcher = Arc::new(Fetcher::new(
+            &handles,
+            store.clone(),
+            peers.clone(),
+            streams.clone(),
+            lacking.clone(),
+        ));
+        let handover = Handover::new(&handles, store.clone(), peers.clone(), streams);
+        let pictures = PictureCache::new(&handles, store.clone(), fetcher.clone());
+        let housekeeping = Housekeeping::new(&handles, keeper.clone(), fetcher.clone(), lacking);
         Self {
-            store: server.store,
-            net,
-            store_view,
-            book,
-            storage,
-            clock,
-            timing,
-            ranks: Arc::default(),
-            needs_round: Arc::default(),
-            is_serving: server.is_serving,
-            cache: Arc::default(),
-            damaged: tokio::sync::watch::Sender::default(),
-            repairs: Arc::default(),
-            lacking: server.lacking,
-            serves_pages: tokio::sync::watch::Sender::default(),
+            handles,
+            peers,
+            fetcher,
+            keeper,
+            handover: Arc::new(handover),
+            pictures: Arc::new(pictures),
+            housekeeping: Arc::new(housekeeping),
+            store,
             manifests: Arc::default(),
-            lanes: Arc::default(),
-            picture_error: tokio::sync::watch::Sender::default(),
-            offers_files: false,
-            unoffered: tokio::sync::watch::Sender::default(),
-            keeps_copies: false,
-            started: Instant::now(),
         }
     }
 
     pub fn store(&self) -> &Arc<BlobStore> {
         &self.store
-    }
-
-    /// Returns the reference of a set's entry.
-    fn name(&self, set: &FileSet) -> String {
-        self.store_view.snapshot().name(&set.key()).to_string()
     }
 }
 
@@ -137,16 +109,27 @@ impl Assets {
 /// until `stop` is cancelled.
 pub async fn run(assets: Assets, stop: CancellationToken) {
     tokio::select! {
-        () = handover::run(assets.clone()) => {}
-        () = scrub::run(assets.clone()) => {}
-        () = keeping::hide_removed(assets.clone()) => {}
-        () = housekeeping::run(assets, stop) => {}
+        () = assets.handover.run() => {}
+        () = scrub::run(&assets.handles, &assets.store, &assets.keeper) => {}
+        () = assets.keeper.hide_removed() => {}
+        () = assets.housekeeping.run(stop) => {}
     }
 }
 
 /// Serves the stored files without downloading or checking any replicas.
 pub async fn serve_only(assets: Assets) {
     // Files are withheld until the first round.
-    assets.tidy().await;
-    keeping::hide_removed(assets).await;
+    assets.keeper.tidy().await;
+    assets.keeper.hide_removed().await;
+}
+
+/// Runs `work` with `part` on a blocking thread.
+async fn run_blocking<P: Send + Sync + 'static, T: Send + 'static>(
+    part: &Arc<P>,
+    work: impl FnOnce(&P) -> Result<T, Failure> + Send + 'static,
+) -> Result<T, Failure> {
+    let part = Arc::clone(part);
+    spawn_blocking(move || work(&part))
+        .await
+        .map_err(Failure::internal)?
 }

@@ -144,3 +144,8 @@ pub(super) fn files_of(
     let entry = load_revision(&snapshot.db, entry).ok()??;
     AssetFiles::attached_to(publisher, &entry)
 }
+
+/// Returns the reference of a set's entry.
+pub(super) fn entry_name(store_view: &StoreView, set: &FileSet) -> String {
+    store_view.snapshot().name(&set.key()).to_string()
+}

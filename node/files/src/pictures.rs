@@ -12,29 +12,28 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_blobs::{Blob, read_complete};
+use kreisnetz_blobs::BlobStore;
 use kreisnetz_catalog::{Rank, Ranked};
 use kreisnetz_entries::manifest::{IMAGE_BYTES_MAX, ManifestFile};
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::{EntryKey, readme};
 use kreisnetz_home::blocking::spawn_blocking;
+use kreisnetz_home::clock::Clock;
 use kreisnetz_home::{FOLDER_MODE, PLAIN_MODE, create_folder, io_failure, replace};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_pictures::Encoded;
-use kreisnetz_protocol::{Offence, Reason};
 use kreisnetz_query::{
     GALLERY_FILE, Gallery, MANIFEST_FILE, Picture, PictureSource, QueryView, README_FILE,
 };
 use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::files::{AssetFiles, write_failure};
-use kreisnetz_replica::storage::throttle;
+use kreisnetz_replica::storage::{StoreView, throttle};
 use tokio::sync::{Mutex, watch};
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 
-use super::holders::{Dials, Holder};
-use super::lanes::Urgency;
-use super::session::Answer;
-use super::{Assets, session};
+use super::fetch::Fetcher;
+use super::handles::Handles;
+use super::holders::Dials;
 use crate::conversion::{Role, convert};
 
 /// Maximum number of screenshots per entry.
@@ -57,9 +56,6 @@ const BYTES_PER_SECOND: u64 = 1024;
 /// Approximate size of one file's record in a manifest.
 const MANIFEST_RECORD_BYTES: u64 = 200;
 
-/// Maximum number of nodes that are asked for one file.
-const HOLDERS_MAX: usize = 8;
-const FILE_TIMEOUT: Duration = Duration::from_secs(20);
 const ENTRY_TIMEOUT: Duration = Duration::from_secs(120);
 /// Maximum delay before a failed download is retried.
 const RETRY_MAX: Duration = Duration::from_secs(600);
@@ -68,29 +64,24 @@ const SCAN_INTERVAL_MIN: Duration = Duration::from_millis(200);
 /// Delay before a failed scan is repeated.
 const SCAN_RETRY: Duration = Duration::from_secs(60);
 
-/// Keeps the stored pictures in sync with the catalogs. Nothing is downloaded until
-/// [`Assets::fetch_pictures`] is called.
-pub async fn run(assets: Assets) {
-    let keeper = Keeper {
-        assets,
-        state: Arc::default(),
-        scanned: watch::Sender::default(),
-    };
-    // Our own pictures have their own worker, so that they never wait for a peer.
-    let own = keeper.work(true);
-    let first = keeper.work(false);
-    let second = keeper.work(false);
-    tokio::join!(keeper.scan(), own, first, second);
-}
-
-struct Keeper {
-    assets: Assets,
+/// The converted pictures on disk, and the downloads that are still to do.
+#[derive(Debug)]
+pub struct PictureCache {
+    fetcher: Arc<Fetcher>,
+    /// Only says whether the disk has room.
+    store: Arc<BlobStore>,
+    store_view: StoreView,
+    clock: Clock,
     state: Arc<Mutex<State>>,
+    /// Whether the node serves web pages.
+    serves_pages: watch::Sender<bool>,
     /// Wakes the workers after a scan.
     scanned: watch::Sender<()>,
+    /// A copy of [`State::error`], which can be read during a scan.
+    error: watch::Sender<Option<String>>,
 }
 
-#[derive(Default)]
+#[derive(Debug, Default)]
 struct State {
     /// The size of each stored picture folder. `None` until the disk has been read.
     stored: Option<BTreeMap<Digest, u64>>,
@@ -100,6 +91,7 @@ struct State {
 }
 
 /// The download state for the pictures of one member.
+#[derive(Debug)]
 struct Queue {
     /// The catalog and charter versions from which `sources` was read.
     read_at: Option<(Rank, Digest)>,
@@ -150,30 +142,63 @@ impl Converted {
     }
 }
 
-impl Keeper {
+impl PictureCache {
+    pub(super) fn new(handles: &Handles, store: Arc<BlobStore>, fetcher: Arc<Fetcher>) -> Self {
+        Self {
+            fetcher,
+            store,
+            store_view: handles.store_view.clone(),
+            clock: handles.clock,
+            state: Arc::default(),
+            serves_pages: watch::Sender::default(),
+            scanned: watch::Sender::default(),
+            error: watch::Sender::default(),
+        }
+    }
+
+    /// Keeps the stored pictures in sync with the catalogs. Nothing is downloaded until
+    /// [`Self::enable_downloads`] is called.
+    pub async fn run(self: Arc<Self>) {
+        // Our own pictures have their own worker, so that they never wait for a peer.
+        let own = self.work(true);
+        let first = self.work(false);
+        let second = self.work(false);
+        tokio::join!(self.scan(), own, first, second);
+    }
+
+    /// Call this if the node serves web pages.
+    pub fn enable_downloads(&self) {
+        self.serves_pages.send_replace(true);
+    }
+
+    /// Returns the current error, if any. Reported by `status`.
+    pub fn error(&self) -> Option<String> {
+        self.error.borrow().clone()
+    }
+
     /// Runs `change` on a blocking thread.
     async fn update<T: Send + 'static>(
         &self,
-        change: impl FnOnce(&mut State, &Assets) -> T + Send + 'static,
+        change: impl FnOnce(&mut State, &QueryView) -> T + Send + 'static,
     ) -> Option<T> {
         let mut state = Arc::clone(&self.state).lock_owned().await;
-        let assets = self.assets.clone();
+        let view = QueryView::from_node(&self.store_view, self.clock.now());
+        let error = self.error.clone();
         let changed = spawn_blocking(move || {
-            let result = change(&mut state, &assets);
-            let error = state.error().map(Failure::to_string);
-            assets.picture_error.send_replace(error);
+            let result = change(&mut state, &view);
+            error.send_replace(state.error().map(Failure::to_string));
             result
         });
         changed.await.ok()
     }
 
     async fn scan(&self) {
-        let mut pages = self.assets.serves_pages.subscribe();
-        let mut changes = self.assets.store_view.changes();
+        let mut pages = self.serves_pages.subscribe();
+        let mut changes = self.store_view.changes();
         loop {
             let start = Instant::now();
             let serves_pages = *pages.borrow_and_update();
-            self.update(move |state, assets| state.scan(assets, serves_pages))
+            self.update(move |state, view| state.scan(view, serves_pages))
                 .await;
             let has_failed = self.state.lock().await.scan_error.is_some();
             self.scanned.send_replace(());
@@ -190,11 +215,11 @@ impl Keeper {
 
     async fn work(&self, is_own: bool) {
         let mut scanned = self.scanned.subscribe();
-        let mut pages = self.assets.serves_pages.subscribe();
+        let mut pages = self.serves_pages.subscribe();
         let _ = pages.wait_for(|serves_pages| *serves_pages).await.map(drop);
 
         loop {
-            let own = self.assets.store_view.snapshot().own_id();
+            let own = self.store_view.snapshot().own_id();
             let next = self.state.lock().await.take_next(own, is_own);
             match next {
                 Ok(source) => self.keep(source, is_own).await,
@@ -212,7 +237,7 @@ impl Keeper {
         let mut received = sets
             .map(|set| set.summary.files * MANIFEST_RECORD_BYTES)
             .sum();
-        let converting = Box::pin(self.assets.convert_pictures(&source, &mut received));
+        let converting = Box::pin(convert_pictures(&self.fetcher, &source, &mut received));
         let result = match timeout(ENTRY_TIMEOUT, converting).await {
             Ok(Ok(converted)) => self.store(source, converted).await,
             Ok(Err(failure)) => Err(failure),
@@ -235,8 +260,9 @@ impl Keeper {
     /// Writes the pictures of an entry, and records a write error in its publisher's queue.
     async fn store(&self, source: PictureSource, converted: Converted) -> Result<(), Failure> {
         let publisher = source.entry_key.publisher;
-        let updated = self.update(move |state, assets| {
-            let stored = state.store(assets, &source, &converted);
+        let store = Arc::clone(&self.store);
+        let updated = self.update(move |state, view| {
+            let stored = state.store(&store, &view.pictures_folder(), &source, &converted);
             if let Some(queue) = state.queues.get_mut(&publisher) {
                 queue.write_error = stored.clone().err();
             }
@@ -311,13 +337,12 @@ impl State {
     }
 
     /// Rereads the catalogs that have changed, and deletes the folders that no entry needs.
-    fn scan(&mut self, assets: &Assets, serves_pages: bool) {
+    fn scan(&mut self, view: &QueryView, serves_pages: bool) {
         let Snapshot {
             derived,
             membership,
             ..
-        } = assets.store_view.snapshot();
-        let view = assets.view();
+        } = &**view;
         let now = Instant::now();
         let folder = view.pictures_folder();
 
@@ -412,7 +437,8 @@ impl State {
     /// Writes the pictures of an entry, unless it was removed in the meantime.
     fn store(
         &mut self,
-        assets: &Assets,
+        store: &BlobStore,
+        parent: &Path,
         source: &PictureSource,
         Converted { gallery, files }: &Converted,
     ) -> Result<(), Failure> {
@@ -422,16 +448,14 @@ impl State {
         }
 
         let bytes = files.iter().map(|(_, bytes)| bytes.len() as u64).sum();
-        assets
-            .store
+        store
             .require_free_space(bytes)
             .map_err(|error| write_failure(&error))?;
 
         let json = serde_json::to_vec(gallery).map_err(Failure::internal)?;
-        let parent = assets.view().pictures_folder();
         let folder = parent.join(source.key.to_string());
         let write = || {
-            create_folder(&parent, FOLDER_MODE)?;
+            create_folder(parent, FOLDER_MODE)?;
             create_folder(&folder, FOLDER_MODE)?;
             for (name, bytes) in files {
                 replace(&folder.join(name), PLAIN_MODE, bytes)?;
@@ -476,128 +500,69 @@ fn remove(folder: &Path) -> Result<(), Failure> {
     }
 }
 
-impl Assets {
-    /// Enables the download of pictures. Call this if the node serves web pages.
-    pub fn fetch_pictures(&self) {
-        self.serves_pages.send_replace(true);
+/// Fetches and converts the pictures of an entry, and fetches its README. Adds their size before
+/// conversion to `received`.
+async fn convert_pictures(
+    fetcher: &Fetcher,
+    source: &PictureSource,
+    received: &mut u64,
+) -> Result<Converted, Failure> {
+    let mut converted = match &source.pictures {
+        Some(files) => convert_set(fetcher, files, &source.paths, received).await?,
+        None => Converted::default(),
+    };
+    let Some(files) = &source.readme else {
+        return Ok(converted);
+    };
+
+    let (manifest, mut holders) = fetcher.locate(files, Dials::Few).await?;
+    if let Some(file) = readme::shown(&manifest) {
+        *received += file.size();
+        let bytes = fetcher.small_file(files.id(), file, &mut holders).await?;
+        converted
+            .files
+            .push((MANIFEST_FILE.to_owned(), manifest.encode()));
+        converted.files.push((README_FILE.to_owned(), bytes));
     }
+    Ok(converted)
+}
 
-    fn view(&self) -> QueryView {
-        QueryView::from_node(&self.store_view, self.clock.now())
-    }
+async fn convert_set(
+    fetcher: &Fetcher,
+    files: &AssetFiles,
+    paths: &[(Role, SafePath)],
+    received: &mut u64,
+) -> Result<Converted, Failure> {
+    let (manifest, mut holders) = fetcher.locate(files, Dials::Few).await?;
 
-    /// Fetches and converts the pictures of an entry, and fetches its README. Adds their size before
-    /// conversion to `received`.
-    async fn convert_pictures(
-        &self,
-        source: &PictureSource,
-        received: &mut u64,
-    ) -> Result<Converted, Failure> {
-        let mut converted = match &source.pictures {
-            Some(files) => self.convert_set(files, &source.paths, received).await?,
-            None => Converted::default(),
+    let mut converted = Converted::default();
+    let mut logos_left = 1;
+    let mut screenshots_left = SCREENSHOTS_MAX;
+    for (role, path) in paths {
+        let left = match role {
+            Role::Logo => &mut logos_left,
+            Role::Screenshot => &mut screenshots_left,
         };
-        let Some(files) = &source.readme else {
-            return Ok(converted);
-        };
+        for file in manifest.files() {
+            if *left == 0 || !file.path().is_within(path) {
+                continue;
+            }
+            if !may_be_picture(file) {
+                converted.skip(file);
+                continue;
+            }
 
-        let (manifest, mut holders) = self.locate(files, Dials::Few).await?;
-        if let Some(file) = readme::shown(&manifest) {
+            *left -= 1;
             *received += file.size();
-            let bytes = self.small_file(files.id(), file, &mut holders).await?;
-            converted
-                .files
-                .push((MANIFEST_FILE.to_owned(), manifest.encode()));
-            converted.files.push((README_FILE.to_owned(), bytes));
-        }
-        Ok(converted)
-    }
-
-    async fn convert_set(
-        &self,
-        files: &AssetFiles,
-        paths: &[(Role, SafePath)],
-        received: &mut u64,
-    ) -> Result<Converted, Failure> {
-        let (manifest, mut holders) = self.locate(files, Dials::Few).await?;
-
-        let mut converted = Converted::default();
-        let mut logos_left = 1;
-        let mut screenshots_left = SCREENSHOTS_MAX;
-        for (role, path) in paths {
-            let left = match role {
-                Role::Logo => &mut logos_left,
-                Role::Screenshot => &mut screenshots_left,
-            };
-            for file in manifest.files() {
-                if *left == 0 || !file.path().is_within(path) {
-                    continue;
-                }
-                if !may_be_picture(file) {
-                    converted.skip(file);
-                    continue;
-                }
-
-                *left -= 1;
-                *received += file.size();
-                let bytes = self.small_file(files.id(), file, &mut holders).await?;
-                match convert_verified(file, bytes, *role).await {
-                    Some(encoded) => converted.add(*role, path, encoded),
-                    None => converted.skip(file),
-                }
+            let bytes = fetcher.small_file(files.id(), file, &mut holders).await?;
+            match convert_verified(file, bytes, *role).await {
+                Some(encoded) => converted.add(*role, path, encoded),
+                None => converted.skip(file),
             }
         }
-
-        Ok(converted)
     }
 
-    /// Reads a file from the local store, or downloads it from one of `holders`. Moves the node
-    /// that sent the file to the front of `holders`.
-    async fn small_file(
-        &self,
-        set: Digest,
-        file: &ManifestFile,
-        holders: &mut [Holder],
-    ) -> Result<Vec<u8>, Failure> {
-        let folder = Arc::clone(&self.store_view.blobs);
-        let local = file.clone();
-        if self.store.holds(&set, &file.into())
-            && let Ok(Ok(Some(bytes))) =
-                spawn_blocking(move || read_complete(&folder, &local)).await
-        {
-            return Ok(bytes);
-        }
-
-        for index in 0..holders.len().min(HOLDERS_MAX) {
-            let request = self.request_file(&holders[index], set, Blob::from(file));
-            if let Some(bytes) = request.await {
-                holders.swap(0, index);
-                return Ok(bytes);
-            }
-        }
-        Err(ErrorCode::NoHolder.into())
-    }
-
-    /// Downloads and verifies a file that fits into one request.
-    async fn request_file(&self, holder: &Holder, set: Digest, blob: Blob) -> Option<Vec<u8>> {
-        let opened = session::open(self, &holder.contact, Urgency::Background).await?;
-        let Answer::Has(mut stream) = opened else {
-            return None;
-        };
-        let groups = blob.groups();
-        session::request_slice(&mut stream, set, &blob, &groups)
-            .await
-            .ok()?;
-        let reading = session::read_slice(&mut stream, &blob, &groups, session::IDLE_TIMEOUT);
-        let slice = timeout(FILE_TIMEOUT, reading).await.ok()?.ok()??;
-
-        let content = blob.decode(&slice);
-        if content.is_none() {
-            let offence = Offence::of(Reason::WrongGroup);
-            let _ = self.net.offended(holder.contact.peer(), offence).await;
-        }
-        content
-    }
+    Ok(converted)
 }
 
 /// Converts the content of `file`. Returns `None` if its SHA-256 is wrong or it is no valid picture.

@@ -28,7 +28,7 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::{Instant, sleep_until, timeout_at};
 use tracing::Instrument;
 
-use super::housekeeping::Lacking;
+use super::lacking::LackingSets;
 use super::session::idle_deadline;
 
 /// Size of one write. The peer must accept each write within the idle timeout.
@@ -40,7 +40,7 @@ pub struct FileServer {
     pub(super) store: Arc<BlobStore>,
     /// Requests wait until this is set.
     pub(super) is_serving: watch::Sender<bool>,
-    pub(super) lacking: watch::Sender<BTreeMap<Digest, Lacking>>,
+    pub(super) lacking: LackingSets,
     /// The request rate limiter of each non-member. It is kept per peer, so that opening a new
     /// stream does not reset the limit.
     guest_limiters: Arc<Mutex<BTreeMap<PeerId, RequestLimiter>>>,
@@ -54,7 +54,7 @@ impl FileServer {
         Self {
             store,
             is_serving: watch::Sender::default(),
-            lacking: watch::Sender::default(),
+            lacking: LackingSets::default(),
             guest_limiters: Arc::default(),
             slots: Slots::new(),
             upload_limiter: UploadLimiter::new(loaded.config.assets.upload_rate.bytes()),
@@ -65,11 +65,7 @@ impl FileServer {
     /// Whether `request` asks about a copy for which this node has no room. What it lacks for its own
     /// use is no business of its peers.
     fn has_no_room(&self, request: &TransferRequest) -> bool {
-        let is_refused = self
-            .lacking
-            .borrow()
-            .get(request.set())
-            .is_some_and(|lacking| lacking.has_no_room && lacking.purpose.is_copy());
+        let is_refused = self.lacking.is_refused_copy(request.set());
         is_refused && !matches!(request, TransferRequest::Groups { .. })
     }
 

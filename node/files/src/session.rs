@@ -10,6 +10,7 @@ use kreisnetz_blobs::Blob;
 use kreisnetz_entries::manifest::MANIFEST_BYTES_MAX;
 use kreisnetz_identity::Digest;
 use kreisnetz_net::frames::{self, FrameError};
+use kreisnetz_net::handle::NetworkHandle;
 use kreisnetz_net::streams::OpenError;
 use kreisnetz_protocol::compression::{self, Dictionary};
 use kreisnetz_protocol::limits::{IDLE_MS_MAX, TRANSFER_FRAME_BYTES_MAX, TRANSFER_RATE_MIN};
@@ -18,8 +19,8 @@ use libp2p::PeerId;
 use tokio::time::{Instant, sleep, timeout_at};
 use tracing::Span;
 
-use super::Assets;
-use super::lanes::{Turn, Urgency};
+use super::handles::Handles;
+use super::lanes::{Lanes, Turn, Urgency};
 use super::leased_stream::{LeasedStream, lease};
 
 /// How long a peer may send nothing.
@@ -89,46 +90,64 @@ impl From<FrameError> for PeerError {
     }
 }
 
-/// Opens a file transfer stream, dialling the peer first if necessary. Returns `None` if it is not reached.
-///
-/// Waiting for a free stream has no time limit, because our other transfers take turns.
-pub(super) async fn open(
-    assets: &Assets,
-    contact: &Contact,
-    urgency: Urgency,
-) -> Option<Answer<FileStream>> {
-    let net = &assets.net;
-    let peer = contact.peer();
-    let place = assets.lanes.enter(peer, urgency).await;
-    // Those who wait behind a dial that fails do not dial one after the other.
-    let deadline = Instant::now() + assets.timing.dial_timeout;
-    let turn = Arc::new(place.wait().await);
-    let mut dialled: Option<Instant> = None;
+/// Opens all of this node's file streams, so that each of them waits for its turn.
+#[derive(Debug)]
+pub(super) struct Streams {
+    net: NetworkHandle,
+    lanes: Lanes,
+    dial_timeout: Duration,
+}
 
-    loop {
-        match net.open_files(peer).await.ok()? {
-            Ok(stream) => {
-                return Some(Answer::Has(FileStream {
-                    turn: Some(Arc::clone(&turn)),
-                    ..FileStream::new(lease(stream, turn), peer)
-                }));
-            }
-            Err(OpenError::NotConnected) if Instant::now() >= deadline => return None,
-            Err(OpenError::NotConnected) => {
-                if dialled.is_none_or(|dialled| dialled.elapsed() >= REDIAL_INTERVAL) {
-                    dialled = Some(Instant::now());
-                    if !net.connect(contact.clone()).await.ok()? {
-                        return None;
+impl Streams {
+    pub(super) fn new(handles: &Handles) -> Self {
+        Self {
+            net: handles.net.clone(),
+            lanes: Lanes::default(),
+            dial_timeout: handles.timing.dial_timeout,
+        }
+    }
+
+    /// Opens a file transfer stream, dialling the peer first if necessary. Returns `None` if it is not reached.
+    ///
+    /// Waiting for a free stream has no time limit, because our other transfers take turns.
+    pub(super) async fn open(
+        &self,
+        contact: &Contact,
+        urgency: Urgency,
+    ) -> Option<Answer<FileStream>> {
+        let net = &self.net;
+        let peer = contact.peer();
+        let place = self.lanes.enter(peer, urgency).await;
+        // Those who wait behind a dial that fails do not dial one after the other.
+        let deadline = Instant::now() + self.dial_timeout;
+        let turn = Arc::new(place.wait().await);
+        let mut dialled: Option<Instant> = None;
+
+        loop {
+            match net.open_files(peer).await.ok()? {
+                Ok(stream) => {
+                    return Some(Answer::Has(FileStream {
+                        turn: Some(Arc::clone(&turn)),
+                        ..FileStream::new(lease(stream, turn), peer)
+                    }));
+                }
+                Err(OpenError::NotConnected) if Instant::now() >= deadline => return None,
+                Err(OpenError::NotConnected) => {
+                    if dialled.is_none_or(|dialled| dialled.elapsed() >= REDIAL_INTERVAL) {
+                        dialled = Some(Instant::now());
+                        if !net.connect(contact.clone()).await.ok()? {
+                            return None;
+                        }
                     }
                 }
+                Err(OpenError::TooMany) => {}
+                Err(error @ (OpenError::Timeout | OpenError::Failed(_))) => {
+                    tracing::debug!(%peer, %error, "failed to open a file stream");
+                    return Some(Answer::Busy);
+                }
             }
-            Err(OpenError::TooMany) => {}
-            Err(error @ (OpenError::Timeout | OpenError::Failed(_))) => {
-                tracing::debug!(%peer, %error, "failed to open a file stream");
-                return Some(Answer::Busy);
-            }
+            sleep(POLL_INTERVAL).await;
         }
-        sleep(POLL_INTERVAL).await;
     }
 }
 

@@ -44,7 +44,7 @@ async fn log_members(node: &Node) {
     let mut before = BTreeSet::new();
     let mut logged = BTreeSet::new();
     loop {
-        let connected = node.assets.connected_members().await;
+        let connected = node.assets.peers.connected_members().await;
         log_presence(node, &connected, &mut logged).await;
 
         let now = node.clock.now();

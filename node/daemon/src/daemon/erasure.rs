@@ -37,7 +37,7 @@ pub(super) async fn run(node: Node) {
 /// command may not run again for months.
 pub(super) async fn finish(node: &Node) {
     // The storage thread reports its own failure, and the next start tries again.
-    if node.storage.purge().await.is_ok() && node.assets.has_erased_files() {
-        node.assets.tidy().await;
+    if node.storage.purge().await.is_ok() && node.assets.keeper.has_erased_files() {
+        node.assets.keeper.tidy().await;
     }
 }

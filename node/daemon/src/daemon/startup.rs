@@ -7,7 +7,7 @@ use futures::future::BoxFuture;
 use kreisnetz_address::Contact;
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_files::{Assets, FileServer};
+use kreisnetz_files::{Assets, FileServer, Handles};
 use kreisnetz_home::clock::Clock;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::timing::Timing;
@@ -153,9 +153,15 @@ impl Startup {
             store_view.clone(),
             self.stop.clone(),
         );
-        let mut assets = Assets::new(server, net, book, storage, clock, self.timing);
-        assets.offers_files = config.web.offer_files;
-        assets.keeps_copies = config.assets.keep_copies;
+        let handles = Handles {
+            net,
+            store_view,
+            book,
+            storage,
+            clock,
+            timing: self.timing,
+        };
+        let assets = Assets::new(server, handles, config);
         let node = Node::new(
             self.configured,
             home,

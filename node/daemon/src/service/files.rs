@@ -120,7 +120,7 @@ impl Node {
 
     /// Whether the last contact to any member is longer ago than [`CONTACT_AGE_MAX`], or not known.
     pub(super) async fn is_out_of_touch(&self) -> Result<bool, Failure> {
-        if !self.assets.connected_members().await.is_empty() {
+        if !self.assets.peers.connected_members().await.is_empty() {
             return Ok(false);
         }
         let home = self.home.clone();
@@ -171,7 +171,7 @@ impl Node {
     /// Enables the download of logos and screenshots. Every listener that serves web pages must
     /// call this.
     pub(crate) fn fetch_pictures(&self) {
-        self.assets.fetch_pictures();
+        self.assets.pictures.enable_downloads();
     }
 
     /// Returns the canonical encoding of a stored manifest.

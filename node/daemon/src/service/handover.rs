@@ -50,7 +50,7 @@ impl Handler for HandoverRequest {
                 rank: head.rank(),
                 wanted,
                 holders: BTreeSet::new(),
-                uploads: node.assets.uploads(wanted).await?,
+                uploads: node.assets.handover.uploads(wanted).await?,
             }),
         };
         if handover.holders.is_empty() {
@@ -58,7 +58,11 @@ impl Handler for HandoverRequest {
                 .await
                 .map_err(stopping)?;
         }
-        let assets = node.assets.hand_over(&mut handover.uploads).await?;
+        let assets = node
+            .assets
+            .handover
+            .hand_over(&mut handover.uploads)
+            .await?;
 
         let membership = node.store_view.snapshot().membership;
         let status = node.net.status().await.map_err(stopping)?;
@@ -69,7 +73,7 @@ impl Handler for HandoverRequest {
                 .members()
                 .any(|id| id == membership.own),
             connected: status.connected as u64,
-            held_by: node.assets.describe_holders(&handover.holders),
+            held_by: node.assets.peers.describe_holders(&handover.holders),
             assets,
         }))
     }

@@ -104,6 +104,7 @@ async fn copy_files(node: &Node, original: EntryKey, own: AssetFiles) -> Result<
     let progress = watch::Sender::default();
     let fetched = node
         .assets
+        .fetcher
         .fetch_patiently(&source, &FileSelection::All, &progress);
     let manifest = fetched.await?.manifest;
 

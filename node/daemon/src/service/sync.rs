@@ -251,7 +251,7 @@ impl Node {
             self.storage.run_daily_tasks().await?;
         }
         if is_embedded && !self.assets.store().kept().is_empty() {
-            self.assets.tidy().await;
+            self.assets.keeper.tidy().await;
         }
 
         let home = self.home.clone();

@@ -7,27 +7,27 @@ use kreisnetz_blobs::{InvalidManifest, accept_manifest};
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_protocol::{Offence, Reason};
+use kreisnetz_replica::files::{AssetFiles, checksum_mismatch, write_failure};
 use tokio::time::{Instant, sleep, timeout};
 
-use super::fetch::RETRY_INTERVAL;
-use super::holders::{Dials, Holder, Search, Sender, first_answer};
-use super::lanes::Urgency;
-use super::session::FileStream;
-use super::{Assets, session};
-use kreisnetz_replica::files::{AssetFiles, checksum_mismatch, write_failure};
+use super::{Fetcher, RETRY_INTERVAL};
+use crate::holders::{Dials, Search, Sender, first_answer};
+use crate::lanes::Urgency;
+use crate::peers::Holder;
+use crate::session::{self, FileStream};
 
 /// Timeout for requesting a manifest from one peer.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 
-impl Assets {
+impl Fetcher {
     /// Returns an asset's manifest and the likely holders of its files.
-    pub(super) async fn locate(
+    pub(crate) async fn locate(
         &self,
         asset: &AssetFiles,
         dials: Dials,
     ) -> Result<(Manifest, Vec<Holder>), Failure> {
-        let (manifest, sender) = self.find_manifest(&Search::new(self, asset, dials)).await?;
-        let mut holders = Search::new(self, asset, Dials::Few).likely_holders().await;
+        let (manifest, sender) = self.find_manifest(&self.search(asset, dials)).await?;
+        let mut holders = self.search(asset, Dials::Few).likely_holders().await;
         if let Some((sender, _)) = sender {
             holders.retain(|holder| holder.contact.peer() != sender.contact.peer());
             holders.insert(0, sender);
@@ -57,7 +57,7 @@ impl Assets {
                 }
                 sleep(RETRY_INTERVAL).await;
             }
-            holders = self.connected_nodes().await;
+            holders = self.peers.connected_nodes().await;
         }
     }
 
