@@ -5,6 +5,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_perc
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
+use serde_path_to_error::{Path, Segment};
 
 use crate::failure::{Failure, failure};
 
@@ -108,18 +109,29 @@ pub(crate) fn parse<R: Serialize + DeserializeOwned>(
     query: &str,
 ) -> Result<R, Failure> {
     let pairs = normalise(path, query, &defaults::<R>())?;
-    let deserialize = |pairs: &[(String, String)]| {
-        let mut form = form_urlencoded::Serializer::new(String::new());
-        serde_html_form::from_str::<R>(&form.extend_pairs(pairs).finish()).ok()
-    };
-    deserialize(&pairs).ok_or_else(|| {
-        match pairs.chunks(1).find(|pair| deserialize(pair).is_none()) {
-            Some([(name, value)]) => failure!("error-usage-query_value", field = name, value),
-            _ => malformed_query(),
-        }
-    })
+    let form = form_urlencoded::Serializer::new(String::new())
+        .extend_pairs(&pairs)
+        .finish();
+    serde_path_to_error::deserialize(serde_html_form::Deserializer::from_bytes(form.as_bytes()))
+        .map_err(|error| invalid_value(error.path(), &pairs).unwrap_or_else(malformed_query))
 }
 
+/// Returns the error for the parameter at `path`, which is a name and, in a list, an index.
+fn invalid_value(path: &Path, pairs: &[(String, String)]) -> Option<Failure> {
+    let mut segments = path.iter();
+    let Some(Segment::Map { key }) = segments.next() else {
+        return None;
+    };
+    let index = match segments.next() {
+        Some(Segment::Seq { index }) => *index,
+        _ => 0,
+    };
+    let (field, value) = pairs.iter().filter(|(name, _)| name == key).nth(index)?;
+    Some(failure!("error-usage-query_value", field, value))
+}
+
+/// Rewrites what `serde_html_form` would refuse or misread: an empty value, which the OpenAPI document
+/// allows for every optional parameter, a boolean as a digit, and a repeated single value.
 fn normalise(
     path: &[(String, String)],
     query: &str,
@@ -289,6 +301,20 @@ mod tests {
         );
         let long = format!("q={}", "x".repeat(QUERY_BYTES_MAX));
         assert_eq!(search(&long).unwrap_err().code(), ErrorCode::TooLarge);
+    }
+
+    #[test]
+    fn names_the_invalid_value_of_a_list() {
+        #[derive(Debug, Default, Serialize, serde::Deserialize)]
+        #[serde(default)]
+        struct Request {
+            year: Vec<u16>,
+        }
+        let failure = parse::<Request>(&[], "year=2026&year=soon&year=2027").unwrap_err();
+        assert_eq!(
+            failure.message(),
+            &msg!("error-usage-query_value", field = "year", value = "soon")
+        );
     }
 
     #[test]
