@@ -45,12 +45,18 @@ impl Bucket {
     }
 
     /// Returns the earliest time from `now` on at which a token is available.
-    pub(crate) fn available_at(&self, now: u64) -> u64 {
+    pub fn available_at(&self, now: u64) -> u64 {
         if self.tokens > 0 {
             now
         } else {
             now.max(self.since + self.refill_ms)
         }
+    }
+
+    /// Discards the tokens that the bucket has at `now` beyond `tokens`.
+    pub fn truncate(&mut self, tokens: u32, now: u64) {
+        self.refill(now);
+        self.tokens = self.tokens.min(tokens);
     }
 
     /// Whether the bucket is at capacity.
@@ -92,5 +98,14 @@ mod tests {
         assert_eq!(bucket.take(100), Taken::Yes);
         assert_eq!(bucket.take(150), Taken::Wait(50));
         assert_eq!(bucket.take(100_000), Taken::Yes);
+    }
+
+    #[test]
+    fn truncation_discards_what_was_saved_up() {
+        let mut bucket = Bucket::full(8, 100, 0);
+        bucket.take(0);
+        bucket.truncate(1, 5_000);
+        assert_eq!(bucket.take(5_000), Taken::Yes);
+        assert_eq!(bucket.take(5_000), Taken::Wait(100));
     }
 }

@@ -29,8 +29,8 @@ use std::time::Duration;
 
 use kreisnetz_address::{Contact, ip_of};
 use kreisnetz_identity::PublisherId;
-use kreisnetz_protocol::Backoff;
 use kreisnetz_protocol::limits::{BACKOFF_MS_MAX, BACKOFF_MS_MIN};
+use kreisnetz_protocol::{Backoff, Bucket};
 use libp2p::{Multiaddr, PeerId};
 
 use super::addresses::{AddressSource, PeerAddresses};
@@ -257,8 +257,7 @@ pub struct Dialler {
     /// Peers of long-inactive publishers. They are dialled last.
     silent: BTreeSet<PeerId>,
     backoff: Backoff<PeerId>,
-    tokens: u32,
-    refilled: Duration,
+    dials: Bucket,
     last_dial: Duration,
     /// Earliest time at which to dial an additional peer.
     seeks_from: Duration,
@@ -282,8 +281,7 @@ impl Dialler {
             turns: BTreeMap::new(),
             silent: BTreeSet::new(),
             backoff: Backoff::new(FAILED_PEERS_MAX),
-            tokens: DIALS_AT_ONCE,
-            refilled: now,
+            dials: Bucket::full(DIALS_AT_ONCE, millis(DIAL_EVERY), millis(now)),
             last_dial: now,
             seeks_from: now,
             rotates_from: now + Duration::from_millis(ROTATE_EVERY_MS),
@@ -465,17 +463,22 @@ impl Dialler {
 
     /// Returns the next dial if one is due, and marks it as in progress.
     pub fn next(&mut self, now: Duration, is_banned: impl Fn(&PeerId) -> bool) -> Option<Dial> {
-        self.refill(now);
-        if self.tokens == 0 {
+        let now_ms = millis(now);
+        // Allow no more bursts once start-up is over.
+        if self.links.len() >= Target::OPEN.slots {
+            self.dials.truncate(1, now_ms);
+        }
+        if self.dials.available_at(now_ms) > now_ms {
             return None;
         }
+
         let peer = self
             .due(now, &is_banned)
             .or_else(|| self.least_recently_tried(now, &is_banned))?;
         let addresses = self.unoccupied(self.contacts.get(&peer)?);
         let known = self.contacts.get_mut(&peer)?;
         known.tried = Some(now);
-        self.tokens -= 1;
+        self.dials.take(now_ms);
         self.last_dial = now;
         if !known.is_kept() {
             self.seeks_from = now + Duration::from_millis(jitter(known.rank)(SEEK_PAUSE_MS));
@@ -949,21 +952,6 @@ impl Dialler {
 
     fn is_alone(&self) -> bool {
         self.links.values().all(|link| *link == Link::Dialling)
-    }
-
-    fn refill(&mut self, now: Duration) {
-        let gained = now.saturating_sub(self.refilled).as_secs() / DIAL_EVERY.as_secs();
-        if gained > 0 || now < self.refilled {
-            self.tokens = self
-                .tokens
-                .saturating_add(u32::try_from(gained).unwrap_or(u32::MAX))
-                .min(DIALS_AT_ONCE);
-            self.refilled = now;
-        }
-        // Allow no more bursts once start-up is over.
-        if self.links.len() >= Target::OPEN.slots {
-            self.tokens = self.tokens.min(1);
-        }
     }
 
     fn outbound(&self) -> usize {
