@@ -13,6 +13,9 @@ pub use tables::*;
 use crate::text::slugify;
 use synonyms::SYNONYMS;
 
+/// Longer input is not taken for a misspelling.
+const TYPED_CHARS_MAX: usize = 100;
+
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Term {
     /// The identifier used in drafts, encoded entries and JSON.
@@ -88,19 +91,26 @@ impl Vocabulary {
     }
 }
 
-/// Returns the word with the smallest edit distance to `text`, if it is close enough to suggest.
-pub fn nearest<'a>(text: &str, words: impl Iterator<Item = &'a str>) -> Option<&'a str> {
-    // Edit distance has quadratic cost, and long input is unlikely to be a typo.
-    if text.len() > 100 {
+/// Returns the word that `text` is most likely a misspelling of, whatever their case.
+pub fn nearest<W: AsRef<str>>(text: &str, words: impl Iterator<Item = W>) -> Option<W> {
+    let text = text.to_lowercase();
+    let (_, word) = words
+        .filter_map(|word| Some((typos(&text, &word.as_ref().to_lowercase())?, word)))
+        .min_by_key(|(typos, _)| *typos)?;
+    Some(word)
+}
+
+/// Returns the number of typing errors that turn `word` into `text`, or `None` if they are too many
+/// to suggest `word`: more than one in three characters of the longer of the two.
+pub fn typos(text: &str, word: &str) -> Option<usize> {
+    let (typed, meant) = (text.chars().count(), word.chars().count());
+    let allowed = typed.max(meant) / 3;
+    // Edit distance has quadratic cost, and is at least the difference in length.
+    if typed > TYPED_CHARS_MAX || typed.abs_diff(meant) > allowed {
         return None;
     }
-    let wanted = text.to_lowercase();
-    let distance = |word: &str| strsim::osa_distance(&wanted, &word.to_lowercase());
-    let (edits, word) = words
-        .map(|word| (distance(word), word))
-        .min_by_key(|(edits, _)| *edits)?;
-    let length = wanted.chars().count().max(word.chars().count());
-    (edits * 3 <= length).then_some(word)
+    let edits = strsim::osa_distance(text, word);
+    (edits <= allowed).then_some(edits)
 }
 
 #[cfg(test)]
@@ -170,5 +180,14 @@ mod tests {
             nearest("titel", ["title", "topics"].into_iter()),
             Some("title")
         );
+    }
+
+    #[test]
+    fn one_character_in_three_may_be_mistyped() {
+        assert_eq!(typos("ab", "ac"), None);
+        assert_eq!(typos("bsu", "bus"), Some(1));
+        assert_eq!(typos("raum", "raeume"), Some(2));
+        assert_eq!(typos("räume", "bäum"), None);
+        assert_eq!(typos(&"a".repeat(101), &"a".repeat(100)), None);
     }
 }

@@ -5,7 +5,7 @@ use std::error::Error as _;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Language, Message, msg};
-use kreisnetz_home::config::nearest;
+use kreisnetz_entries::vocabulary::nearest;
 
 use crate::commands::{GRAMMAR, find_command, help};
 use crate::output::{Output, OutputFormat};
@@ -141,8 +141,7 @@ fn invalid_value(error: &clap::Error) -> Failure {
     }
 
     let allowed = context_text(error, ContextKind::ValidValue);
-    let suggestion = nearest(&value, allowed.split(", ").map(str::to_owned))
-        .filter(|suggestion| !suggestion.is_empty());
+    let suggestion = nearest(&value, allowed.split(", "));
     let failure = if allowed.is_empty() {
         usage(msg!("error-usage-value", flag, value))
     } else {

@@ -19,7 +19,6 @@ mod units;
 
 pub use edit::find;
 pub use key::{Key, proxy_authority};
-pub use layer::nearest;
 pub use load::{LoadedConfig, Sources, language, load, load_lenient, load_without_files};
 pub use location::{HomeLocation, find_home};
 pub use proxy::ProxySettings;

@@ -6,7 +6,7 @@ use std::str::FromStr;
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::health::CheckId;
 use kreisnetz_api::i18n::{Family, Installation, Language, Message, msg};
-use kreisnetz_entries::task;
+use kreisnetz_entries::{task, vocabulary};
 
 use super::{command_names, find_command, find_subcommand};
 use crate::invocation::{Invocation, try_drop_root};
@@ -205,7 +205,7 @@ fn unknown_topic(topic: &str) -> Failure {
         .chain(TOPICS.iter().copied())
         .chain(error_topics);
     let failure = failure!("error-not_found-topic", topic);
-    match kreisnetz_home::config::nearest(topic, names.map(str::to_owned)) {
+    match vocabulary::nearest(topic, names) {
         Some(nearest) => failure.hint(msg!("hint-not_found-nearest", nearest)),
         None => failure.hint(msg!("hint-not_found-topic")),
     }

@@ -7,11 +7,12 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::ConfigLayer;
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
+use kreisnetz_entries::vocabulary::nearest;
 use toml_edit::{DocumentMut, Item, RawString, Table, TableLike};
 
 use super::CONFIG_BYTES_MAX;
 use super::key::Key;
-use super::layer::{Layers, nearest};
+use super::layer::Layers;
 use super::load::{LoadedConfig, finish, load_lenient};
 use super::login;
 use super::settings::{SECTIONS, keys};
@@ -143,7 +144,7 @@ impl LoadedConfig {
 pub fn find(name: &str) -> Result<&'static Key, Failure> {
     keys().find(|key| key.name == name).ok_or_else(|| {
         let failure = failure!("error-not_found-key", key = name).hint(msg!("hint-not_found-key"));
-        match nearest(name, keys().map(|key| key.name.to_owned())) {
+        match nearest(name, keys().map(|key| key.name)) {
             Some(nearest) => failure.hint(msg!("hint-not_found-nearest", nearest)),
             None => failure,
         }

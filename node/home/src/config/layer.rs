@@ -8,6 +8,7 @@ use std::path::Path;
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ConfigLayer, ConfigOrigin, Problem, ProblemKind};
+use kreisnetz_entries::vocabulary::nearest;
 use toml::Value;
 use toml_edit::{Document, Item, TableLike};
 
@@ -185,14 +186,6 @@ pub(super) fn unreadable(path: &Path, error: &io::Error) -> Failure {
         io::ErrorKind::PermissionDenied => io_failure(path, error),
         _ => failure!("error-config_invalid-file", file = path.display()),
     }
-}
-
-/// Returns the name that `input` is most likely a typo of, if any.
-pub fn nearest(input: &str, names: impl Iterator<Item = String>) -> Option<String> {
-    let (distance, name) = names
-        .map(|name| (strsim::osa_distance(input, &name), name))
-        .min()?;
-    (distance <= 1 + input.chars().count() / 4).then_some(name)
 }
 
 /// Returns the problem for an unknown `section` or `section.key`.

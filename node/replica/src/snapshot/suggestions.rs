@@ -5,9 +5,9 @@
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_catalog::Leaf;
-use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::text::slugify;
+use kreisnetz_entries::{EntryKey, vocabulary};
 use kreisnetz_identity::PublisherId;
 
 use super::Snapshot;
@@ -195,14 +195,9 @@ fn similarity(query: &str, slug: &str) -> Option<Similarity> {
         return None;
     }
 
-    let allowed = if query.len() < 8 { 1 } else { 2 };
-    if query.len().abs_diff(slug.len()) <= allowed {
-        let typos = strsim::osa_distance(query, slug);
-        if typos <= allowed {
-            return Some(Similarity::Typos(typos));
-        }
+    if let Some(typos) = vocabulary::typos(query, slug) {
+        return Some(Similarity::Typos(typos));
     }
-
     if slug.starts_with(query) {
         return Some(Similarity::Prefix);
     }
