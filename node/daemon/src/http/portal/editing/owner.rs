@@ -59,19 +59,20 @@ impl Secrets {
     }
 
     fn admit(&self, method: &Method, path: &str, headers: &HeaderMap) -> Admission {
-        let is_equal = |one: &str, other: &str| bool::from(one.as_bytes().ct_eq(other.as_bytes()));
+        let is_equal = |sent: &[u8], secret: &str| bool::from(sent.ct_eq(secret.as_bytes()));
+        // The cookies of other programs on this host come along, and need not be ASCII.
         let lines = headers.get_all(header::COOKIE).iter();
-        let mut cookies = lines.flat_map(|line| line.to_str().unwrap_or_default().split(';'));
+        let mut cookies = lines.flat_map(|line| line.as_bytes().split(|byte| *byte == b';'));
         let prefix = path.get(..self.base_path.len()).unwrap_or_default();
 
         if !single(headers, "host").is_some_and(is_loopback_name) {
             Admission::Refused
-        } else if is_equal(prefix, &self.base_path)
-            && cookies.any(|cookie| is_equal(cookie.trim(), &self.cookie))
+        } else if is_equal(prefix.as_bytes(), &self.base_path)
+            && cookies.any(|cookie| is_equal(cookie.trim_ascii(), &self.cookie))
         {
             Admission::Session
         } else if method == Method::GET
-            && is_equal(path, &self.link)
+            && is_equal(path.as_bytes(), &self.link)
             && !self.is_link_used.swap(true, Ordering::SeqCst)
         {
             Admission::Link
@@ -190,7 +191,8 @@ mod tests {
     fn admit(secrets: &Secrets, host: &str, path: &str, cookie: &str) -> Admission {
         let mut headers = HeaderMap::new();
         headers.insert(header::HOST, host.parse().unwrap());
-        headers.insert(header::COOKIE, cookie.parse().unwrap());
+        let cookie = HeaderValue::from_bytes(cookie.as_bytes()).unwrap();
+        headers.insert(header::COOKIE, cookie);
         secrets.admit(&Method::GET, path, &headers)
     }
 
@@ -201,11 +203,13 @@ mod tests {
         let local = "127.0.0.1:4711";
         let page = format!("{}/edit/", secrets.base_path);
         let cookies = format!("other=1; {}", secrets.cookie);
+        let beside_umlaut = format!("{}; ort=Lüchow", secrets.cookie);
         for (host, path, cookie, expected) in [
             ("evil.example:4711", &*secrets.link, "", Refused),
             (local, &*secrets.link, "", Link),
             (local, &*secrets.link, "", Refused),
             (local, &*page, &*cookies, Session),
+            (local, &*page, &*beside_umlaut, Session),
             (local, &*page, "kreisnetz=", Refused),
             (local, "/edit/", &*cookies, Refused),
             ("evil.example:4711", &*page, &*cookies, Refused),
