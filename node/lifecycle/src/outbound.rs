@@ -8,7 +8,7 @@ use kreisnetz_api::i18n::{Message, Value, msg};
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_net::dial_failure::DialFailure;
 use kreisnetz_net::dial_rules::DialRules;
-use kreisnetz_net::proxy::Proxy;
+use kreisnetz_net::proxy::{Proxy, UnusableProxy};
 
 use crate::unreachable_peer;
 
@@ -16,12 +16,12 @@ use crate::unreachable_peer;
 pub fn proxy(loaded: &LoadedConfig) -> Result<Proxy, Failure> {
     Ok(loaded.proxy()?.map_or_else(Proxy::none, |proxy| {
         let password = proxy.password.as_deref().map(String::as_str);
-        Proxy::new(
-            proxy.tunnels.as_ref(),
-            proxy.http.as_ref(),
-            &proxy.except,
-            password,
-        )
+        let unusable = |&variable| UnusableProxy { variable };
+        let http = proxy
+            .http
+            .as_ref()
+            .map(|http| http.as_ref().map_err(unusable));
+        Proxy::new(proxy.tunnels.as_ref(), http, &proxy.except, password)
     }))
 }
 
@@ -64,8 +64,14 @@ pub fn proxy_scheme_hint(mut failures: impl Iterator<Item = DialFailure>) -> Opt
         .then(|| msg!("doctor-proxy-password-hint-scheme"))
 }
 
-/// Returns the advice for a failed download, if a certificate or the proxy's login is the cause.
+/// Returns the advice for a failed download, if a certificate or the proxy is the cause.
 pub fn download_hint(error: &std::io::Error) -> Option<Message> {
+    if error
+        .get_ref()
+        .is_some_and(|cause| cause.is::<UnusableProxy>())
+    {
+        return Some(msg!("hint-config_invalid-proxy"));
+    }
     match DialFailure::from(error) {
         // Unlike a node, an ordinary page may simply not exist.
         DialFailure::NoNode(_) => None,

@@ -24,6 +24,9 @@ pub(super) const AGENT: &str = concat!("kreisnetz/", env!("CARGO_PKG_VERSION"));
 /// Default proxy port.
 const PORT: u16 = 80;
 
+/// Stands for an [`UnusableProxy`] in the matcher, which still applies the exceptions. Never dialled.
+const UNUSABLE_URL: &str = "http://unusable.invalid";
+
 /// Proxy configuration. Cheap to clone.
 #[derive(Clone, Debug)]
 pub struct Proxy {
@@ -31,6 +34,15 @@ pub struct Proxy {
     address: Option<Arc<str>>,
     /// The scheme whose proxy is used. All connections between nodes count as `https`.
     scheme: &'static str,
+    unusable_for_http: Option<UnusableProxy>,
+}
+
+/// The proxy for `http:` URLs is of a kind that we do not support, such as SOCKS. Downloads return
+/// this wrapped in an [`io::Error`].
+#[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
+#[error("{variable} names no proxy that the node can use")]
+pub struct UnusableProxy {
+    pub variable: &'static str,
 }
 
 /// Error opening a tunnel. Dials return it wrapped in an [`io::Error`].
@@ -75,6 +87,7 @@ impl Proxy {
             matcher: Arc::new(Matcher::builder().build_lossy()),
             address: None,
             scheme: "https",
+            unusable_for_http: None,
         }
     }
 
@@ -84,7 +97,7 @@ impl Proxy {
     /// the form `name:password` and overrides any credentials in their addresses.
     pub fn new(
         tunnels: Option<&Authority>,
-        http: Option<&Authority>,
+        http: Option<Result<&Authority, UnusableProxy>>,
         except: &str,
         password: Option<&str>,
     ) -> Self {
@@ -92,13 +105,19 @@ impl Proxy {
             Some(password) => format!("http://{}@{}", userinfo(password), host_of(authority)),
             None => format!("http://{authority}"),
         };
+        let http_url = match http {
+            Some(Ok(authority)) => url(authority),
+            Some(Err(_)) => UNUSABLE_URL.to_owned(),
+            None => String::new(),
+        };
         let matcher = Matcher::builder()
             .https(tunnels.map(url).unwrap_or_default())
-            .http(http.map(url).unwrap_or_default())
+            .http(http_url)
             .no(except);
         Self {
             matcher: Arc::new(matcher.build_lossy()),
             address: tunnels.map(|authority| host_of(authority).into()),
+            unusable_for_http: http.and_then(Result::err),
             ..Self::none()
         }
     }
@@ -138,6 +157,9 @@ impl Proxy {
         address: &WebAddress,
         request: &mut Request<B>,
     ) -> io::Result<TcpStream> {
+        if let Some(unusable) = self.unusable_for_http {
+            return Err(io::Error::other(unusable));
+        }
         let Some(proxy) = self.before(&address.name, address.port) else {
             return Err(io::ErrorKind::AddrNotAvailable.into());
         };

@@ -28,8 +28,8 @@ const NO_PROXY_VARIABLES: [&str; 2] = ["no_proxy", "NO_PROXY"];
 pub struct ProxySettings {
     /// The proxy for other nodes and for `https:` URLs.
     pub tunnels: Option<Authority>,
-    /// The proxy for `http:` URLs.
-    pub http: Option<Authority>,
+    /// The proxy for `http:` URLs, or the variable that names one which the node cannot use.
+    pub http: Option<Result<Authority, &'static str>>,
     /// The hosts that bypass the proxy, in the syntax of `NO_PROXY`.
     pub except: String,
     /// `name:password`, from the password file.
@@ -58,7 +58,8 @@ impl LoadedConfig {
         });
         let tunnels = tunnels.transpose()?;
         // A node rarely fetches such a URL, so a kind of proxy that we cannot use must not stop it.
-        let http = http.and_then(|(_, url)| proxy_authority(url).or(tunnels.clone()));
+        // Only the download fails, which would otherwise bypass the proxy.
+        let http = http.map(|(key, url)| proxy_authority(url).or(tunnels.clone()).ok_or(key));
         if tunnels.is_none() && http.is_none() {
             return Ok(None);
         }
@@ -185,6 +186,14 @@ mod tests {
                 "{invalid}"
             );
         }
+    }
+
+    #[test]
+    fn unsupported_proxy_for_plain_http_is_not_ignored() {
+        let (_home, loaded) = loaded("", &[("http_proxy", "socks5h://proxy.intern")]);
+        let proxy = loaded.proxy().unwrap().unwrap();
+        assert_eq!(proxy.tunnels, None);
+        assert_eq!(proxy.http, Some(Err("http_proxy")));
     }
 
     #[test]

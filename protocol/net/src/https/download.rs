@@ -179,9 +179,14 @@ mod tests {
     use tokio_util::task::AbortOnDropHandle;
 
     use super::*;
+    use crate::proxy::UnusableProxy;
+
+    async fn follow(locations: &'static [&'static str]) -> io::Result<u64> {
+        follow_through(Proxy::default(), locations).await
+    }
 
     /// Downloads from a server that answers with these redirects, and then with a file.
-    async fn follow(locations: &'static [&'static str]) -> io::Result<u64> {
+    async fn follow_through(proxy: Proxy, locations: &'static [&'static str]) -> io::Result<u64> {
         let listener = TcpListener::bind("127.0.0.1:0").await?;
         let port = listener.local_addr()?.port().to_string();
         let url = format!("http://127.0.0.1:{port}/start");
@@ -199,7 +204,19 @@ mod tests {
                 stream.write_all(response.as_bytes()).await.unwrap();
             }
         }));
-        download(Proxy::default(), &url, 10, Vec::new()).await
+        download(proxy, &url, 10, Vec::new()).await
+    }
+
+    #[tokio::test]
+    async fn only_exceptions_bypass_an_unusable_proxy() {
+        let unusable = UnusableProxy {
+            variable: "http_proxy",
+        };
+        let proxy = |except| Proxy::new(None, Some(Err(unusable)), except, None);
+
+        let error = follow_through(proxy(""), &[]).await.unwrap_err();
+        assert_eq!(error.downcast::<UnusableProxy>().unwrap(), unusable);
+        assert_eq!(follow_through(proxy("127.0.0.1"), &[]).await.unwrap(), 4);
     }
 
     #[tokio::test]
