@@ -5,6 +5,8 @@ mod html;
 pub mod prose;
 pub mod typed;
 
+use std::collections::BTreeSet;
+
 use linkify::{LinkFinder, LinkKind};
 use pulldown_cmark::{
     BlockQuoteKind, Event, LinkType, Options, Parser, Tag, TagEnd, TextMergeStream,
@@ -56,10 +58,18 @@ pub fn read(source: &str) -> Document<'_> {
         | Options::ENABLE_FOOTNOTES
         | Options::ENABLE_GFM;
 
+    let events: Vec<_> = TextMergeStream::new(Parser::new_ext(source, options)).collect();
+
     let mut reader = Reader::default();
-    for event in TextMergeStream::new(Parser::new_ext(source, options)) {
+    for event in &events {
+        if let Event::Html(html) | Event::InlineHtml(html) = event {
+            reader.closed.extend(html::closed_names(html));
+        }
+    }
+    for event in events {
         reader.event(event);
     }
+
     let title = front_matter
         .lines()
         .find_map(|line| line.strip_prefix("title:"));
@@ -115,6 +125,8 @@ fn front_matter_len(source: &str) -> usize {
 #[derive(Default)]
 struct Reader<'a> {
     document: Document<'a>,
+    /// The names of the elements that have an end tag anywhere in the file.
+    closed: BTreeSet<String>,
     /// The lines of the current block of HTML. A tag can span several.
     block: String,
     /// The names of the open elements that hide their text.
@@ -123,6 +135,12 @@ struct Reader<'a> {
     hiding_blocks: usize,
     /// Whether a `code` element is open.
     is_code: bool,
+    /// Whether a `script` or `style` element is open.
+    is_script: bool,
+    /// The number of the next item of each open list in HTML, or `None` for bullets.
+    numbers: Vec<Option<u64>>,
+    /// The number of an item that has no content yet. It waits, to share a line with that content.
+    item_number: Option<u64>,
     /// Whether the current line of HTML has text, which a cell would have to stand apart from.
     has_line: bool,
     /// The number of cells that have begun since the last text of the line.
@@ -138,7 +156,7 @@ impl<'a> Reader<'a> {
             Event::Html(line) => self.block += &line,
             Event::End(TagEnd::HtmlBlock) => self.html_block(),
             Event::InlineHtml(tag) => {
-                for piece in html::pieces(&tag) {
+                for piece in html::pieces(&tag, &self.closed) {
                     self.piece(piece);
                 }
             }
@@ -155,12 +173,13 @@ impl<'a> Reader<'a> {
                 self.element(Tag::Paragraph, format!("[{name}]"))
             }
             Event::End(TagEnd::FootnoteDefinition) => {}
-            // A placeholder such as `<s>` is never closed, and must not hide the rest of the file.
+            // An element that is left open must not hide the rest of the file.
             Event::End(
                 TagEnd::Paragraph | TagEnd::Heading(_) | TagEnd::Item | TagEnd::TableCell,
             ) => {
                 self.hiding.truncate(self.hiding_blocks);
                 self.is_code = false;
+                self.is_script = false;
                 self.push(event);
             }
             other => self.push(other),
@@ -168,6 +187,14 @@ impl<'a> Reader<'a> {
     }
 
     fn push(&mut self, event: Event<'a>) {
+        let is_hidden = self.is_script || !self.hiding.is_empty();
+        if !is_hidden
+            && is_content(&event)
+            && let Some(number) = self.item_number.take()
+        {
+            self.push(Event::Text(format!("{number}. ").into()));
+        }
+
         match &event {
             Event::Start(Tag::Link { .. } | Tag::Image { .. } | Tag::CodeBlock(_)) => {
                 self.verbatim += 1
@@ -177,7 +204,7 @@ impl<'a> Reader<'a> {
             }
             // A link that HTML has left open ends with its paragraph.
             Event::End(TagEnd::Paragraph) => self.verbatim = 0,
-            Event::Text(_) | Event::Code(_) if !self.hiding.is_empty() => return,
+            Event::Text(_) | Event::Code(_) if is_hidden => return,
             _ => {}
         }
         self.document.events.push(event);
@@ -226,7 +253,7 @@ impl<'a> Reader<'a> {
         let mut end = TagEnd::Paragraph;
         self.has_line = false;
         self.push(Event::Start(Tag::Paragraph));
-        for piece in html::pieces(&self.block) {
+        for piece in html::pieces(&self.block, &self.closed) {
             let Piece::Block(tag) = piece else {
                 self.piece(piece);
                 continue;
@@ -238,11 +265,13 @@ impl<'a> Reader<'a> {
         self.push(Event::End(end));
         self.hiding_blocks = self.hiding.len();
         self.is_code = false;
+        self.is_script = false;
     }
 
     /// Puts a bar between the cells in a line, also after an empty one. A table that only arranges pictures gets none.
     fn separate_cells(&mut self, piece: &Piece) {
-        let is_text = matches!(piece, Piece::Text(text) if !text.trim().is_empty());
+        let is_text =
+            !self.is_script && matches!(piece, Piece::Text(text) if !text.trim().is_empty());
         match piece {
             Piece::Cell => self.new_cells += 1,
             Piece::LineBreak | Piece::Block(_) => (self.has_line, self.new_cells) = (false, 0),
@@ -263,6 +292,7 @@ impl<'a> Reader<'a> {
         match piece {
             Piece::Text(text) => self.text(&text),
             Piece::Cell => {}
+            Piece::List(first) => self.numbers.push(first),
             Piece::LinkStart(address) => self.push(Event::Start(link(address))),
             Piece::LinkEnd => self.push(Event::End(TagEnd::Link)),
             Piece::Picture {
@@ -273,18 +303,52 @@ impl<'a> Reader<'a> {
             Piece::LineBreak | Piece::Block(_) => self.push(Event::HardBreak),
             Piece::Comment => self.document.has_comments = true,
             Piece::Start { name, hides } => {
-                self.is_code |= name == "code";
+                match name.as_str() {
+                    "code" => self.is_code = true,
+                    "script" | "style" => self.is_script = true,
+                    "li" if !hides => self.start_item(),
+                    _ => {}
+                }
                 if hides || self.hiding.last() == Some(&name) {
                     self.document.has_hidden_text = true;
                     self.hiding.push(name);
                 }
             }
             Piece::End { name } => {
-                self.is_code &= name != "code";
+                match name.as_str() {
+                    "code" => self.is_code = false,
+                    "script" | "style" => self.is_script = false,
+                    "li" => self.item_number = None,
+                    "ol" | "ul" => {
+                        self.item_number = None;
+                        self.numbers.pop();
+                    }
+                    _ => {}
+                }
                 self.hiding.pop_if(|open| *open == name);
                 self.hiding_blocks = self.hiding_blocks.min(self.hiding.len());
             }
         }
+    }
+
+    fn start_item(&mut self) {
+        if let Some(Some(number)) = self.numbers.last_mut() {
+            self.item_number = Some(*number);
+            *number = number.saturating_add(1);
+        }
+    }
+}
+
+/// Whether `event` begins something that a reader sees.
+fn is_content(event: &Event<'_>) -> bool {
+    match event {
+        Event::Text(text) => !text.trim().is_empty(),
+        Event::Code(_) => true,
+        Event::Start(tag) => matches!(
+            tag,
+            Tag::Link { .. } | Tag::Image { .. } | Tag::CodeBlock(_)
+        ),
+        _ => false,
     }
 }
 
@@ -374,7 +438,42 @@ mod tests {
     fn placeholder_hides_no_later_paragraph() {
         assert_eq!(
             seen("- tool <s>\n\n## GET /akten/{id}"),
-            "tool #GET /akten/{id}"
+            "tool <s>#GET /akten/{id}"
         );
+    }
+
+    #[test]
+    fn placeholder_is_text() {
+        for source in [
+            "Öffnen Sie <Ihr Server> mit <Port> und <input>",
+            "<Kennwort>",
+            "Das Element <script> ist verboten",
+        ] {
+            assert_eq!(seen(source), source);
+        }
+        assert_eq!(seen("<pre>cd <Ordner></pre>"), "cd <Ordner>");
+        assert_eq!(seen("<host> `</host>`"), "<host> </host>");
+    }
+
+    #[test]
+    fn markup_is_no_placeholder() {
+        let source = "<div><details>\n\n<KBD>a</kbd><br><font size=2>b<x/>\n\n</details>";
+        assert_eq!(seen(source), "ab");
+        assert_eq!(seen("a<span hidden>b"), "a");
+    }
+
+    #[test]
+    fn inline_script_and_style_are_not_shown() {
+        let source = "a <script>b(`c`)</script>d <style>p { color: red }</style>e";
+        assert_eq!(seen(source), "a d e");
+        assert!(!read(source).has_hidden_text);
+        assert_eq!(seen("a <script src=b>c\n\nd"), "a d");
+    }
+
+    #[test]
+    fn ordered_html_list_has_numbers() {
+        let source = "<ol start=3><li>a<ul><li>b</li></ul></li><li hidden>c</li>\
+            <li>\n<p>d</p></li><li>\n\n`e`\n\n</li></ol>\n\n<ol><li>f<li></ol>g";
+        assert_eq!(seen(source), "3. ab4. d5. e1. fg");
     }
 }

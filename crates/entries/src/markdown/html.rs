@@ -2,12 +2,20 @@
 //!
 //! Safety does not depend on this module: whatever it takes for text is escaped like any other.
 
+use std::collections::BTreeSet;
+
 use html5gum::{DefaultEmitter, StartTag, Token, Tokenizer};
 use pulldown_cmark::{CodeBlockKind, HeadingLevel, Tag};
 
 /// The elements that have no end tag, and so cannot hide what follows (HTML, section 13.1.2).
 const VOID: [&str; 9] = [
     "br", "col", "embed", "hr", "img", "input", "link", "meta", "source",
+];
+
+/// The elements that need no end tag (HTML, section 13.1.2.4), and those that authors often leave open.
+const LEFT_OPEN: [&str; 26] = [
+    "br", "center", "col", "colgroup", "dd", "div", "dt", "h1", "h2", "h3", "h4", "h5", "h6", "hr",
+    "li", "ol", "p", "pre", "tbody", "td", "tfoot", "th", "thead", "tr", "ul", "wbr",
 ];
 
 pub(super) enum Piece {
@@ -21,6 +29,8 @@ pub(super) enum Piece {
     LineBreak,
     /// A cell of a table begins.
     Cell,
+    /// A list begins, with the number of its first item or `None` for bullets.
+    List(Option<u64>),
     /// A heading or a block of code begins, or the paragraph after it.
     Block(Tag<'static>),
     Comment,
@@ -33,28 +43,45 @@ pub(super) enum Piece {
     },
 }
 
-pub(super) fn pieces(html: &str) -> Vec<Piece> {
-    let mut emitter = DefaultEmitter::default();
+/// Returns the names in the end tags of `html`, in lower case.
+pub(super) fn closed_names(html: &str) -> impl Iterator<Item = String> {
+    html.split("</").skip(1).filter_map(|rest| {
+        let name = rest.split(|c: char| c == '>' || c.is_whitespace()).next()?;
+        Some(name.to_ascii_lowercase())
+    })
+}
+
+/// `closed` has the [`closed_names`] of the whole file.
+pub(super) fn pieces(html: &str, closed: &BTreeSet<String>) -> Vec<Piece> {
+    let mut emitter = DefaultEmitter::<usize>::new_with_span();
     emitter.naively_switch_states(true);
 
     let mut pieces = Vec::new();
-    let mut is_shown = true;
     for Ok(token) in Tokenizer::new_with_emitter(html, emitter) {
         match token {
-            Token::StartTag(tag) => {
-                is_shown = !matches!(&tag.name[..], b"script" | b"style");
-                read_start(&tag, &mut pieces);
-            }
-            Token::EndTag(tag) => {
-                is_shown = true;
-                read_end(text(&tag.name), &mut pieces);
-            }
-            Token::String(found) if is_shown => pieces.push(Piece::Text(text(&found))),
+            Token::StartTag(tag) => match html.get(tag.span.start..tag.span.end) {
+                Some(written) if is_placeholder(&tag, written, closed) => {
+                    pieces.push(Piece::Text(written.to_owned()));
+                }
+                _ => read_start(&tag, &mut pieces),
+            },
+            Token::EndTag(tag) => read_end(text(&tag.name), &mut pieces),
+            Token::String(found) => pieces.push(Piece::Text(text(&found))),
             Token::Comment(found) if !is_marker(&text(&found)) => pieces.push(Piece::Comment),
             _ => {}
         }
     }
     pieces
+}
+
+/// Whether `tag` stands for what the reader must fill in, such as `<Ihr Server>`.
+///
+/// The name cannot tell, because `<input>`, `<path>` and `<time>` are elements too.
+fn is_placeholder(tag: &StartTag<usize>, written: &str, closed: &BTreeSet<String>) -> bool {
+    let name = text(&tag.name);
+    let is_complete = tag.self_closing || closed.contains(&name);
+    let has_settings = written.contains('=') || tag.attributes.contains_key(&b"hidden"[..]);
+    !is_complete && !has_settings && !LEFT_OPEN.contains(&name.as_str())
 }
 
 fn text(bytes: &[u8]) -> String {
@@ -69,7 +96,7 @@ fn is_marker(comment: &str) -> bool {
         || tools.iter().any(|tool| comment.starts_with(tool))
 }
 
-fn read_start(tag: &StartTag<()>, pieces: &mut Vec<Piece>) {
+fn read_start(tag: &StartTag<usize>, pieces: &mut Vec<Piece>) {
     let name = text(&tag.name);
     let attribute = |name: &str| tag.attributes.get(name.as_bytes()).map(|value| text(value));
 
@@ -92,6 +119,11 @@ fn read_start(tag: &StartTag<()>, pieces: &mut Vec<Piece>) {
         }),
         "sup" => Some(Piece::Text("^".to_owned())),
         "td" | "th" => Some(Piece::Cell),
+        "ol" => {
+            let start = attribute("start").and_then(|number| number.parse().ok());
+            Some(Piece::List(Some(start.unwrap_or(1))))
+        }
+        "ul" => Some(Piece::List(None)),
         "br" | "p" | "li" => Some(Piece::LineBreak),
         "pre" => Some(Piece::Block(Tag::CodeBlock(CodeBlockKind::Indented))),
         other => heading(other).map(Piece::Block),
