@@ -1,4 +1,5 @@
-//! Lays out a README for a terminal, without its HTML and its pictures.
+//! Lays out a README for a terminal, without its HTML. A picture leaves its description, except in a
+//! link or a heading, where most are badges and logos.
 //!
 //! Prose is wrapped. Code is never broken, so that it can be copied.
 
@@ -56,6 +57,9 @@ struct Layout {
     /// The address of the open link, and where its label begins in `text`.
     link: Option<(String, usize)>,
     open_pictures: usize,
+    /// The description of the open picture.
+    description: String,
+    is_in_heading: bool,
     is_in_code: bool,
     needs_gap: bool,
 }
@@ -64,7 +68,10 @@ impl Layout {
     fn event(&mut self, event: Event<'_>) {
         match event {
             Event::Start(Tag::Image { .. }) => self.open_pictures += 1,
-            Event::End(TagEnd::Image) => self.open_pictures -= 1,
+            Event::End(TagEnd::Image) => self.end_picture(),
+            Event::Text(text) | Event::Code(text) if self.open_pictures > 0 => {
+                self.description += &terminal::line(&text);
+            }
             _ if self.open_pictures > 0 => {}
             Event::Start(tag) => self.start(tag),
             Event::End(tag) => self.end(tag),
@@ -95,6 +102,10 @@ impl Layout {
                 self.end_line();
                 self.is_in_code = true;
             }
+            Tag::Heading { .. } => {
+                self.end_line();
+                self.is_in_heading = true;
+            }
             Tag::BlockQuote(_) => {
                 self.end_line();
                 self.margins.push("| ".to_owned());
@@ -121,6 +132,7 @@ impl Layout {
             TagEnd::Strikethrough => self.text += "~~",
             TagEnd::Emphasis | TagEnd::Strong | TagEnd::TableCell => {}
             TagEnd::Heading(level) => {
+                self.is_in_heading = false;
                 self.end_link();
                 if !self.text.trim().is_empty() {
                     self.text = format!("{} {}", "#".repeat(level as usize), self.text);
@@ -144,6 +156,17 @@ impl Layout {
                 self.needs_gap |= self.numbers.is_empty();
             }
             _ => self.end_block(),
+        }
+    }
+
+    fn end_picture(&mut self) {
+        self.open_pictures -= 1;
+        if self.open_pictures > 0 {
+            return;
+        }
+        let description = std::mem::take(&mut self.description);
+        if self.link.is_none() && !self.is_in_heading && !terminal::is_blank(&description) {
+            self.text += &format!("[{description}]");
         }
     }
 
@@ -213,6 +236,16 @@ mod tests {
 
         let source = "Kasse\n\n.. image:: a.svg\n   :target: b\n\nText";
         assert_eq!(lines("README.rst", source, 80), ["Kasse", "", "Text"]);
+    }
+
+    #[test]
+    fn picture_leaves_its_description() {
+        let source =
+            "# Kasse ![Logo](l.png)\n\nExport: ![ja](https://a.example/haken.png)![](b.png)";
+        assert_eq!(
+            lines("README.md", source, 80),
+            ["# Kasse", "", "Export: [ja]"]
+        );
     }
 
     #[test]

@@ -1,6 +1,7 @@
 //! Renders a README. It was written for a forge, so none of its marks are taken for prose.
 //!
-//! Of HTML, only text and links remain. Foreign pictures are left out, because most are badges.
+//! Of HTML, only text and links remain. A picture leaves its description, except in a link or a
+//! heading, where most are badges and logos.
 
 use std::collections::BTreeMap;
 use std::vec::IntoIter;
@@ -27,6 +28,7 @@ pub(crate) fn render(
         starts: Vec::new(),
         numbers: Vec::new(),
         link: None,
+        is_in_heading: false,
         line_start: 0,
         headings: BTreeMap::new(),
     };
@@ -50,6 +52,7 @@ struct Renderer<'a> {
     /// The number of the next item of each open list, or `None` for bullets.
     numbers: Vec<Option<u64>>,
     link: Option<OpenLink>,
+    is_in_heading: bool,
     /// The value of `Writer::visible` at the start of the current line.
     line_start: usize,
     /// The number of each heading's anchor, by the name that a forge gives it.
@@ -94,6 +97,7 @@ impl Renderer<'_> {
 
         match tag {
             Tag::Paragraph => self.line_start = self.writer.visible,
+            Tag::Heading { .. } => self.is_in_heading = true,
             Tag::List(first) => self.numbers.push(*first),
             Tag::Item => {
                 if let Some(Some(number)) = self.numbers.last_mut() {
@@ -119,7 +123,12 @@ impl Renderer<'_> {
 
         let is_empty = self.writer.visible == start.visible;
         match tag {
-            TagEnd::Heading(_) if !is_empty => self.anchor(start.tokens),
+            TagEnd::Heading(_) => {
+                self.is_in_heading = false;
+                if !is_empty {
+                    self.anchor(start.tokens);
+                }
+            }
             TagEnd::List(_) => drop(self.numbers.pop()),
             _ => {}
         }
@@ -161,17 +170,19 @@ impl Renderer<'_> {
         }
     }
 
-    /// Links to a picture that is one of the entry's files.
+    /// Links to a picture that is one of the entry's files, and only describes any other.
     fn image(&mut self, address: &str, description: &str) {
-        if self.link.is_none()
-            && let Some(href) = (self.locate)(address)
-        {
-            let name = if terminal::is_blank(description) {
-                address
-            } else {
-                description
-            };
-            self.write_link(&format!("[{}: {name}]", self.picture), href);
+        if self.link.is_some() {
+            return;
+        }
+        let is_described = !terminal::is_blank(description);
+        let name = if is_described { description } else { address };
+        let label = format!("[{}: {name}]", self.picture);
+
+        if let Some(href) = (self.locate)(address) {
+            self.write_link(&label, href);
+        } else if is_described && !self.is_in_heading {
+            self.writer.text(&label);
         }
     }
 
@@ -272,6 +283,12 @@ mod tests {
         let badges = "---\ntitle: x\n---\n# ![Logo](https://a.example/l.png)\n\n<br>\n\n\
             [![CI](https://a.example/b.svg)](https://a.example) [<img alt=\">\" src=x>](docs/a)";
         assert_eq!(shown(badges), "");
+    }
+
+    #[test]
+    fn foreign_picture_leaves_its_description() {
+        let text = "Export: ![ja](https://a.example/haken.png)![](https://a.example/b.png)";
+        assert_eq!(shown(text), "<p>Export: [Bild: ja]</p>");
     }
 
     #[test]
