@@ -75,9 +75,7 @@ pub(super) fn router(node: Node, access: Access) -> Router {
 /// Refuses the command line of another version, which would misread the response. Other clients name none.
 async fn compare_versions(request: Request, next: Next) -> Reply {
     let mut reply = match request.headers().get(VERSION_HEADER) {
-        Some(version) if version != VERSION => {
-            Err::<Reply, _>(endpoint::other_version()).into_reply()
-        }
+        Some(version) if version != VERSION => reply::error(&endpoint::other_version()),
         _ => next.run(request).await,
     };
     let version = HeaderValue::from_static(VERSION);
