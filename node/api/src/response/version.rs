@@ -5,6 +5,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
+use crate::endpoint::VERSION;
 
 /// The version of the program and of its formats.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
@@ -34,7 +35,7 @@ impl VersionData {
     /// Returns the version information of this build.
     pub fn current() -> Self {
         Self {
-            version: env!("CARGO_PKG_VERSION").to_owned(),
+            version: VERSION.to_owned(),
             revision: option_env!("KREISNETZ_REVISION").map(str::to_owned),
             target: format!("{}-{}", std::env::consts::ARCH, std::env::consts::OS),
             format: FORMAT,

@@ -3,6 +3,7 @@
 
 use std::path::{Path, PathBuf};
 
+use kreisnetz_api::endpoint::VERSION;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
@@ -51,7 +52,7 @@ async fn run(session: &mut Session<'_>, args: DoctorArgs) -> Result<u8, Failure>
 
     let checks = run_checks(session, &args).await?;
     let data = DoctorData {
-        version: env!("CARGO_PKG_VERSION").to_owned(),
+        version: VERSION.to_owned(),
         checks,
     };
     let response = ApiResponse::new(data, session.output.now, AnswerSource::Node);

@@ -2,6 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
+use kreisnetz_api::endpoint::VERSION;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Family, Language, msg};
 use kreisnetz_home::{PLAIN_MODE, create_folder, replace};
@@ -105,9 +106,8 @@ fn synopsis(command: &mut clap::Command) -> String {
 
 /// Formats the page header. Omits the date to keep the output reproducible.
 fn title(name: &str, summary: &str, language: Language) -> String {
-    let version = env!("CARGO_PKG_VERSION");
     format!(
-        ".\\\" -*- coding: UTF-8 -*-\n.TH {} 1 \"\" \"kreisnetz {version}\"\n.nh\n.ad l\n.SH {}\n{name} \\- {}\n",
+        ".\\\" -*- coding: UTF-8 -*-\n.TH {} 1 \"\" \"kreisnetz {VERSION}\"\n.nh\n.ad l\n.SH {}\n{name} \\- {}\n",
         name.to_uppercase(),
         language.say(msg!("man-name")),
         escape_roff(summary)

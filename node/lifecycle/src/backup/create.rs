@@ -6,6 +6,7 @@ use std::io::BufReader;
 use std::io::{BufWriter, Seek, Write};
 use std::path::{Path, PathBuf};
 
+use kreisnetz_api::endpoint::VERSION;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{BackupCreateData, KeptFiles, Moment};
 use kreisnetz_home::Home;
@@ -80,7 +81,7 @@ pub fn create(
         schema: SCHEMA.to_owned(),
         slug: slug.to_owned(),
         created: now,
-        version: env!("CARGO_PKG_VERSION").to_owned(),
+        version: VERSION.to_owned(),
         foreign,
         left_out,
     };

@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use kreisnetz_api::endpoint::VERSION;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::{CheckId, overall_state};
 use kreisnetz_api::{
@@ -54,7 +55,7 @@ impl QueryView {
 
         let data = StatusData {
             state: overall_state(&checks),
-            version: env!("CARGO_PKG_VERSION").to_owned(),
+            version: VERSION.to_owned(),
             revision: option_env!("KREISNETZ_REVISION").map(str::to_owned),
             uptime_s: node.map(|node| node.uptime_seconds),
             publisher: known.map(|known| self.membership.publisher(known)),
