@@ -56,14 +56,15 @@ impl Share {
         let mut sources = Vec::new();
         let mut without_section = None;
         for name in self.top_files(release::is_changelog) {
-            let section = |text: String| {
-                let is_whole = !self.is_read_in_part(name) || release::has_end(&text, version);
-                release::notes(&text, version).filter(|_| is_whole)
+            let Some(changelog) = self.read(name, problems) else {
+                continue;
             };
-            match self.read(name, problems).map(section) {
-                Some(Some(notes)) => sources.push((name, notes)),
-                Some(None) => without_section = Some(name),
-                None => {}
+            if let Some(section) = release::notes(&changelog, version)
+                && (section.has_end || !self.is_read_in_part(name))
+            {
+                sources.push((name, section.text));
+            } else {
+                without_section = Some(name);
             }
         }
         if let Some(name) = without_section

@@ -216,13 +216,16 @@ pub(super) fn without_comments(text: &str) -> String {
     kept + &text[copied..]
 }
 
-/// Whether the section for `version` ends within the `start` of a changelog, so that no more text changes it.
-pub(super) fn has_end(start: &str, version: &str) -> bool {
-    notes(start, version) == notes(&format!("{start}\n\nmore"), version)
+/// What a changelog says about one version.
+#[derive(Debug, PartialEq)]
+pub(super) struct Section {
+    pub(super) text: String,
+    /// Whether a heading ends it. Otherwise it would go on in a part of the file that was not read.
+    pub(super) has_end: bool,
 }
 
 /// Returns the section of `changelog` for exactly this `version`.
-pub(super) fn notes(changelog: &str, version: &str) -> Option<String> {
+pub(super) fn notes(changelog: &str, version: &str) -> Option<Section> {
     let version = bare_version(version)?;
     let changelog = without_comments(changelog);
     let headings = headings(&changelog);
@@ -241,7 +244,10 @@ pub(super) fn notes(changelog: &str, version: &str) -> Option<String> {
         .lines()
         .filter(|line| !(line.starts_with('[') && line.contains("]: ")))
         .collect();
-    Some(lines.join("\n").trim().to_owned())
+    Some(Section {
+        text: lines.join("\n").trim().to_owned(),
+        has_end: next.is_some(),
+    })
 }
 
 #[cfg(test)]
@@ -269,9 +275,17 @@ mod tests {
     fn notes_are_those_of_exactly_this_version() {
         let changelog = "## Unreleased (since 1.2)\na\n## 1.2.1\nb\n## [1.2] - 2026-01-31\n\
             ### Neu\nc\n### 1.2-rc1\nd\n\n2025-01-31: v1.0\n---\ne\n\n[1.2]: https://a.example";
-        assert_eq!(notes(changelog, "1.2").unwrap(), "### Neu\nc");
-        assert_eq!(notes(changelog, "1.0").unwrap(), "e");
+        assert_eq!(notes(changelog, "1.2").unwrap().text, "### Neu\nc");
+        assert_eq!(notes(changelog, "1.0").unwrap().text, "e");
         assert_eq!(notes(changelog, "1"), None);
+    }
+
+    #[test]
+    fn only_a_heading_ends_a_section() {
+        let has_end = |start| notes(start, "2.0").unwrap().has_end;
+        assert!(has_end("## 2.0\na\n## 1.0\nb"));
+        assert!(!has_end("## 2.0\na\n### Neu\nb"));
+        assert!(!has_end("## 2.0\na\n\n<!-- cut\n## 1.0"));
     }
 
     #[test]
@@ -285,7 +299,7 @@ mod tests {
             "14.12.2026 – Version 2.7.",
         ] {
             let changelog = format!("## {heading}\na\n## 01.11.2026 – Version 2.6\nb");
-            assert_eq!(notes(&changelog, "2.7").unwrap(), "a", "{heading}");
+            assert_eq!(notes(&changelog, "2.7").unwrap().text, "a", "{heading}");
         }
     }
 
@@ -299,7 +313,7 @@ mod tests {
         ] {
             let changelog = format!("## 2.0\n## 🐛 Bug Fixes\na\n{heading}\nb");
             assert_eq!(
-                notes(&changelog, "2.0").unwrap(),
+                notes(&changelog, "2.0").unwrap().text,
                 "## 🐛 Bug Fixes\na",
                 "{heading}"
             );
@@ -309,7 +323,9 @@ mod tests {
     #[test]
     fn heading_that_begins_with_the_version_comes_first() {
         assert_eq!(
-            notes("## Umstieg auf 2.0\na\n## Version 2.0\nb", "2.0").unwrap(),
+            notes("## Umstieg auf 2.0\na\n## Version 2.0\nb", "2.0")
+                .unwrap()
+                .text,
             "b"
         );
     }
@@ -318,13 +334,13 @@ mod tests {
     fn comments_and_anchors_are_dropped() {
         let changelog = "<!--\n## 2.0\nVorlage\n-->\n## 2.0\n<!-- intern\n\nbleibt -->\n- a<!-- b --> `<!-- c -->`\n\n\
             <a name=\"1.0\"></a>\n## 1.0\nd";
-        assert_eq!(notes(changelog, "2.0").unwrap(), "- a `<!-- c -->`");
+        assert_eq!(notes(changelog, "2.0").unwrap().text, "- a `<!-- c -->`");
     }
 
     #[test]
     fn heading_for_a_sort_of_change_ends_no_notes() {
         let own = "a\n## Breaking: PHP 8\n### Needs PHP 8.1\n### 1.1 Migration\nb";
         let changelog = format!("## [4.2.0]\n{own}\n## 4.2.0 beta 1\nc");
-        assert_eq!(notes(&changelog, "4.2.0").unwrap(), own);
+        assert_eq!(notes(&changelog, "4.2.0").unwrap().text, own);
     }
 }
