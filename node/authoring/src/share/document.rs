@@ -6,7 +6,7 @@ use kreisnetz_extract::Reading;
 use kreisnetz_query::suggest_task;
 use toml::Table;
 
-use super::{PACKAGES, evidence};
+use super::{PACKAGES, suggestions};
 use crate::files::names::has_extension;
 
 /// The types that are offered, each with the parts of words that suggest it. The first match wins.
@@ -57,12 +57,12 @@ pub fn type_named_in(text: &str) -> Option<AssetType> {
 /// Returns the title inside a document, if it can be that of an entry. For a person who sees it, it is a
 /// better suggestion than the file's name.
 pub(crate) fn own_title(reading: &Reading) -> Option<String> {
-    reading.title.as_deref().and_then(evidence::title)
+    reading.title.as_deref().and_then(suggestions::title)
 }
 
 /// Returns the title that the file's `name` suggests.
 pub fn title_of_file(name: &str) -> String {
-    evidence::title_of_name(evidence::without_extension(name))
+    suggestions::title_of_name(suggestions::without_extension(name))
 }
 
 /// Returns the fields that the file's `name` and its text suggest.
@@ -86,12 +86,12 @@ pub(crate) fn suggest(name: &str, reading: &Reading) -> Table {
     {
         fields.insert("tasks".into(), vec![task.id()].into());
     }
-    evidence::suggest(&mut fields, "title", evidence::title(&title));
+    suggestions::suggest(&mut fields, "title", suggestions::title(&title));
     fields.insert("type".into(), asset_type.value().into());
     // A single heading is the title.
     if reading.headings.len() > 1 {
         let description = format!("Aus dem Inhalt:\n\n- {}", reading.headings.join("\n- "));
-        evidence::suggest(&mut fields, "description", Some(description));
+        suggestions::suggest(&mut fields, "description", Some(description));
     }
     fields
 }

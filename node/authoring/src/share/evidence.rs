@@ -1,200 +1,175 @@
-//! Reads suggestions from a name, a remote, a README and a licence text. The author sees each of them.
+//! Gathers what the name and the files say about a share, before its author is asked.
 
-use kreisnetz_entries::{markdown, readme, text};
-use pulldown_cmark::{Event, HeadingLevel, Tag, TagEnd};
+use kreisnetz_api::Problem;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_blobs::open_beneath;
+use kreisnetz_entries::markdown::is_markdown;
+use kreisnetz_entries::vocabulary::AssetType;
 use toml::Table;
 
-use super::fields::is_fit;
+use super::fields::{english_text, report_unfit, text_of};
+use super::{Share, document, release, suggestions};
+use crate::files::git::Checkout;
+use crate::files::licences;
+use crate::files::names::is_publiccode;
+use crate::publiccode::Publiccode;
 
-/// The limit of `summary`.
-const SUMMARY_CHARS_MAX: usize = 150;
-/// A shorter paragraph is a row of links or a slogan.
-const SUMMARY_WORDS_MIN: usize = 4;
+/// The fields that the author is asked for. The file may have those of the original of a fork.
+const ANSWERS: [&str; 3] = ["title", "summary", "repository"];
 
-/// Words that have a capital only at the start of a sentence. A noun proves nothing, because it may
-/// follow an abbreviation, as in "städt. Gebäude".
-const SENTENCE_STARTS: &str = "\
-    Alle Als Am Auch Auf Außerdem Bei Dabei Dadurch Dafür Damit Das Dazu Der Die Dies Diese Dieser Dieses \
-    Durch Ein Eine Er Es Für Hier Im In Man Mit Sie So Über Um Wir Zudem \
-    A All An As By For If It Its The There These They This To We When With You";
-
-/// Frequent words that only one of the two languages has.
-const GERMAN_WORDS: &str = "der die das den dem des ein eine einer einen und oder für mit von zu zum zur \
-    im bei auf aus ist sind wird werden sich nicht";
-const ENGLISH_WORDS: &str = "the a and or for with of to on from is are this that it you your";
-
-/// Sets the field `key`, unless `value` is invalid.
-pub(super) fn suggest(fields: &mut Table, key: &str, value: Option<String>) {
-    if let Some(value) = value.filter(|value| is_fit(key, value)) {
-        fields.insert(key.into(), value.into());
-    }
+/// What the name and the files say about a [`Share`].
+#[derive(Debug, Default)]
+pub struct Evidence {
+    /// The fields that its `publiccode.yml` states for every release.
+    pub stated: Table,
+    /// The title, summary and repository in that file. They may be those of the original of a fork, so
+    /// they only stand in for the author's first answers.
+    pub proposed: Table,
+    /// The suggested answers.
+    pub guessed: Table,
+    /// The title inside a document.
+    pub heading: Option<String>,
+    /// A summary that is not German, as a help for writing one.
+    pub foreign_summary: Option<String>,
+    /// The name that suggests an earlier release. It need not be fit for a title.
+    pub(super) name: String,
+    /// The names in its `publiccode.yml`.
+    pub(super) stated_names: Vec<String>,
+    /// The fields for which that file has a value that was refused.
+    pub(super) left_out: Vec<String>,
 }
 
-/// Returns `text` as a title, if it can be one.
-pub(super) fn title(text: &str) -> Option<String> {
-    line("title", text)
-}
-
-pub(super) fn is_german(sentence: &str) -> bool {
-    let sentence = sentence.to_lowercase();
-    let count = |known: &str| {
-        let words = sentence.split(|c: char| !c.is_alphabetic());
-        words
-            .filter(|word| known.split(' ').any(|other| other == *word))
-            .count()
-    };
-    count(GERMAN_WORDS) > count(ENGLISH_WORDS)
-}
-
-/// Returns the web address of a git remote, without credentials.
-pub(super) fn web_address(remote: &str) -> Option<String> {
-    let (scheme, rest) = remote.split_once("://").unwrap_or(("", remote));
-    let rest = rest.rsplit('@').next()?.split(['?', '#']).next()?;
-    let rest = rest.trim_end_matches('/').trim_end_matches(".git");
-    let (host, path) = match scheme {
-        "http" | "https" => return Some(format!("{scheme}://{rest}")),
-        "ssh" | "git" => rest.split_once('/')?,
-        "" => rest.split_once(':')?,
-        _ => return None,
-    };
-    // The port is that of SSH.
-    let host = host.split(':').next()?;
-    Some(format!("https://{host}/{path}"))
-}
-
-/// Returns the paths that the README at `name` shows as pictures, in Markdown or HTML. They need not exist.
-pub(super) fn pictures(name: &str, source: &str) -> Vec<String> {
-    let mut paths = Vec::new();
-    for event in markdown::read(source).events {
-        if let Event::Start(Tag::Image { dest_url, .. }) = event
-            && let Some(address) = dest_url.split(['?', '#']).next()
-            && let Ok(address) = percent_encoding::percent_decode_str(address).decode_utf8()
-            && let Some(path) = readme::resolve(name, &address)
-            && !paths.contains(&path)
-        {
-            paths.push(path);
+impl Share {
+    /// Reads the document, or the `publiccode.yml`, README and licence of a folder.
+    ///
+    /// # Errors
+    ///
+    /// `import_invalid` if the `publiccode.yml` cannot be parsed.
+    pub fn evidence(&self, problems: &mut Vec<Problem>) -> Result<Evidence, Failure> {
+        let mut found = if self.looks_like_software() {
+            self.software_evidence(problems)?
+        } else {
+            self.document_evidence()
+        };
+        // An entry cannot do without a title.
+        if !found.guessed.contains_key("title") {
+            report_unfit(&self.label, "title", &found.name, problems);
+            let asset_type = text_of(&found.guessed, "type").and_then(AssetType::from_value);
+            let title = asset_type.unwrap_or(AssetType::Document).label("de");
+            found.guessed.insert("title".into(), title.into());
         }
+        Ok(found)
     }
-    paths
-}
 
-/// Returns the heading that a README opens with, and the first sentence of its introduction.
-pub(super) fn title_and_summary(source: &str) -> (Option<String>, Option<String>) {
-    let mut title = None;
-    let mut block = String::new();
-    let mut is_in_image = false;
-    for event in markdown::read(source).events {
-        match event {
-            Event::Start(Tag::Heading { level, .. })
-                if level > HeadingLevel::H1 || title.is_some() =>
-            {
-                break;
-            }
-            Event::Start(Tag::Paragraph | Tag::Heading { .. }) => block.clear(),
-            Event::Start(Tag::Image { .. }) => is_in_image = true,
-            Event::End(TagEnd::Image) => is_in_image = false,
-            Event::Text(text) | Event::Code(text) if !is_in_image => block += &text,
-            Event::SoftBreak | Event::HardBreak => block.push(' '),
-            Event::End(TagEnd::Heading(_)) => title = self::title(&block),
-            Event::End(TagEnd::Paragraph) if is_prose(&block) => {
-                let is_short = block.chars().count() <= SUMMARY_CHARS_MAX;
-                let first = first_sentence(&block);
-                return (
-                    title,
-                    line("summary", if is_short { &block } else { first }),
-                );
-            }
-            _ => {}
+    fn document_evidence(&self) -> Evidence {
+        let mut found = Evidence {
+            name: suggestions::title_of_name(self.stem()),
+            ..Evidence::default()
+        };
+        if self.tree.is_some() {
+            suggestions::suggest(&mut found.guessed, "title", suggestions::title(&found.name));
+            return found;
         }
-    }
-    (title, None)
-}
 
-/// Returns `paragraph` up to the first full stop that certainly ends a sentence. In doubt it goes on,
-/// since a summary that is too long is left out, whereas one that is cut says something else.
-fn first_sentence(paragraph: &str) -> &str {
-    let is_end = |at: &usize| {
-        let next = paragraph[at + 1..].split_whitespace().next();
-        SENTENCE_STARTS.split(' ').any(|start| next == Some(start))
-    };
-    let mut stops = paragraph.match_indices(". ").map(|(at, _)| at);
-    stops.find(is_end).map_or(paragraph, |at| &paragraph[..=at])
-}
-
-/// Rules out a slogan, and a field such as `Contributors: …`.
-fn is_prose(paragraph: &str) -> bool {
-    let words: Vec<&str> = paragraph.split_whitespace().collect();
-    words.len() >= SUMMARY_WORDS_MIN && !words[0].ends_with(':')
-}
-
-/// Returns `text` if it fits the field `key` without being cut.
-fn line(key: &str, text: &str) -> Option<String> {
-    Some(text::clean_line(text)).filter(|line| is_fit(key, line))
-}
-
-pub(super) fn without_extension(name: &str) -> &str {
-    match name.rsplit_once('.') {
-        // The end of `app-1.2` is no extension.
-        Some((stem, end)) if !stem.is_empty() && end.parse::<u64>().is_err() => {
-            stem.trim_end_matches(".tar").trim_end_matches(".TAR")
-        }
-        _ => name,
-    }
-}
-
-/// Derives a title such as "Konzept Rufbus" from `konzept_Rufbus`.
-pub(super) fn title_of_name(stem: &str) -> String {
-    // In a name that has spaces or underscores, a hyphen belongs to a word.
-    let separator = if stem.contains([' ', '_']) { '_' } else { '-' };
-    let words = stem.replace(separator, " ");
-    let mut letters = words.trim().chars();
-    let initial = letters.next().into_iter().flat_map(char::to_uppercase);
-    initial.chain(letters).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn readme_is_read_past_its_badges() {
-        let (title, summary) = title_and_summary(
-            "[![the build is green](a)](b)\n# Deichwart ![x](y)\n\nErfasst *Schäden*\nam Deich.\n",
-        );
-        assert_eq!(title.as_deref(), Some("Deichwart"));
-        assert_eq!(summary.as_deref(), Some("Erfasst Schäden am Deich."));
+        // Publishing reports why a file cannot be read.
+        let file = self
+            .home
+            .as_user(&self.path, || open_beneath(self.parent(), &self.name));
+        let reading = match file {
+            Ok(file) => kreisnetz_extract::read(&self.name, file).ok().flatten(),
+            Err(_) => None,
+        };
+        let reading = reading.unwrap_or_default();
+        found.guessed = document::suggest(&self.name, &reading);
+        found.heading = document::own_title(&reading);
+        found
     }
 
-    #[test]
-    fn address_of_a_picture_is_decoded() {
-        let found = pictures("README.md", "![](bilder/%C3%9Cbersicht%20neu.png)");
-        assert_eq!(found, ["bilder/Übersicht neu.png"]);
-    }
+    fn software_evidence(&self, problems: &mut Vec<Problem>) -> Result<Evidence, Failure> {
+        let (mut stated, original_name, left_out) = self.read_publiccode(problems)?;
+        let proposed = take_answers(&mut stated);
+        let title = text_of(&proposed, "title").map(str::to_owned);
+        let stated_names = title.into_iter().chain(original_name).collect();
 
-    #[test]
-    fn abbreviation_ends_no_summary() {
-        let rest = "Außerdem gibt es noch viel mehr zu sagen. ".repeat(4);
-        for sentence in [
-            "Erfasst Schäden und ggf. Fotos am Deich.",
-            "Erfasst Schäden, z. B. Risse, einschl. Fotos vom 3. Abschnitt.",
-            "Zeigt alle städt. Gebäude und ihre techn. Anlagen.",
+        let readme = self
+            .readme()
+            .and_then(|name| self.read(name, problems).filter(|_| is_markdown(name)));
+        let (heading, sentence) = suggestions::title_and_summary(&readme.unwrap_or_default());
+        let (stem, _) = release::split_name(self.stem());
+        let name = text_of(&proposed, "title")
+            .map(str::to_owned)
+            .or(heading)
+            .unwrap_or_else(|| suggestions::title_of_name(stem));
+
+        let (german, foreign) = match sentence {
+            Some(sentence) if suggestions::is_german(&sentence) => (Some(sentence), None),
+            other => (None, other),
+        };
+        let summary = text_of(&proposed, "summary").map(str::to_owned).or(german);
+        let english = english_text(&proposed, "summary").map(str::to_owned);
+        let foreign_summary = english.or(foreign).filter(|_| summary.is_none());
+
+        let origin = self.checkout.as_ref().and_then(Checkout::origin);
+        let mut guessed = Table::new();
+        for (key, value) in [
+            ("type", Some(AssetType::Software.value().to_owned())),
+            ("title", suggestions::title(&name)),
+            ("summary", summary),
+            ("licence", licences::of_files(&self.licence_texts())),
+            (
+                "repository",
+                origin.as_deref().and_then(suggestions::web_address),
+            ),
         ] {
-            let (_, summary) = title_and_summary(&format!("{sentence} {rest}"));
-            assert_eq!(summary.as_deref(), Some(sentence));
+            suggestions::suggest(&mut guessed, key, value);
         }
-        let long = format!("Erfasst ggf. {}am Deich.", "Schäden und ".repeat(15));
-        assert_eq!(title_and_summary(&long).1, None);
+        Ok(Evidence {
+            stated,
+            proposed,
+            guessed,
+            heading: None,
+            foreign_summary,
+            name,
+            stated_names,
+            left_out,
+        })
     }
 
-    #[test]
-    fn remote_loses_its_credentials() {
-        for remote in [
-            "https://ci:a@b/c@git.example/it/app.git?token=1",
-            "git@git.example:it/app.git",
-            "ssh://erika@git.example:2222/it/app",
-        ] {
-            assert_eq!(web_address(remote).unwrap(), "https://git.example/it/app");
-        }
-        assert_eq!(web_address("/home/erika/app"), None);
+    /// Returns the fields of the `publiccode.yml`, its `name`, and the fields that were left out.
+    fn read_publiccode(
+        &self,
+        problems: &mut Vec<Problem>,
+    ) -> Result<(Table, Option<String>, Vec<String>), Failure> {
+        let Some(name) = self.top_file(is_publiccode) else {
+            return Ok(Default::default());
+        };
+        let Some(bytes) = self.bytes(name) else {
+            return Ok(Default::default());
+        };
+        let mut read = Publiccode::read_with(name, &bytes, &|path| self.format_of(path))?;
+        // The author is asked for a summary that the file cannot give.
+        let is_asked = |key: &String| key.ends_with(".shortDescription");
+        read.problems
+            .retain(|problem| !problem.key.as_ref().is_some_and(is_asked));
+        problems.extend(read.problems);
+        Ok((for_entry(read.fields), read.name, read.left_out))
     }
+}
+
+/// Returns the fields of a `publiccode.yml` that hold for every release.
+pub(super) fn for_entry(mut fields: Table) -> Table {
+    // Authors forget to update version and date, and the file itself names no type of asset.
+    for key in ["kind", "version", "released", "type"] {
+        fields.remove(key);
+    }
+    // The file may name a git remote, possibly with credentials, where the entry needs a web address.
+    if let Some(address) = text_of(&fields, "repository").and_then(suggestions::web_address) {
+        fields.insert("repository".into(), address.into());
+    }
+    fields
+}
+
+pub(super) fn take_answers(stated: &mut Table) -> Table {
+    let answers = ANSWERS.into_iter();
+    answers.filter_map(|key| stated.remove_entry(key)).collect()
 }

@@ -2,9 +2,9 @@
 
 use kreisnetz_api::DraftText;
 use kreisnetz_entries::text::clean_line;
-use toml::Table;
+use toml::{Table, Value};
 
-use super::fields::{fields_of, is_software, text_of};
+use super::fields::{fields_of, is_main, is_software, path_of, text_of};
 use super::{DOCUMENTS, Evidence, Share};
 use crate::files::names::has_extension;
 use crate::planner::{short_stem, stem};
@@ -65,6 +65,15 @@ impl Name {
 type Rule<'r> = &'r dyn Fn(&OwnAsset<'_>) -> bool;
 
 impl Share {
+    fn is_main_file_of(&self, fields: &Table) -> bool {
+        let mut files = fields
+            .get("files")
+            .and_then(Value::as_array)
+            .into_iter()
+            .flatten();
+        files.any(|file| is_main(file) && path_of(file) == self.name)
+    }
+
     /// Returns the one of our `assets` that this is probably a new version of. A `title` that the author
     /// gave decides alone.
     pub fn predecessor<'a>(

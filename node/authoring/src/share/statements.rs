@@ -6,33 +6,14 @@ use file_format::FileFormat;
 use kreisnetz_entries::path::PICTURE_COPIES;
 use toml::{Table, Value};
 
+use super::evidence::{for_entry, take_answers};
 use super::fields::{path_of, take_list, text_of};
-use super::{Evidence, Published, Share, evidence};
+use super::{Evidence, Published, Share};
 use crate::files::names::is_publiccode;
 use crate::publiccode::{Publiccode, keeps_published};
 
-/// The fields that the author is asked for. The file may have those of the original of a fork.
-const ANSWERS: [&str; 3] = ["title", "summary", "repository"];
 /// The fields that only a `publiccode.yml` fills.
 const OWN_FIELDS: [&str; 3] = ["features", "maintenance", "maintained_until"];
-
-/// Returns the fields of a `publiccode.yml` that hold for every release.
-pub(super) fn for_entry(mut fields: Table) -> Table {
-    // Authors forget to update version and date, and the file itself names no type of asset.
-    for key in ["kind", "version", "released", "type"] {
-        fields.remove(key);
-    }
-    // The file may name a git remote, possibly with credentials, where the entry needs a web address.
-    if let Some(address) = text_of(&fields, "repository").and_then(evidence::web_address) {
-        fields.insert("repository".into(), address.into());
-    }
-    fields
-}
-
-pub(super) fn take_answers(stated: &mut Table) -> Table {
-    let answers = ANSWERS.into_iter();
-    answers.filter_map(|key| stated.remove_entry(key)).collect()
-}
 
 impl Share {
     pub fn has_publiccode(&self) -> bool {
