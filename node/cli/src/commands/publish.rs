@@ -14,8 +14,9 @@ use kreisnetz_api::{
 use kreisnetz_authoring::share::{OwnAsset, Share};
 use kreisnetz_entries::path::{SafePath, SafePathError};
 
+use self::answers::Answers;
 use self::input::Input;
-use self::questions::{Answers, Description};
+use self::questions::Description;
 use crate::args::{parse_bool, parse_number};
 use crate::connect::Node;
 use crate::handover::{self, Goal};
@@ -28,6 +29,7 @@ use crate::render::screen::Screen;
 use crate::session::Session;
 use crate::signing::{Dialogue, Outcome, confirm_changes, sign};
 
+mod answers;
 mod consent;
 pub(super) mod input;
 mod latest;

@@ -5,7 +5,7 @@ use std::io::{self, Read};
 use std::time::Duration;
 
 use kreisnetz_api::{DraftText, FetchData, FetchProgress, FetchRequest, FileRequest};
-use kreisnetz_authoring::share::Published;
+use kreisnetz_authoring::share::{Published, Share};
 use kreisnetz_entries::encoding::decode_lossy;
 use kreisnetz_home::blocking::spawn_blocking;
 use tokio::sync::watch;
@@ -13,7 +13,7 @@ use tokio::sync::watch;
 use crate::client::Client;
 
 /// Returns the files of our entry `earlier`. After a recovery, their list comes from another node.
-pub(super) async fn published_files(client: &Client, earlier: &DraftText) -> Option<FetchData> {
+async fn published_files(client: &Client, earlier: &DraftText) -> Option<FetchData> {
     let request = FetchRequest {
         reference: format!("self/{}", earlier.slug.as_ref()?),
         // The next release is often the fix for a recalled one.
@@ -23,6 +23,12 @@ pub(super) async fn published_files(client: &Client, earlier: &DraftText) -> Opt
     };
     let progress = watch::Sender::new(FetchProgress::default());
     client.fetch(&request, Duration::ZERO, &progress).await.ok()
+}
+
+/// Whether the files of `share` are those of the latest release of `entry`.
+pub(super) async fn is_published(client: &Client, share: &Share, entry: &DraftText) -> bool {
+    let published = published_files(client, entry).await;
+    published.is_some_and(|release| share.is_among(&release.files))
 }
 
 /// Like [`published_files`], with the texts of the licence files and the `publiccode.yml`, as far as this

@@ -1,0 +1,170 @@
+//! Asks for the type and the task of an entry.
+
+use kreisnetz_api::choice;
+use kreisnetz_api::failure::{Failure, failure};
+use kreisnetz_api::i18n::msg;
+use kreisnetz_authoring::share::Share;
+use kreisnetz_authoring::share::document::{TYPES, type_named_in};
+use kreisnetz_authoring::share::fields::{is_software, set_main_task, text_of};
+use kreisnetz_entries::task::{self, Task};
+use kreisnetz_entries::text::slugify;
+use kreisnetz_entries::vocabulary::{ASSET_TYPE, AssetType};
+use kreisnetz_query::suggest_task;
+use toml::Table;
+
+use super::Interview;
+use crate::prompts::Choice;
+use crate::session::Session;
+
+/// Maximum number of tasks that are offered for some words.
+const TASKS_MAX: usize = 5;
+/// Shorter words occur in the words of too many tasks.
+const WORD_CHARS_MIN: usize = 4;
+
+impl Interview<'_> {
+    pub(super) fn ask_type_and_task(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
+        let title = text_of(&self.fields, "title")
+            .unwrap_or_default()
+            .to_owned();
+        if self.guess("title") != Some(&title) && !is_software(&self.found.guessed) {
+            follow_title(&mut self.found.guessed, &title);
+        }
+        if !self.has("type") {
+            let asset_type = ask_type(session, self.share, &title, self.guess("type"))?;
+            self.fields.insert("type".into(), asset_type.into());
+        }
+        if !self.has("tasks") {
+            let summary = text_of(&self.fields, "summary").unwrap_or_default();
+            let task = ask_task(session, &title, summary, self.guess("tasks"))?;
+            set_main_task(&mut self.fields, &task);
+        }
+        Ok(())
+    }
+
+    /// Asks for both again, with the present values as the defaults.
+    pub(super) fn ask_type_and_task_again(
+        &mut self,
+        session: &mut Session<'_>,
+    ) -> Result<(), Failure> {
+        let value = |key| text_of(&self.fields, key).map(str::to_owned);
+        let title = value("title").unwrap_or_default();
+        let summary = value("summary").unwrap_or_default();
+        let task = value("tasks");
+        let asset_type = ask_type(session, self.share, &title, value("type").as_deref())?;
+        self.fields.insert("type".into(), asset_type.into());
+        let new_task = ask_task(session, &title, &summary, task.as_deref())?;
+        if task.as_ref() != Some(&new_task) {
+            set_main_task(&mut self.fields, &new_task);
+        }
+        Ok(())
+    }
+}
+
+/// A title that the author has typed says more than the name of the file.
+fn follow_title(guessed: &mut Table, title: &str) {
+    if type_named_in(title).is_some() {
+        guessed.remove("type");
+    }
+    if task_named_in(title).is_some() {
+        guessed.remove("tasks");
+    }
+}
+
+fn ask_type(
+    session: &mut Session<'_>,
+    share: &Share,
+    title: &str,
+    guess: Option<&str>,
+) -> Result<String, Failure> {
+    let suggested = type_named_in(title).unwrap_or(AssetType::Document);
+    let default = guess.and_then(AssetType::from_value).unwrap_or(suggested);
+    // Nobody would check what a name suggests, so a script gets the general type.
+    if !session.is_interactive() && default != AssetType::Software {
+        return Ok(AssetType::Document.value().to_owned());
+    }
+
+    let language = session.screen.language.tag();
+    if share.is_checkout() && session.is_interactive() {
+        let named = |name: &str| match name {
+            "" => Ok(default.value()),
+            name => choice::term("--type", name, &ASSET_TYPE),
+        };
+        let question = msg!("document-type-line", default = default.label(language));
+        let answer = session.prompt_checked(question, |answer| named(answer).map(drop))?;
+        return named(&answer).map(str::to_owned);
+    }
+
+    let offered = TYPES.iter().map(|(asset_type, _)| *asset_type);
+    let choices = std::iter::once(default)
+        .chain(offered)
+        .map(|asset_type| Choice::new(asset_type.value(), asset_type.label(language)));
+    session.choose(msg!("document-type"), choices.collect(), |name| {
+        Ok(vec![Choice::new(
+            choice::term("--type", name, &ASSET_TYPE)?,
+            name,
+        )])
+    })
+}
+
+fn ask_task(
+    session: &mut Session<'_>,
+    title: &str,
+    summary: &str,
+    guess: Option<&str>,
+) -> Result<String, Failure> {
+    // Nobody would check the guess, and a wrong task shows the entry to the wrong people.
+    if !session.is_interactive() {
+        return Ok(task::OTHER.to_owned());
+    }
+
+    let language = session.screen.language.tag();
+    let choice = |id: &str| Choice::new(id, task::label(id, language));
+
+    let mut choices: Vec<Choice> = guess.into_iter().map(choice).collect();
+    let named = [title, summary].into_iter().filter_map(task_named_in);
+    choices.extend(named.map(|task| choice(task.id())));
+    // What only begins like a word of the title is offered, but is never the default.
+    choices.push(choice(task::OTHER));
+    choices.extend(tasks_for(title).iter().map(|task| choice(task.id())));
+
+    session.choose(msg!("document-task"), choices, |words| {
+        // Even a single match is shown in a list, so that the user sees what was understood.
+        let mut choices: Vec<Choice> = tasks_for(words)
+            .iter()
+            .map(|task| choice(task.id()))
+            .collect();
+        if choices.is_empty() {
+            return Err(failure!("error-not_found-task_words", %words)
+                .hint(msg!("hint-not_found-task_words")));
+        }
+        choices.push(choice(task::OTHER));
+        Ok(choices)
+    })
+}
+
+fn task_named_in(text: &str) -> Option<&'static Task> {
+    task::by_label(text).or_else(|| suggest_task(text))
+}
+
+/// Returns the tasks that `text` may be about, the most likely first.
+fn tasks_for(text: &str) -> Vec<&'static Task> {
+    let slug = slugify(text);
+    let words: Vec<&str> = slug
+        .split('-')
+        .filter(|word| word.len() >= WORD_CHARS_MIN)
+        .collect();
+    let starts_with_a_word = |name: &str| {
+        let name = slugify(name);
+        words.iter().any(|word| name.starts_with(word))
+    };
+
+    let mut tasks: Vec<_> = task_named_in(text).into_iter().collect();
+    for task in task::all() {
+        let mut names = task.words().chain(task.term.words());
+        if !tasks.contains(&task) && names.any(starts_with_a_word) {
+            tasks.push(task);
+        }
+    }
+    tasks.truncate(TASKS_MAX);
+    tasks
+}
