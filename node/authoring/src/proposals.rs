@@ -25,6 +25,7 @@ use crate::share::document;
 use kreisnetz_api::ProblemLevel;
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema::FieldName;
 use kreisnetz_home::entropy::token;
 use kreisnetz_home::proposals::{ID_DIGITS, not_found};
 use kreisnetz_query::Context;
@@ -129,9 +130,9 @@ impl<N: Announce> ProposalService for UserProposals<'_, N> {
         let reading = upload.and_then(ReceivedFile::read).unwrap_or_default();
         let mut fields = document::suggest(name, &reading);
         if let Some(title) = document::own_title(&reading) {
-            fields.insert("title".into(), title.into());
+            fields.set(FieldName::Title, &title);
         }
-        to_values(Kind::Asset, &fields)
+        to_values(Kind::Asset, &fields.0)
     }
 
     fn preview(&self, id: &str) -> Result<Preview, Failure> {

@@ -1,11 +1,12 @@
 //! Suggests the fields of a document, alike for the terminal and the browser.
 
+use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::text::slugify;
 use kreisnetz_entries::vocabulary::AssetType;
 use kreisnetz_extract::Reading;
 use kreisnetz_query::suggest_task;
-use toml::Table;
 
+use super::fields::AssetFields;
 use super::{PACKAGES, suggestions};
 use crate::files::names::has_extension;
 
@@ -66,7 +67,7 @@ pub fn title_of_file(name: &str) -> String {
 }
 
 /// Returns the fields that the file's `name` and its text suggest.
-pub(crate) fn suggest(name: &str, reading: &Reading) -> Table {
+pub(crate) fn suggest(name: &str, reading: &Reading) -> AssetFields {
     let title = title_of_file(name);
     let asset_type = if has_extension(name, PACKAGES) {
         AssetType::Software
@@ -76,7 +77,7 @@ pub(crate) fn suggest(name: &str, reading: &Reading) -> Table {
             .unwrap_or(AssetType::Document)
     };
 
-    let mut fields = Table::new();
+    let mut fields = AssetFields::default();
     // The text of a document touches on many tasks, so only its titles count.
     let titles = [own_title(reading), Some(title.clone())];
     if let Some(task) = titles
@@ -84,14 +85,14 @@ pub(crate) fn suggest(name: &str, reading: &Reading) -> Table {
         .flatten()
         .find_map(|title| suggest_task(title))
     {
-        fields.insert("tasks".into(), vec![task.id()].into());
+        fields.set_main_task(task.id());
     }
-    suggestions::suggest(&mut fields, "title", suggestions::title(&title));
-    fields.insert("type".into(), asset_type.value().into());
+    suggestions::suggest(&mut fields, FieldName::Title, suggestions::title(&title));
+    fields.set_type(asset_type);
     // A single heading is the title.
     if reading.headings.len() > 1 {
         let description = format!("Aus dem Inhalt:\n\n- {}", reading.headings.join("\n- "));
-        suggestions::suggest(&mut fields, "description", Some(description));
+        suggestions::suggest(&mut fields, FieldName::Description, Some(description));
     }
     fields
 }

@@ -6,12 +6,11 @@ use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{DraftText, Problem, ProblemLevel};
 use kreisnetz_entries::encoding::decode_lossy;
-use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::path::{PICTURE_COPIES, WHOLE_FOLDER};
 use kreisnetz_entries::vocabulary::PACKAGE_ROLE;
-use toml::{Table, Value, toml};
+use toml::{Value, toml};
 
-use super::fields::{fields_of, is_main, is_software, path_of, role_of, take_list};
+use super::fields::{AssetFields, is_main, path_of, role_of};
 use super::{Share, suggestions};
 use crate::files::is_cleanable;
 use crate::files::staging::stage_only;
@@ -28,14 +27,13 @@ impl Share {
     /// `import_invalid` if software has several main files, and this is none of them.
     pub fn draft(
         &self,
-        mut fields: Table,
+        mut fields: AssetFields,
         earlier: Option<&DraftText>,
         problems: &mut Vec<Problem>,
     ) -> Result<DraftText, Failure> {
-        fields.insert("kind".into(), Kind::Asset.name().into());
         self.set_main_file(&mut fields)?;
         self.set_packages(&mut fields, earlier, problems);
-        if self.tree.is_some() && is_software(&fields) {
+        if self.tree.is_some() && fields.is_software() {
             self.set_pictures(&mut fields);
         }
 
@@ -44,7 +42,7 @@ impl Share {
             path: self.label.clone(),
             slug: earlier.slug,
             based_on: earlier.based_on,
-            text: fields.to_string(),
+            text: fields.into_toml(),
             is_generated: true,
             ..DraftText::default()
         })
@@ -53,7 +51,7 @@ impl Share {
     /// Lists the packages in place of the earlier ones, which must not pass for those of a new version.
     fn set_packages(
         &self,
-        fields: &mut Table,
+        fields: &mut AssetFields,
         earlier: Option<&DraftText>,
         problems: &mut Vec<Problem>,
     ) {
@@ -69,9 +67,8 @@ impl Share {
             let is_replaced = self.packages.iter().any(|new| new.name == path_of(file));
             role_of(file) == Some(PACKAGE_ROLE) && (is_replaced || !self.has_file(path_of(file)))
         };
-        let (outdated, mut files): (Vec<_>, Vec<_>) = take_list(fields, "files")
-            .into_iter()
-            .partition(is_outdated);
+        let (outdated, mut files): (Vec<_>, Vec<_>) =
+            fields.files().iter().cloned().partition(is_outdated);
         if self.packages.is_empty() && !outdated.is_empty() {
             let names: Vec<&str> = outdated.iter().map(path_of).collect();
             let message = msg!("problem-package_dropped", names = names.join(", "));
@@ -82,13 +79,13 @@ impl Share {
             let path = package.name.as_str();
             files.push(toml! { path = path role = PACKAGE_ROLE }.into());
         }
-        fields.insert("files".into(), files.into());
+        fields.set_files(files);
     }
 
     /// Lists the README's first pictures, unless the author has chosen some.
-    fn set_pictures(&self, fields: &mut Table) {
+    fn set_pictures(&self, fields: &mut AssetFields) {
         let has = |file: &Value, key, text| file.get(key).and_then(Value::as_str) == Some(text);
-        let mut files = take_list(fields, "files");
+        let mut files = fields.files().to_vec();
         files.retain(|file| !has(file, "label", README_LABEL));
         let has_chosen = files
             .iter()
@@ -109,12 +106,12 @@ impl Share {
                 files.push(toml! { path = path role = role label = README_LABEL }.into());
             }
         }
-        fields.insert("files".into(), files.into());
+        fields.set_files(files);
     }
 
     /// Returns the folder from which the entry's paths count, and the path of this in it.
-    fn listing(&self, fields: &Table) -> (&Path, &str) {
-        if self.checkout.is_some() || (self.tree.is_some() && is_software(fields)) {
+    fn listing(&self, fields: &AssetFields) -> (&Path, &str) {
+        if self.checkout.is_some() || (self.tree.is_some() && fields.is_software()) {
             (&self.path, WHOLE_FOLDER)
         } else {
             (self.parent(), &self.name)
@@ -122,9 +119,9 @@ impl Share {
     }
 
     /// Lists this in `fields`, in place of the earlier main file.
-    fn set_main_file(&self, fields: &mut Table) -> Result<(), Failure> {
+    fn set_main_file(&self, fields: &mut AssetFields) -> Result<(), Failure> {
         let (_, path) = self.listing(fields);
-        let mut files = take_list(fields, "files");
+        let mut files = fields.files().to_vec();
         if !files.iter().any(|file| path_of(file) == path) {
             // Of several main files, nothing tells which one is outdated. Documents can all stay, but a
             // package must neither vanish nor pass for the new version.
@@ -135,7 +132,7 @@ impl Share {
                 .collect();
             if main.len() <= 1 {
                 files.retain(|file| !is_main(file));
-            } else if is_software(fields) {
+            } else if fields.is_software() {
                 return Err(
                     failure!("error-import_invalid-packages", names = main.join(", "))
                         .hint(msg!("hint-import_invalid-packages")),
@@ -151,13 +148,13 @@ impl Share {
                     .is_none_or(|original| self.files().any(|file| file == original))
             });
         }
-        fields.insert("files".into(), files.into());
+        fields.set_files(files);
         Ok(())
     }
 
     /// Copies the files for `draft` to the folder `target`. Returns problems that name those left out.
     pub fn stage(&self, draft: &mut DraftText, target: &Path) -> Result<Vec<Problem>, Failure> {
-        let (folder, path) = self.listing(&fields_of(draft));
+        let (folder, path) = self.listing(&AssetFields::of(draft));
         let packages: Vec<_> = self
             .packages
             .iter()

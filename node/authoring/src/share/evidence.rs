@@ -4,10 +4,11 @@ use kreisnetz_api::Problem;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_blobs::open_beneath;
 use kreisnetz_entries::markdown::is_markdown;
+use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::vocabulary::AssetType;
 use toml::Table;
 
-use super::fields::{english_text, report_unfit, text_of};
+use super::fields::{AssetFields, report_unfit, text_of};
 use super::{Share, document, release, suggestions};
 use crate::files::git::Checkout;
 use crate::files::licences;
@@ -15,18 +16,18 @@ use crate::files::names::is_publiccode;
 use crate::publiccode::Publiccode;
 
 /// The fields that the author is asked for. The file may have those of the original of a fork.
-const ANSWERS: [&str; 3] = ["title", "summary", "repository"];
+const ANSWERS: [FieldName; 3] = [FieldName::Title, FieldName::Summary, FieldName::Repository];
 
 /// What the name and the files say about a [`Share`].
 #[derive(Debug, Default)]
 pub struct Evidence {
     /// The fields that its `publiccode.yml` states for every release.
-    pub stated: Table,
+    pub stated: AssetFields,
     /// The title, summary and repository in that file. They may be those of the original of a fork, so
     /// they only stand in for the author's first answers.
-    pub proposed: Table,
+    pub proposed: AssetFields,
     /// The suggested answers.
-    pub guessed: Table,
+    pub guessed: AssetFields,
     /// The title inside a document.
     pub heading: Option<String>,
     /// A summary that is not German, as a help for writing one.
@@ -52,11 +53,11 @@ impl Share {
             self.document_evidence()
         };
         // An entry cannot do without a title.
-        if !found.guessed.contains_key("title") {
-            report_unfit(&self.label, "title", &found.name, problems);
-            let asset_type = text_of(&found.guessed, "type").and_then(AssetType::from_value);
+        if !found.guessed.contains(FieldName::Title) {
+            report_unfit(&self.label, FieldName::Title, &found.name, problems);
+            let asset_type = found.guessed.asset_type();
             let title = asset_type.unwrap_or(AssetType::Document).label("de");
-            found.guessed.insert("title".into(), title.into());
+            found.guessed.set(FieldName::Title, title);
         }
         Ok(found)
     }
@@ -67,7 +68,11 @@ impl Share {
             ..Evidence::default()
         };
         if self.tree.is_some() {
-            suggestions::suggest(&mut found.guessed, "title", suggestions::title(&found.name));
+            suggestions::suggest(
+                &mut found.guessed,
+                FieldName::Title,
+                suggestions::title(&found.name),
+            );
             return found;
         }
 
@@ -87,8 +92,8 @@ impl Share {
 
     fn software_evidence(&self, problems: &mut Vec<Problem>) -> Result<Evidence, Failure> {
         let (mut stated, original_name, left_out) = self.read_publiccode(problems)?;
-        let proposed = take_answers(&mut stated);
-        let title = text_of(&proposed, "title").map(str::to_owned);
+        let proposed = AssetFields(take_answers(&mut stated));
+        let title = proposed.text(FieldName::Title).map(str::to_owned);
         let stated_names = title.into_iter().chain(original_name).collect();
 
         let readme = self
@@ -96,7 +101,8 @@ impl Share {
             .and_then(|name| self.read(name, problems).filter(|_| is_markdown(name)));
         let (heading, sentence) = suggestions::title_and_summary(&readme.unwrap_or_default());
         let (stem, _) = release::split_name(self.stem());
-        let name = text_of(&proposed, "title")
+        let name = proposed
+            .text(FieldName::Title)
             .map(str::to_owned)
             .or(heading)
             .unwrap_or_else(|| suggestions::title_of_name(stem));
@@ -105,26 +111,32 @@ impl Share {
             Some(sentence) if suggestions::is_german(&sentence) => (Some(sentence), None),
             other => (None, other),
         };
-        let summary = text_of(&proposed, "summary").map(str::to_owned).or(german);
-        let english = english_text(&proposed, "summary").map(str::to_owned);
+        let summary = proposed
+            .text(FieldName::Summary)
+            .map(str::to_owned)
+            .or(german);
+        let english = proposed.english_text(FieldName::Summary).map(str::to_owned);
         let foreign_summary = english.or(foreign).filter(|_| summary.is_none());
 
         let origin = self.checkout.as_ref().and_then(Checkout::origin);
-        let mut guessed = Table::new();
-        for (key, value) in [
-            ("type", Some(AssetType::Software.value().to_owned())),
-            ("title", suggestions::title(&name)),
-            ("summary", summary),
-            ("licence", licences::of_files(&self.licence_texts())),
+        let mut guessed = AssetFields::default();
+        guessed.set_type(AssetType::Software);
+        for (field, value) in [
+            (FieldName::Title, suggestions::title(&name)),
+            (FieldName::Summary, summary),
             (
-                "repository",
+                FieldName::Licence,
+                licences::of_files(&self.licence_texts()),
+            ),
+            (
+                FieldName::Repository,
                 origin.as_deref().and_then(suggestions::web_address),
             ),
         ] {
-            suggestions::suggest(&mut guessed, key, value);
+            suggestions::suggest(&mut guessed, field, value);
         }
         Ok(Evidence {
-            stated,
+            stated: AssetFields(stated),
             proposed,
             guessed,
             heading: None,
@@ -171,5 +183,7 @@ pub(super) fn for_entry(mut fields: Table) -> Table {
 
 pub(super) fn take_answers(stated: &mut Table) -> Table {
     let answers = ANSWERS.into_iter();
-    answers.filter_map(|key| stated.remove_entry(key)).collect()
+    answers
+        .filter_map(|field| stated.remove_entry(field.as_str()))
+        .collect()
 }

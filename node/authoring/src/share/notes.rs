@@ -5,9 +5,10 @@ use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{DraftText, Problem, ProblemLevel};
 use kreisnetz_entries::draft::DRAFT_BYTES_MAX;
 use kreisnetz_entries::encoding::decode;
+use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::text;
 
-use super::fields::{is_fit, objections, report_unfit};
+use super::fields::{AssetFields, is_fit, objections, report_unfit};
 use super::{DESCRIPTION_BYTES_MAX, Share, release};
 
 /// Maximum length of `release_notes`.
@@ -41,10 +42,10 @@ pub fn notes_of_file(file: &str, bytes: &[u8]) -> Result<String, Failure> {
     })?;
     let notes = text::clean_paragraphs(&release::without_comments(&notes));
     let notes = text::escape_markup(&notes, usize::MAX);
-    match objections("release_notes", &notes).first() {
+    match objections(FieldName::ReleaseNotes, &notes).first() {
         Some(issue) if !notes.is_empty() => Err(Failure::from(ErrorCode::DraftInvalid)
             .with_problems(vec![
-                Problem::from_violation(file, issue).with_key("release_notes"),
+                Problem::from_violation(file, issue).with_key(FieldName::ReleaseNotes.as_str()),
             ])),
         _ => Ok(notes),
     }
@@ -111,12 +112,12 @@ impl Share {
 
         for (source, notes) in sources {
             let (notes, shortened) = fit_notes(source, &notes);
-            if is_fit("release_notes", &notes) {
+            if is_fit(FieldName::ReleaseNotes, &notes) {
                 problems.extend(shortened);
                 return Some(notes);
             }
             if !notes.is_empty() {
-                report_unfit(source, "release_notes", &notes, problems);
+                report_unfit(source, FieldName::ReleaseNotes, &notes, problems);
             }
         }
         None
@@ -146,8 +147,8 @@ impl Share {
         };
         // A second tag on a commit names the same changes.
         if let Some(earlier) = earlier.filter(|_| commit == checkout.commit) {
-            let fields = super::fields::fields_of(earlier);
-            let notes = super::fields::text_of(&fields, "release_notes");
+            let fields = AssetFields::of(earlier);
+            let notes = fields.text(FieldName::ReleaseNotes);
             return Ok((notes.unwrap_or_default().to_owned(), None));
         }
         let subjects = checkout.subjects_since(commit)?.into_iter();

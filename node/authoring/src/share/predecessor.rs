@@ -1,10 +1,10 @@
 //! Finds the entry that some files are a new version of.
 
 use kreisnetz_api::DraftText;
+use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::text::clean_line;
-use toml::{Table, Value};
 
-use super::fields::{fields_of, is_main, is_software, path_of, text_of};
+use super::fields::{AssetFields, is_main, path_of};
 use super::{DOCUMENTS, Evidence, Share};
 use crate::files::names::has_extension;
 use crate::planner::{short_stem, stem};
@@ -21,14 +21,14 @@ pub struct Predecessor<'a> {
 #[derive(Debug)]
 pub struct OwnAsset<'a> {
     entry: &'a DraftText,
-    fields: Table,
+    fields: AssetFields,
     title: Name,
 }
 
 impl<'a> OwnAsset<'a> {
     pub fn new(entry: &'a DraftText) -> Self {
-        let fields = fields_of(entry);
-        let title = Name::new(text_of(&fields, "title").unwrap_or_default());
+        let fields = AssetFields::of(entry);
+        let title = Name::new(fields.text(FieldName::Title).unwrap_or_default());
         Self {
             entry,
             fields,
@@ -65,12 +65,8 @@ impl Name {
 type Rule<'r> = &'r dyn Fn(&OwnAsset<'_>) -> bool;
 
 impl Share {
-    fn is_main_file_of(&self, fields: &Table) -> bool {
-        let mut files = fields
-            .get("files")
-            .and_then(Value::as_array)
-            .into_iter()
-            .flatten();
+    fn is_main_file_of(&self, fields: &AssetFields) -> bool {
+        let mut files = fields.files().iter();
         files.any(|file| is_main(file) && path_of(file) == self.name)
     }
 
@@ -93,8 +89,8 @@ impl Share {
             let fields = &asset.fields;
             // A concept does not replace the program of the same name, but a folder of tables can be one.
             asset.has_name(name)
-                && (is_software(fields) == is_software(&found.guessed)
-                    || (is_software(fields) && self.tree.is_some())
+                && (fields.is_software() == found.guessed.is_software()
+                    || (fields.is_software() && self.tree.is_some())
                     || self.is_main_file_of(fields)
                     || may_be_any_sort)
         };
@@ -111,12 +107,14 @@ impl Share {
             history(asset).is_some_and(|(checkout, commit)| checkout.is_unrelated_to(&commit))
         };
         let is_top = self.is_top();
-        let repository =
-            text_of(&found.guessed, "repository").or(text_of(&found.proposed, "repository"));
+        let repository = found
+            .guessed
+            .text(FieldName::Repository)
+            .or(found.proposed.text(FieldName::Repository));
         // A shallow clone lacks the commit of the last release, but it knows its repository.
         let has_repository = |asset: &OwnAsset<'_>| {
             let is_same =
-                repository.is_some() && text_of(&asset.fields, "repository") == repository;
+                repository.is_some() && asset.fields.text(FieldName::Repository) == repository;
             is_same && asset.entry.commit.is_some() && !is_unrelated(asset)
         };
 
@@ -134,7 +132,7 @@ impl Share {
             &|asset| is_top && is_in_history(asset),
         ];
         let guesses: [Rule<'_>; 2] = [
-            &|asset| self.is_main_file_of(&asset.fields) && !is_software(&asset.fields),
+            &|asset| self.is_main_file_of(&asset.fields) && !asset.fields.is_software(),
             &|asset| is_named(asset, &name) && !is_unrelated(asset),
         ];
         certain.into_iter().find_map(first).or_else(|| {

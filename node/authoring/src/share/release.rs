@@ -3,6 +3,7 @@
 use std::ops::Range;
 use std::sync::LazyLock;
 
+use kreisnetz_entries::schema::FieldName;
 use pulldown_cmark::{Event, HeadingLevel, Parser, Tag, TagEnd};
 
 use regex::Regex;
@@ -63,7 +64,8 @@ pub(super) fn plain_version(stem: &str) -> Option<&str> {
     let is_month = numbers.len() == "22.04".len()
         && numbers[2..].starts_with(".0")
         && !numbers.ends_with(".0");
-    (!is_attached && !is_month && !is_date(numbers) && is_fit("version", rest)).then_some(rest)
+    (!is_attached && !is_month && !is_date(numbers) && is_fit(FieldName::Version, rest))
+        .then_some(rest)
 }
 
 /// Returns the `1.2` of `v1.2`, and for the folder `app` also that of `app/1.2`, `app@1.2` or `app-v1.2`.
@@ -93,7 +95,7 @@ fn bare_version(word: &str) -> Option<&str> {
         Some((major, _)) => is_number(major),
         None => version.split('-').all(is_number),
     };
-    (is_numbered && is_fit("version", version)).then_some(version)
+    (is_numbered && is_fit(FieldName::Version, version)).then_some(version)
 }
 
 /// Whether a file `name` in lower case is that of a changelog.

@@ -7,7 +7,7 @@ use kreisnetz_entries::path::PICTURE_COPIES;
 use toml::{Table, Value};
 
 use super::evidence::{for_entry, take_answers};
-use super::fields::{path_of, take_list, text_of};
+use super::fields::{AssetFields, items, path_of, take_list, text_of};
 use super::{Evidence, Published, Share};
 use crate::files::names::is_publiccode;
 use crate::publiccode::{Publiccode, keeps_published};
@@ -24,31 +24,33 @@ impl Share {
     /// file, applies all. The licence has rules of its own.
     pub fn apply_statements(
         &self,
-        fields: &mut Table,
+        AssetFields(fields): &mut AssetFields,
         found: &Evidence,
         latest: Option<&Published>,
     ) {
         if !self.has_publiccode() {
             return;
         }
+        let AssetFields(stated) = &found.stated;
+        let AssetFields(proposed) = &found.proposed;
         let before = latest.and_then(|release| self.stated_in(release));
-        let mut before = before.unwrap_or_else(|| assumed_before(fields, &found.stated));
+        let mut before = before.unwrap_or_else(|| assumed_before(fields, stated));
         // A mistyped value is no deletion.
         before.retain(|key, _| {
-            found.stated.contains_key(key) || !found.left_out.iter().any(|left| left == key)
+            stated.contains_key(key) || !found.left_out.iter().any(|left| left == key)
         });
 
         // An answer follows the file only if it was taken from there.
         for (key, old) in take_answers(&mut before) {
             let is_taken = fields.get(&key).is_some_and(|value| is_same(value, &old));
-            if let Some(new) = found.proposed.get(&key)
+            if let Some(new) = proposed.get(&key)
                 && is_taken
-                && text_of(&found.proposed, &key).is_some()
+                && text_of(proposed, &key).is_some()
             {
                 fields.insert(key, new.clone());
             }
         }
-        apply(fields, &before, &found.stated);
+        apply(fields, &before, stated);
     }
 
     fn stated_in(&self, release: &Published) -> Option<Table> {
@@ -168,10 +170,6 @@ fn replace_pictures(fields: &mut Table, old: &[Value], new: &[Value]) {
     });
     files.extend(new.iter().cloned());
     fields.insert("files".into(), files.into());
-}
-
-fn items(list: Option<&Value>) -> &[Value] {
-    list.and_then(Value::as_array).map_or(&[], Vec::as_slice)
 }
 
 /// Compares two values. An entry writes a date without quotes, and a German text without its language.

@@ -1,10 +1,10 @@
 //! Reads suggestions from a name, a remote, a README and a licence text. The author sees each of them.
 
+use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::{markdown, readme, text};
 use pulldown_cmark::{Event, HeadingLevel, Tag, TagEnd};
-use toml::Table;
 
-use super::fields::is_fit;
+use super::fields::{AssetFields, is_fit};
 
 /// The limit of `summary`.
 const SUMMARY_CHARS_MAX: usize = 150;
@@ -23,16 +23,16 @@ const GERMAN_WORDS: &str = "der die das den dem des ein eine einer einen und ode
     im bei auf aus ist sind wird werden sich nicht";
 const ENGLISH_WORDS: &str = "the a and or for with of to on from is are this that it you your";
 
-/// Sets the field `key`, unless `value` is invalid.
-pub(super) fn suggest(fields: &mut Table, key: &str, value: Option<String>) {
-    if let Some(value) = value.filter(|value| is_fit(key, value)) {
-        fields.insert(key.into(), value.into());
+/// Sets `field`, unless `value` is invalid.
+pub(super) fn suggest(fields: &mut AssetFields, field: FieldName, value: Option<String>) {
+    if let Some(value) = value.filter(|value| is_fit(field, value)) {
+        fields.set(field, &value);
     }
 }
 
 /// Returns `text` as a title, if it can be one.
 pub(super) fn title(text: &str) -> Option<String> {
-    line("title", text)
+    line(FieldName::Title, text)
 }
 
 pub(super) fn is_german(sentence: &str) -> bool {
@@ -101,7 +101,7 @@ pub(super) fn title_and_summary(source: &str) -> (Option<String>, Option<String>
                 let first = first_sentence(&block);
                 return (
                     title,
-                    line("summary", if is_short { &block } else { first }),
+                    line(FieldName::Summary, if is_short { &block } else { first }),
                 );
             }
             _ => {}
@@ -127,9 +127,9 @@ fn is_prose(paragraph: &str) -> bool {
     words.len() >= SUMMARY_WORDS_MIN && !words[0].ends_with(':')
 }
 
-/// Returns `text` if it fits the field `key` without being cut.
-fn line(key: &str, text: &str) -> Option<String> {
-    Some(text::clean_line(text)).filter(|line| is_fit(key, line))
+/// Returns `text` if it fits `field` without being cut.
+fn line(field: FieldName, text: &str) -> Option<String> {
+    Some(text::clean_line(text)).filter(|line| is_fit(field, line))
 }
 
 pub(super) fn without_extension(name: &str) -> &str {

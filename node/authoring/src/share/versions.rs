@@ -1,9 +1,9 @@
 //! Finds the version of a release in the tags of its commit, or in its name.
 
 use kreisnetz_api::{DraftText, Problem};
-use toml::Table;
+use kreisnetz_entries::schema::FieldName;
 
-use super::fields::{fields_of, is_software, text_of};
+use super::fields::AssetFields;
 use super::{Share, release};
 use crate::files::git::Checkout;
 
@@ -55,12 +55,12 @@ impl Share {
     /// choose. An author who `can_be_asked` is also offered what other tags suggest.
     pub fn versions(
         &self,
-        fields: &Table,
+        fields: &AssetFields,
         earlier: Option<&DraftText>,
         can_be_asked: bool,
     ) -> Vec<String> {
         let Some(checkout) = &self.checkout else {
-            let version = release::plain_version(self.stem()).filter(|_| is_software(fields));
+            let version = release::plain_version(self.stem()).filter(|_| fields.is_software());
             return version.into_iter().map(str::to_owned).collect();
         };
 
@@ -73,7 +73,7 @@ impl Share {
         // A commit that is published again keeps the name that its author gave it.
         if let Some(earlier) = earlier
             && earlier.commit.as_ref() == Some(&checkout.commit)
-            && let Some(published) = text_of(&fields_of(earlier), "version")
+            && let Some(published) = AssetFields::of(earlier).text(FieldName::Version)
             && (versions.is_empty() || versions.iter().any(|version| version == published))
         {
             return vec![published.to_owned()];
@@ -90,18 +90,23 @@ impl Share {
     }
 
     /// Sets the `version` with its date and its notes.
-    pub fn set_release(&self, fields: &mut Table, version: &str, problems: &mut Vec<Problem>) {
+    pub fn set_release(
+        &self,
+        fields: &mut AssetFields,
+        version: &str,
+        problems: &mut Vec<Problem>,
+    ) {
         // The author may have corrected the notes of the published version.
-        if text_of(fields, "version") != Some(version) {
-            fields.insert("version".into(), version.into());
-            fields.remove("released");
-            fields.remove("release_notes");
+        if fields.text(FieldName::Version) != Some(version) {
+            fields.set(FieldName::Version, version);
+            fields.remove(FieldName::Released);
+            fields.remove(FieldName::ReleaseNotes);
             if let Some(notes) = self.notes(version, problems) {
-                fields.insert("release_notes".into(), notes.into());
+                fields.set(FieldName::ReleaseNotes, &notes);
             }
         }
         if let Some(date) = self.checkout.as_ref().and_then(Checkout::date) {
-            fields.insert("released".into(), date.to_string().into());
+            fields.set(FieldName::Released, &date.to_string());
         }
     }
 }

@@ -9,14 +9,12 @@ mod replaced;
 mod texts;
 
 use kreisnetz_api::failure::{Failure, failure};
-use kreisnetz_api::i18n::{Message, msg};
+use kreisnetz_api::i18n::{Language, Message, msg};
 use kreisnetz_api::{AssetDraftsRequest, DraftRequest, DraftText, Problem, choice, terminal};
-use kreisnetz_authoring::share::fields::{
-    fields_of, is_software, set_main_task, set_text, text_of,
-};
+use kreisnetz_authoring::share::fields::AssetFields;
 use kreisnetz_authoring::share::{Evidence, OwnAsset, Published, Share};
-use kreisnetz_entries::vocabulary::{ASSET_TYPE, AssetType};
-use toml::Table;
+use kreisnetz_entries::schema::FieldName;
+use kreisnetz_entries::vocabulary::AssetType;
 
 use self::line::NO_TEXT;
 use self::replaced::{ask_replaced, by_slug, require_certainty};
@@ -30,7 +28,7 @@ use crate::session::Session;
 pub(super) struct Description {
     pub(super) draft: DraftText,
     pub(super) problems: Vec<Problem>,
-    fields: Table,
+    fields: AssetFields,
     /// The entry that the files seemed to be a new version of, or that `--replace` has named.
     candidate: Option<DraftText>,
     /// The entry that is replaced.
@@ -39,7 +37,7 @@ pub(super) struct Description {
 
 impl Description {
     pub(super) fn title(&self) -> &str {
-        text_of(&self.fields, "title").unwrap_or_default()
+        self.fields.text(FieldName::Title).unwrap_or_default()
     }
 
     pub(super) const fn is_new(&self) -> bool {
@@ -107,14 +105,14 @@ pub(super) async fn correct(
 struct Interview<'a> {
     share: &'a Share,
     answers: &'a Answers,
-    given_type: Option<&'static str>,
+    given_type: Option<AssetType>,
     /// See [`Description`].
     candidate: Option<&'a DraftText>,
     earlier: Option<&'a DraftText>,
     /// The latest release of `earlier`, if that is software.
     latest: Option<Published>,
     found: Evidence,
-    fields: Table,
+    fields: AssetFields,
     problems: Vec<Problem>,
     /// The questions that a script has left open.
     missing: Vec<Problem>,
@@ -126,8 +124,8 @@ impl<'a> Interview<'a> {
         let mut found = share.evidence(&mut problems)?;
         let mut given_type = None;
         if let Some(name) = &answers.asset_type {
-            let asset_type = choice::term("--type", name, &ASSET_TYPE)?;
-            found.guessed.insert("type".into(), asset_type.into());
+            let asset_type = classification::parse_type(name)?;
+            found.guessed.set_type(asset_type);
             given_type = Some(asset_type);
         }
         Ok(Self {
@@ -138,7 +136,7 @@ impl<'a> Interview<'a> {
             earlier: None,
             latest: None,
             found,
-            fields: Table::new(),
+            fields: AssetFields::default(),
             problems,
             missing: Vec::new(),
         })
@@ -149,10 +147,10 @@ impl<'a> Interview<'a> {
         session: &mut Session<'_>,
         client: &Client,
     ) -> Result<Description, Failure> {
-        self.fields = self.earlier.map(fields_of).unwrap_or_default();
-        let is_software_now = self.given_type == Some(AssetType::Software.value());
+        self.fields = self.earlier.map(AssetFields::of).unwrap_or_default();
+        let is_software_now = self.given_type == Some(AssetType::Software);
         if let Some(earlier) = self.earlier
-            && (is_software(&self.fields) || is_software_now || self.share.has_publiccode())
+            && (self.fields.is_software() || is_software_now || self.share.has_publiccode())
         {
             let loading = published_release(client, earlier);
             self.latest = waiting(&mut session.output, msg!("progress-check"), loading).await;
@@ -180,8 +178,8 @@ impl<'a> Interview<'a> {
         self.ask_texts_again(session)?;
         self.ask_type_and_task_again(session)?;
         self.ask_requirements(session)?;
-        if is_software(&self.fields) {
-            self.amend(session, "repository", |default| {
+        if self.fields.is_software() {
+            self.amend(session, FieldName::Repository, |default| {
                 msg!("document-repository", default)
             })?;
         }
@@ -193,58 +191,56 @@ impl<'a> Interview<'a> {
     fn take_statements(&mut self) -> Result<(), Failure> {
         let answers = self.answers;
         let fields = &mut self.fields;
-        let title = fields.get("title").cloned();
+        let before = fields.clone();
         self.share
             .apply_statements(fields, &self.found, self.latest.as_ref());
-        if let Some(title) = title.filter(|_| answers.title.is_some()) {
-            fields.insert("title".into(), title);
+        if answers.title.is_some() {
+            fields.copy_from(&before, FieldName::Title);
         }
         // The translation of an earlier text would be outdated.
-        if answers.summary.is_some() && answers.summary.as_deref() != text_of(fields, "summary") {
-            fields.remove("summary");
+        if answers.summary.is_some()
+            && answers.summary.as_deref() != fields.text(FieldName::Summary)
+        {
+            fields.remove(FieldName::Summary);
         }
 
         // Without `--replace`, the flag has only found the entry, whose title may have been edited since.
         if let Some(title) = &answers.title
             && (self.earlier.is_none() || answers.replace.is_some())
-            && text_of(fields, "title") != Some(title)
+            && fields.text(FieldName::Title) != Some(title)
         {
-            fields.insert("title".into(), title.as_str().into());
+            fields.set(FieldName::Title, title);
         }
         match answers.summary.as_deref() {
-            Some("" | NO_TEXT) => drop(fields.remove("summary")),
-            Some(summary) => set_text(fields, "summary", "de", summary),
+            Some("" | NO_TEXT) => fields.remove(FieldName::Summary),
+            Some(summary) => fields.set_in(FieldName::Summary, Language::German, summary),
             None => {}
         }
         match answers.requirements.as_deref() {
-            Some("" | NO_TEXT) => drop(fields.remove("requirements")),
-            Some(text) if text_of(fields, "requirements") != Some(text) => {
-                fields.insert("requirements".into(), text.into());
+            Some("" | NO_TEXT) => fields.remove(FieldName::Requirements),
+            Some(text) if fields.text(FieldName::Requirements) != Some(text) => {
+                fields.set(FieldName::Requirements, text);
             }
             _ => {}
         }
         if let Some(asset_type) = self.given_type {
-            fields.insert("type".into(), asset_type.into());
+            fields.set_type(asset_type);
         }
         if let Some(name) = &answers.task {
-            set_main_task(fields, choice::task("--task", name)?.id());
+            fields.set_main_task(choice::task("--task", name)?.id());
         }
         if let Some(is_searchable) = answers.searchable {
-            fields.insert("searchable".into(), is_searchable.into());
+            fields.set_searchable(is_searchable);
         }
         Ok(())
     }
 
-    fn guess(&self, key: &str) -> Option<&str> {
-        text_of(&self.found.guessed, key)
+    fn guess(&self, field: FieldName) -> Option<&str> {
+        self.found.guessed.text(field)
     }
 
-    fn proposal(&self, key: &str) -> Option<&str> {
-        text_of(&self.found.proposed, key)
-    }
-
-    fn has(&self, key: &str) -> bool {
-        text_of(&self.fields, key).is_some()
+    fn proposal(&self, field: FieldName) -> Option<&str> {
+        self.found.proposed.text(field)
     }
 
     fn report_missing(&mut self, message: Message) {

@@ -5,12 +5,11 @@ use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_authoring::share::Share;
 use kreisnetz_authoring::share::document::{TYPES, type_named_in};
-use kreisnetz_authoring::share::fields::{is_software, set_main_task, text_of};
+use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::text::slugify;
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, AssetType};
 use kreisnetz_query::suggest_task;
-use toml::Table;
 
 use super::Interview;
 use crate::prompts::Choice;
@@ -23,20 +22,32 @@ const WORD_CHARS_MIN: usize = 4;
 
 impl Interview<'_> {
     pub(super) fn ask_type_and_task(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
-        let title = text_of(&self.fields, "title")
+        let title = self
+            .fields
+            .text(FieldName::Title)
             .unwrap_or_default()
             .to_owned();
-        if self.guess("title") != Some(&title) && !is_software(&self.found.guessed) {
-            follow_title(&mut self.found.guessed, &title);
+        let guessed = &self.found.guessed;
+        let mut guessed_type = guessed.asset_type();
+        let mut guessed_task = guessed.main_task();
+        // A title that the author has typed says more than the name of the file.
+        if guessed.text(FieldName::Title) != Some(&title) && !guessed.is_software() {
+            if type_named_in(&title).is_some() {
+                guessed_type = None;
+            }
+            if task_named_in(&title).is_some() {
+                guessed_task = None;
+            }
         }
-        if !self.has("type") {
-            let asset_type = ask_type(session, self.share, &title, self.guess("type"))?;
-            self.fields.insert("type".into(), asset_type.into());
+
+        if self.fields.asset_type().is_none() {
+            let asset_type = ask_type(session, self.share, &title, guessed_type)?;
+            self.fields.set_type(asset_type);
         }
-        if !self.has("tasks") {
-            let summary = text_of(&self.fields, "summary").unwrap_or_default();
-            let task = ask_task(session, &title, summary, self.guess("tasks"))?;
-            set_main_task(&mut self.fields, &task);
+        if self.fields.main_task().is_none() {
+            let summary = self.fields.text(FieldName::Summary).unwrap_or_default();
+            let task = ask_task(session, &title, summary, guessed_task)?;
+            self.fields.set_main_task(&task);
         }
         Ok(())
     }
@@ -46,64 +57,54 @@ impl Interview<'_> {
         &mut self,
         session: &mut Session<'_>,
     ) -> Result<(), Failure> {
-        let value = |key| text_of(&self.fields, key).map(str::to_owned);
-        let title = value("title").unwrap_or_default();
-        let summary = value("summary").unwrap_or_default();
-        let task = value("tasks");
-        let asset_type = ask_type(session, self.share, &title, value("type").as_deref())?;
-        self.fields.insert("type".into(), asset_type.into());
-        let new_task = ask_task(session, &title, &summary, task.as_deref())?;
-        if task.as_ref() != Some(&new_task) {
-            set_main_task(&mut self.fields, &new_task);
-        }
+        let title = self.fields.text(FieldName::Title).unwrap_or_default();
+        let summary = self.fields.text(FieldName::Summary).unwrap_or_default();
+        let asset_type = ask_type(session, self.share, title, self.fields.asset_type())?;
+        let task = ask_task(session, title, summary, self.fields.main_task())?;
+        self.fields.set_type(asset_type);
+        self.fields.set_main_task(&task);
         Ok(())
     }
 }
 
-/// A title that the author has typed says more than the name of the file.
-fn follow_title(guessed: &mut Table, title: &str) {
-    if type_named_in(title).is_some() {
-        guessed.remove("type");
-    }
-    if task_named_in(title).is_some() {
-        guessed.remove("tasks");
-    }
+/// Parses the value or a label of a type.
+pub(super) fn parse_type(name: &str) -> Result<AssetType, Failure> {
+    let value = choice::term("--type", name, &ASSET_TYPE)?;
+    AssetType::from_value(value).ok_or_else(|| Failure::internal(format!("no type {value}")))
 }
 
 fn ask_type(
     session: &mut Session<'_>,
     share: &Share,
     title: &str,
-    guess: Option<&str>,
-) -> Result<String, Failure> {
+    guess: Option<AssetType>,
+) -> Result<AssetType, Failure> {
     let suggested = type_named_in(title).unwrap_or(AssetType::Document);
-    let default = guess.and_then(AssetType::from_value).unwrap_or(suggested);
+    let default = guess.unwrap_or(suggested);
     // Nobody would check what a name suggests, so a script gets the general type.
     if !session.is_interactive() && default != AssetType::Software {
-        return Ok(AssetType::Document.value().to_owned());
+        return Ok(AssetType::Document);
     }
 
     let language = session.screen.language.tag();
     if share.is_checkout() && session.is_interactive() {
         let named = |name: &str| match name {
-            "" => Ok(default.value()),
-            name => choice::term("--type", name, &ASSET_TYPE),
+            "" => Ok(default),
+            name => parse_type(name),
         };
         let question = msg!("document-type-line", default = default.label(language));
         let answer = session.prompt_checked(question, |answer| named(answer).map(drop))?;
-        return named(&answer).map(str::to_owned);
+        return named(&answer);
     }
 
     let offered = TYPES.iter().map(|(asset_type, _)| *asset_type);
     let choices = std::iter::once(default)
         .chain(offered)
         .map(|asset_type| Choice::new(asset_type.value(), asset_type.label(language)));
-    session.choose(msg!("document-type"), choices.collect(), |name| {
-        Ok(vec![Choice::new(
-            choice::term("--type", name, &ASSET_TYPE)?,
-            name,
-        )])
-    })
+    let value = session.choose(msg!("document-type"), choices.collect(), |name| {
+        Ok(vec![Choice::new(parse_type(name)?.value(), name)])
+    })?;
+    parse_type(&value)
 }
 
 fn ask_task(

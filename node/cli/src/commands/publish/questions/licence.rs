@@ -3,8 +3,7 @@
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Problem, ProblemLevel};
-use kreisnetz_authoring::share::fields::{is_software, text_of};
-use kreisnetz_entries::schema::licence;
+use kreisnetz_entries::schema::{FieldName, licence};
 
 use super::Interview;
 use super::line::NO_TEXT;
@@ -39,24 +38,24 @@ impl Interview<'_> {
             self.missing.push(self.open_licence());
             return Ok(());
         };
-        self.set_licence(licence);
+        self.set_licence(&licence);
         Ok(())
     }
 
     /// Asks again, with the present licence as the default.
     pub(super) fn ask_licence_again(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
-        let mut offered = vec![text_of(&self.fields, "licence").unwrap_or(NO_LICENCE)];
+        let mut offered = vec![self.fields.text(FieldName::Licence).unwrap_or(NO_LICENCE)];
         let found = self.found_licences();
         offered.extend(found.iter().map(String::as_str));
         offered.extend(self.usual_licences());
         let licence = choose_licence(session, &offered, true)?;
-        self.set_licence(licence);
+        self.set_licence(&licence);
         Ok(())
     }
 
     /// Sets the licence, and warns if the `publiccode.yml` names another.
-    fn set_licence(&mut self, licence: String) {
-        if let Some(stated) = text_of(&self.found.stated, "licence")
+    fn set_licence(&mut self, licence: &str) {
+        if let Some(stated) = self.found.stated.text(FieldName::Licence)
             && stated != licence
         {
             let message = msg!("problem-licence_overruled", actual = stated);
@@ -68,20 +67,20 @@ impl Interview<'_> {
         }
 
         if licence == NO_LICENCE {
-            self.fields.remove("licence");
+            self.fields.remove(FieldName::Licence);
         } else {
-            self.fields.insert("licence".into(), licence.into());
+            self.fields.set(FieldName::Licence, licence);
         }
     }
 
     /// Returns the licence if the author has named it, and nothing casts doubt on it.
     fn known_licence(&self) -> Option<&str> {
-        let stated = text_of(&self.found.stated, "licence");
+        let stated = self.found.stated.text(FieldName::Licence);
         if self.earlier.is_none() {
             return stated;
         }
-        let before = text_of(&self.fields, "licence");
-        if is_software(&self.fields)
+        let before = self.fields.text(FieldName::Licence);
+        if self.fields.is_software()
             && !self
                 .share
                 .settles_licence(stated, before, self.latest.as_ref())
@@ -94,7 +93,7 @@ impl Interview<'_> {
     /// Says why the author has to name the licence.
     fn open_licence(&self) -> Problem {
         let message = if self.earlier.is_some() {
-            let before = text_of(&self.fields, "licence").unwrap_or(NO_TEXT);
+            let before = self.fields.text(FieldName::Licence).unwrap_or(NO_TEXT);
             msg!("problem-licence_unconfirmed", before)
         } else {
             msg!("problem-licence_unstated")
@@ -103,7 +102,7 @@ impl Interview<'_> {
     }
 
     fn ask_licence(&self, session: &mut Session<'_>) -> Result<String, Failure> {
-        let before = text_of(&self.fields, "licence");
+        let before = self.fields.text(FieldName::Licence);
         let found = self.found_licences();
         let mut offered: Vec<&str> = found.iter().map(String::as_str).collect();
         // Enter grants only what the files or the author have said. A licence text that is not
@@ -124,14 +123,14 @@ impl Interview<'_> {
     /// Returns the licences that the files suggest. The text of a GNU licence does not say whether its
     /// later versions are allowed.
     fn found_licences(&self) -> Vec<String> {
-        let found = self.guess("licence").into_iter();
+        let found = self.guess(FieldName::Licence).into_iter();
         found
             .flat_map(|name| [name.to_owned(), name.replace("-only", "-or-later")])
             .collect()
     }
 
     fn usual_licences(&self) -> Vec<&'static str> {
-        if is_software(&self.fields) {
+        if self.fields.is_software() {
             return SOFTWARE_LICENCES.to_vec();
         }
         LICENCES.to_vec()

@@ -4,7 +4,7 @@ use kreisnetz_api::Problem;
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_authoring::share::fields::objections;
-use kreisnetz_entries::schema::Level;
+use kreisnetz_entries::schema::{FieldName, Level};
 use kreisnetz_entries::text::normalise;
 
 use crate::prompts::Choice;
@@ -17,7 +17,7 @@ pub(super) const NO_TEXT: &str = "-";
 pub(super) fn ask_line(
     session: &mut Session<'_>,
     question: Message,
-    field: &str,
+    field: FieldName,
     default: &str,
 ) -> Result<String, Failure> {
     while session.is_interactive() {
@@ -37,7 +37,7 @@ pub(super) fn ask_line(
 pub(super) fn choose_text(
     session: &mut Session<'_>,
     question: Message,
-    field: &str,
+    field: FieldName,
     offered: &[impl AsRef<str>],
 ) -> Result<String, Failure> {
     let choices = offered
@@ -49,11 +49,11 @@ pub(super) fn choose_text(
     })
 }
 
-pub(super) fn check_answer(field: &str, answer: &str) -> Result<(), Failure> {
+pub(super) fn check_answer(field: FieldName, answer: &str) -> Result<(), Failure> {
     let issues = objections(field, &normalise(answer));
     match issues.iter().find(|issue| issue.level() == Level::Error) {
         Some(issue) if answer != NO_TEXT => {
-            let why = Problem::from_violation(field, issue).message;
+            let why = Problem::from_violation(field.as_str(), issue).message;
             Err(failure!("error-usage-invalid_answer", why).hint(msg!("hint-usage-invalid_answer")))
         }
         _ => Ok(()),

@@ -3,10 +3,10 @@
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Day, terminal};
-use kreisnetz_authoring::share::fields::{is_software, text_of};
 use kreisnetz_authoring::share::notes_of_file;
 use kreisnetz_entries::draft::DRAFT_BYTES_MAX;
 use kreisnetz_entries::lenient;
+use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::text::unescape_markup;
 
 use super::Interview;
@@ -20,14 +20,14 @@ impl Interview<'_> {
         let unclear = self
             .share
             .unclear_versions()
-            .filter(|_| is_software(&self.fields));
+            .filter(|_| self.fields.is_software());
         let candidates = match (&self.answers.version, unclear) {
             (Some(version), _) => vec![self.share.typed_version(version)],
             (None, Some(offered)) if session.is_interactive() => {
                 vec![choose_text(
                     session,
                     msg!("document-versions-name"),
-                    "version",
+                    FieldName::Version,
                     &offered,
                 )?]
             }
@@ -40,18 +40,21 @@ impl Interview<'_> {
                     .versions(&self.fields, self.earlier, session.is_interactive())
             }
         };
-        let version = match (&candidates[..], text_of(&self.fields, "version")) {
+        let version = match (&candidates[..], self.fields.text(FieldName::Version)) {
             ([], None) => return Ok(()),
             ([], Some(before)) => ask_line(
                 session,
                 msg!("document-version", default = before),
-                "version",
+                FieldName::Version,
                 before,
             )?,
             ([only], _) => only.clone(),
-            _ if session.is_interactive() => {
-                choose_text(session, msg!("document-versions"), "version", &candidates)?
-            }
+            _ if session.is_interactive() => choose_text(
+                session,
+                msg!("document-versions"),
+                FieldName::Version,
+                &candidates,
+            )?,
             _ => {
                 self.report_missing(msg!(
                     "problem-version_unstated",
@@ -72,14 +75,17 @@ impl Interview<'_> {
         client: &Client,
     ) -> Result<(), Failure> {
         // The notes of earlier files are not those of these.
-        if self.has("release_notes") && !self.has("version") && !self.is_published(client).await {
-            self.fields.remove("release_notes");
+        if self.fields.has_text(FieldName::ReleaseNotes)
+            && !self.fields.has_text(FieldName::Version)
+            && !self.is_published(client).await
+        {
+            self.fields.remove(FieldName::ReleaseNotes);
         }
 
         let notes = if let Some(path) = &self.answers.notes {
             let bytes = session.read(path, DRAFT_BYTES_MAX as u64)?;
             notes_of_file(&path.display().to_string(), &bytes)?
-        } else if self.fields.contains_key("release_notes") {
+        } else if self.fields.contains(FieldName::ReleaseNotes) {
             return Ok(());
         } else if self.answers.notes_from_commits {
             let (notes, shortened) = self.share.commit_notes(self.earlier)?;
@@ -96,9 +102,9 @@ impl Interview<'_> {
             return Ok(());
         };
         if notes.is_empty() {
-            self.fields.remove("release_notes");
+            self.fields.remove(FieldName::ReleaseNotes);
         } else {
-            self.fields.insert("release_notes".into(), notes.into());
+            self.fields.set(FieldName::ReleaseNotes, &notes);
         }
         Ok(())
     }
@@ -127,19 +133,19 @@ impl Interview<'_> {
 
     /// Asks for the version and the date again.
     pub(super) fn ask_release_again(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
-        if let Some(default) = text_of(&self.fields, "version") {
+        if let Some(default) = self.fields.text(FieldName::Version) {
             let version = ask_line(
                 session,
                 msg!("document-version", default),
-                "version",
+                FieldName::Version,
                 default,
             )?;
-            let notes = self.fields.get("release_notes").cloned();
+            let before = self.fields.clone();
             self.share
                 .set_release(&mut self.fields, &version, &mut self.problems);
             // Notes that the author has given are about these files, under any version.
-            if let Some(notes) = notes.filter(|_| self.answers.notes.is_some()) {
-                self.fields.insert("release_notes".into(), notes);
+            if self.answers.notes.is_some() {
+                self.fields.copy_from(&before, FieldName::ReleaseNotes);
             }
         }
         if self.is_document() {
@@ -150,10 +156,7 @@ impl Interview<'_> {
 
     fn ask_date_again(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
         let today = session.output.now.day();
-        let before = self.fields.get("released").map(|date| match date.as_str() {
-            Some(text) => text.to_owned(),
-            None => date.to_string(),
-        });
+        let before = self.fields.released();
         let default = before.as_deref().unwrap_or(NO_TEXT);
         let question = msg!("document-date-again", default);
         let answer =
@@ -166,13 +169,13 @@ impl Interview<'_> {
 
     fn set_date(&mut self, date: Option<String>) {
         match date {
-            Some(date) => self.fields.insert("released".into(), date.into()),
-            None => self.fields.remove("released"),
-        };
+            Some(date) => self.fields.set(FieldName::Released, &date),
+            None => self.fields.remove(FieldName::Released),
+        }
     }
 
     fn is_document(&self) -> bool {
-        !is_software(&self.fields) && !self.share.is_checkout()
+        !self.fields.is_software() && !self.share.is_checkout()
     }
 
     /// Whether the files are those of the last release.

@@ -3,8 +3,9 @@
 use kreisnetz_api::DraftText;
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_authoring::share::fields::{fields_of, text_of};
+use kreisnetz_authoring::share::fields::AssetFields;
 use kreisnetz_authoring::share::{Predecessor, Share};
+use kreisnetz_entries::schema::FieldName;
 
 use crate::client::Client;
 use crate::commands::publish::latest::is_published;
@@ -29,8 +30,8 @@ pub(super) async fn require_certainty(
         return Ok(());
     }
     let slug = likely.entry.slug.as_deref().unwrap_or_default();
-    let fields = fields_of(likely.entry);
-    let title = text_of(&fields, "title").unwrap_or_default();
+    let fields = AssetFields::of(likely.entry);
+    let title = fields.text(FieldName::Title).unwrap_or_default();
     Err(failure!(
         "error-missing_input-predecessor",
         file = share.name(),
@@ -62,7 +63,9 @@ pub(super) fn ask_replaced<'a>(
         let names = msg!(
             "document-replace-entry",
             slug,
-            title = text_of(&fields_of(asset), "title").unwrap_or_default()
+            title = AssetFields::of(asset)
+                .text(FieldName::Title)
+                .unwrap_or_default()
         );
         Choice::new(slug, &language.say(names))
     };

@@ -1,9 +1,9 @@
 //! Asks for the title, summary, description, requirements and repository.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Message, msg};
+use kreisnetz_api::i18n::{Language, Message, msg};
 use kreisnetz_api::terminal;
-use kreisnetz_authoring::share::fields::{english_text, is_software, set_text, text_of};
+use kreisnetz_entries::schema::FieldName;
 
 use super::Interview;
 use super::line::{NO_TEXT, ask_line, check_answer, choose_text};
@@ -11,49 +11,53 @@ use crate::session::Session;
 
 impl Interview<'_> {
     pub(super) fn ask_title(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
-        if self.has("title") {
+        if self.fields.has_text(FieldName::Title) {
             return Ok(());
         }
         // A README's first heading is too often "Installation", or that of a template.
-        let is_unnamed = is_software(&self.found.guessed) && self.proposal("title").is_none();
+        let is_unnamed =
+            self.found.guessed.is_software() && self.proposal(FieldName::Title).is_none();
         if is_unnamed && !session.is_interactive() {
             self.report_missing(msg!("problem-title_unstated"));
             return Ok(());
         }
 
-        let name = self.guess("title").unwrap_or_default();
+        let name = self.guess(FieldName::Title).unwrap_or_default();
         let title = match self.found.heading.as_deref() {
             // Nobody would check the title inside a file for a script, and it may be that of a template.
-            Some(heading) if heading != name && session.is_interactive() => {
-                choose_text(session, msg!("document-titles"), "title", &[heading, name])?
-            }
+            Some(heading) if heading != name && session.is_interactive() => choose_text(
+                session,
+                msg!("document-titles"),
+                FieldName::Title,
+                &[heading, name],
+            )?,
             _ => ask_line(
                 session,
                 msg!("document-title", default = name),
-                "title",
+                FieldName::Title,
                 name,
             )?,
         };
-        self.set_answer("title", &title);
+        self.set_answer(FieldName::Title, &title);
         Ok(())
     }
 
     /// Sets a German text, with its translation if it is the one from the `publiccode.yml`.
-    fn set_answer(&mut self, key: &str, german: &str) {
-        set_text(&mut self.fields, key, "de", german);
-        if self.proposal(key) == Some(german)
-            && let Some(english) = english_text(&self.found.proposed, key)
+    fn set_answer(&mut self, field: FieldName, german: &str) {
+        self.fields.set_in(field, Language::German, german);
+        if self.proposal(field) == Some(german)
+            && let Some(english) = self.found.proposed.english_text(field)
         {
-            set_text(&mut self.fields, key, "en", english);
+            self.fields.set_in(field, Language::English, english);
         }
     }
 
     pub(super) fn ask_summary(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
-        if self.has("summary") || self.answers.summary.is_some() {
+        if self.fields.has_text(FieldName::Summary) || self.answers.summary.is_some() {
             return Ok(());
         }
-        if !session.is_interactive() && self.proposal("summary").is_none() {
-            if is_software(&self.found.guessed) {
+        if !session.is_interactive() && self.proposal(FieldName::Summary).is_none() {
+            if self.found.guessed.is_software() {
                 self.report_missing(msg!("problem-summary_unstated"));
             }
             return Ok(());
@@ -65,40 +69,49 @@ impl Interview<'_> {
                 text = terminal::line(text)
             ));
         }
-        let summary = match self.guess("summary") {
+        let summary = match self.guess(FieldName::Summary) {
             Some(guess) => ask_line(
                 session,
                 msg!("document-summary", default = guess),
-                "summary",
+                FieldName::Summary,
                 guess,
             )?,
             // The name of a program rarely says what it does, so Enter does not skip this.
-            None if is_software(&self.found.guessed) => session.flag_or_prompt(
+            None if self.found.guessed.is_software() => session.flag_or_prompt(
                 None,
                 "--summary",
                 msg!("document-summary-software"),
-                |answer| check_answer("summary", answer),
+                |answer| check_answer(FieldName::Summary, answer),
             )?,
-            None => ask_line(session, msg!("document-summary-open"), "summary", NO_TEXT)?,
+            None => ask_line(
+                session,
+                msg!("document-summary-open"),
+                FieldName::Summary,
+                NO_TEXT,
+            )?,
         };
         if summary != NO_TEXT {
-            self.set_answer("summary", &summary);
+            self.set_answer(FieldName::Summary, &summary);
         }
         Ok(())
     }
 
     /// Shows the description that the headings suggest, and lets the author replace it.
     pub(super) fn ask_description(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
-        if let Some(guess) = self.guess("description")
+        if let Some(guess) = self.guess(FieldName::Description)
             && session.is_interactive()
             && self.answers.searchable != Some(false)
         {
             session.explain(msg!("document-description-suggested"));
             session.show(&format!("{}\n", terminal::block(guess)));
-            let description =
-                ask_line(session, msg!("document-description"), "description", guess)?;
+            let description = ask_line(
+                session,
+                msg!("document-description"),
+                FieldName::Description,
+                guess,
+            )?;
             if description != NO_TEXT {
-                self.fields.insert("description".into(), description.into());
+                self.fields.set(FieldName::Description, &description);
             }
         }
         Ok(())
@@ -106,35 +119,35 @@ impl Interview<'_> {
 
     /// Asks what a county needs to run the software. `dependsOn` in a `publiccode.yml` prefills it.
     pub(super) fn ask_requirements(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
-        if !is_software(&self.fields) || !session.is_interactive() {
+        if !self.fields.is_software() || !session.is_interactive() {
             return Ok(());
         }
 
         session.explain(msg!("document-requirements"));
-        let text = match text_of(&self.fields, "requirements") {
+        let text = match self.fields.text(FieldName::Requirements) {
             Some(default) => {
                 let question = msg!("document-requirements-stated", default);
-                ask_line(session, question, "requirements", default)?
+                ask_line(session, question, FieldName::Requirements, default)?
             }
             None => ask_line(
                 session,
                 msg!("document-requirements-open"),
-                "requirements",
+                FieldName::Requirements,
                 NO_TEXT,
             )?,
         };
         if text == NO_TEXT {
-            self.fields.remove("requirements");
-        } else if text_of(&self.fields, "requirements") != Some(&text) {
-            self.fields.insert("requirements".into(), text.into());
+            self.fields.remove(FieldName::Requirements);
+        } else if self.fields.text(FieldName::Requirements) != Some(&text) {
+            self.fields.set(FieldName::Requirements, &text);
         }
         Ok(())
     }
 
     pub(super) fn ask_repository(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
-        let remote = self.guess("repository");
-        let proposed = self.proposal("repository");
-        if !is_software(&self.fields) || (proposed.is_none() && !self.share.is_checkout()) {
+        let remote = self.guess(FieldName::Repository);
+        let proposed = self.proposal(FieldName::Repository);
+        if !self.fields.is_software() || (proposed.is_none() && !self.share.is_checkout()) {
             return Ok(());
         }
 
@@ -148,7 +161,7 @@ impl Interview<'_> {
                 choose_text(
                     session,
                     msg!("document-repositories"),
-                    "repository",
+                    FieldName::Repository,
                     &offered,
                 )?
             }
@@ -156,43 +169,46 @@ impl Interview<'_> {
             _ => {
                 let default = proposed.or(remote).unwrap_or(NO_TEXT);
                 let question = msg!("document-repository", default);
-                ask_line(session, question, "repository", default)?
+                ask_line(session, question, FieldName::Repository, default)?
             }
         };
         if address != NO_TEXT {
-            self.fields.insert("repository".into(), address.into());
+            self.fields.set(FieldName::Repository, &address);
         }
         Ok(())
     }
 
     /// Asks for the title, summary and description again.
     pub(super) fn ask_texts_again(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
-        self.amend(session, "title", |default| msg!("document-title", default))?;
-        self.amend(session, "summary", |default| {
+        self.amend(session, FieldName::Title, |default| {
+            msg!("document-title", default)
+        })?;
+        self.amend(session, FieldName::Summary, |default| {
             msg!("document-summary", default)
         })?;
-        let description = text_of(&self.fields, "description");
+        let description = self.fields.text(FieldName::Description);
         if let Some(description) = description {
             session.show(&format!("{}\n", terminal::block(description)));
-            self.amend(session, "description", |_| msg!("document-description"))?;
+            self.amend(session, FieldName::Description, |_| {
+                msg!("document-description")
+            })?;
         }
         Ok(())
     }
 
-    /// Asks for the text `key`, with its present value as the default.
+    /// Asks for the text `field`, with its present value as the default.
     pub(super) fn amend(
         &mut self,
         session: &mut Session<'_>,
-        key: &str,
+        field: FieldName,
         question: impl Fn(&str) -> Message,
     ) -> Result<(), Failure> {
-        let before = text_of(&self.fields, key).unwrap_or(NO_TEXT);
-        let answer = ask_line(session, question(before), key, before)?;
-        if answer == NO_TEXT && key != "title" {
-            self.fields.remove(key);
+        let before = self.fields.text(field).unwrap_or(NO_TEXT);
+        let answer = ask_line(session, question(before), field, before)?;
+        if answer == NO_TEXT && field != FieldName::Title {
+            self.fields.remove(field);
         } else if answer != before && answer != NO_TEXT {
-            // This also drops a translation, which would be outdated.
-            self.fields.insert(key.into(), answer.into());
+            self.fields.set(field, &answer);
         }
         Ok(())
     }
