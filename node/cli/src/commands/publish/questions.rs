@@ -54,7 +54,8 @@ pub(super) async fn describe(
     share: &Share,
     answers: &Answers,
 ) -> Result<Description, Failure> {
-    let mut interview = Interview::new(share, answers)?;
+    let mut sheet = Sheet::default();
+    let mut subject = Subject::new(share, answers, &mut sheet.problems)?;
     if session.is_interactive() {
         session.explain(msg!("document-new", name = terminal::line(share.name())));
     }
@@ -63,16 +64,15 @@ pub(super) async fn describe(
         let slug = session.reference(name)?;
         let named = client.call(&DraftRequest { slug }).await?.data;
         let earlier = by_slug(assets, named.slug.as_deref().unwrap_or(name))?;
-        interview.candidate = Some(earlier);
-        interview.earlier = Some(earlier);
-    } else if let Some(likely) =
-        share.predecessor(parsed, &interview.found, answers.title.as_deref())
+        subject.candidate = Some(earlier);
+        subject.earlier = Some(earlier);
+    } else if let Some(likely) = share.predecessor(parsed, &subject.found, answers.title.as_deref())
     {
         require_certainty(session, client, share, likely).await?;
-        interview.candidate = Some(likely.entry);
-        interview.earlier = ask_replaced(session, assets, likely.entry, Some(likely.entry))?;
+        subject.candidate = Some(likely.entry);
+        subject.earlier = ask_replaced(session, assets, likely.entry, Some(likely.entry))?;
     }
-    interview.run(session, client).await
+    ask(session, client, subject, sheet).await
 }
 
 /// Asks all questions again, with the answers in `before` as the defaults.
@@ -85,24 +85,25 @@ pub(super) async fn correct(
 ) -> Result<Description, Failure> {
     session.explain(msg!("document-again", name = terminal::line(share.name())));
     let assets = client.call(&AssetDraftsRequest {}).await?.data.items;
-    let mut interview = Interview::new(share, answers)?;
-    interview.candidate = before.candidate.as_ref();
+    let mut sheet = Sheet::default();
+    let mut subject = Subject::new(share, answers, &mut sheet.problems)?;
+    subject.candidate = before.candidate.as_ref();
     if let Some(candidate) = &before.candidate {
-        interview.earlier = ask_replaced(session, &assets, candidate, before.earlier.as_ref())?;
+        subject.earlier = ask_replaced(session, &assets, candidate, before.earlier.as_ref())?;
     }
 
     // The answers about one entry are no defaults for another.
     let slug = |entry: Option<&DraftText>| entry.and_then(|entry| entry.slug.clone());
-    if slug(interview.earlier) != slug(before.earlier.as_ref()) {
-        return interview.run(session, client).await;
+    if slug(subject.earlier) != slug(before.earlier.as_ref()) {
+        return ask(session, client, subject, sheet).await;
     }
-    interview.fields.clone_from(&before.fields);
-    interview.ask_again(session)?;
-    interview.finish()
+    sheet.fields.clone_from(&before.fields);
+    ask_again(session, &subject, &mut sheet)?;
+    sheet.finish(&subject)
 }
 
-/// Collects the fields for one file or folder.
-struct Interview<'a> {
+/// What is known about a file or a folder before its fields are asked for.
+struct Subject<'a> {
     share: &'a Share,
     answers: &'a Answers,
     given_type: Option<AssetType>,
@@ -112,16 +113,15 @@ struct Interview<'a> {
     /// The latest release of `earlier`, if that is software.
     latest: Option<Published>,
     found: Evidence,
-    fields: AssetFields,
-    problems: Vec<Problem>,
-    /// The questions that a script has left open.
-    missing: Vec<Problem>,
 }
 
-impl<'a> Interview<'a> {
-    fn new(share: &'a Share, answers: &'a Answers) -> Result<Self, Failure> {
-        let mut problems = Vec::new();
-        let mut found = share.evidence(&mut problems)?;
+impl<'a> Subject<'a> {
+    fn new(
+        share: &'a Share,
+        answers: &'a Answers,
+        problems: &mut Vec<Problem>,
+    ) -> Result<Self, Failure> {
+        let mut found = share.evidence(problems)?;
         let mut given_type = None;
         if let Some(name) = &answers.asset_type {
             let asset_type = classification::parse_type(name)?;
@@ -136,103 +136,7 @@ impl<'a> Interview<'a> {
             earlier: None,
             latest: None,
             found,
-            fields: AssetFields::default(),
-            problems,
-            missing: Vec::new(),
         })
-    }
-
-    async fn run(
-        mut self,
-        session: &mut Session<'_>,
-        client: &Client,
-    ) -> Result<Description, Failure> {
-        self.fields = self.earlier.map(AssetFields::of).unwrap_or_default();
-        let is_software_now = self.given_type == Some(AssetType::Software);
-        if let Some(earlier) = self.earlier
-            && (self.fields.is_software() || is_software_now || self.share.has_publiccode())
-        {
-            let loading = published_release(client, earlier);
-            self.latest = waiting(&mut session.output, msg!("progress-check"), loading).await;
-        }
-        self.take_statements()?;
-        if self.earlier.is_none() {
-            self.ask_title(session)?;
-            self.ask_summary(session)?;
-            self.ask_description(session)?;
-            self.ask_type_and_task(session)?;
-            if self.answers.requirements.is_none() {
-                self.ask_requirements(session)?;
-            }
-            self.ask_repository(session)?;
-        }
-        self.settle_licence(session)?;
-        self.settle_version(session)?;
-        self.settle_notes(session, client).await?;
-        self.settle_date(session, client).await?;
-        self.finish()
-    }
-
-    /// Asks for each field again. Enter keeps its value.
-    fn ask_again(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
-        self.ask_texts_again(session)?;
-        self.ask_type_and_task_again(session)?;
-        self.ask_requirements(session)?;
-        if self.fields.is_software() {
-            self.amend(session, FieldName::Repository, |default| {
-                msg!("document-repository", default)
-            })?;
-        }
-        self.ask_licence_again(session)?;
-        self.ask_release_again(session)
-    }
-
-    /// Takes what the author has said in advance. A flag overrules `publiccode.yml`.
-    fn take_statements(&mut self) -> Result<(), Failure> {
-        let answers = self.answers;
-        let fields = &mut self.fields;
-        let before = fields.clone();
-        self.share
-            .apply_statements(fields, &self.found, self.latest.as_ref());
-        if answers.title.is_some() {
-            fields.copy_from(&before, FieldName::Title);
-        }
-        // The translation of an earlier text would be outdated.
-        if answers.summary.is_some()
-            && answers.summary.as_deref() != fields.text(FieldName::Summary)
-        {
-            fields.remove(FieldName::Summary);
-        }
-
-        // Without `--replace`, the flag has only found the entry, whose title may have been edited since.
-        if let Some(title) = &answers.title
-            && (self.earlier.is_none() || answers.replace.is_some())
-            && fields.text(FieldName::Title) != Some(title)
-        {
-            fields.set(FieldName::Title, title);
-        }
-        match answers.summary.as_deref() {
-            Some("" | NO_TEXT) => fields.remove(FieldName::Summary),
-            Some(summary) => fields.set_in(FieldName::Summary, Language::German, summary),
-            None => {}
-        }
-        match answers.requirements.as_deref() {
-            Some("" | NO_TEXT) => fields.remove(FieldName::Requirements),
-            Some(text) if fields.text(FieldName::Requirements) != Some(text) => {
-                fields.set(FieldName::Requirements, text);
-            }
-            _ => {}
-        }
-        if let Some(asset_type) = self.given_type {
-            fields.set_type(asset_type);
-        }
-        if let Some(name) = &answers.task {
-            fields.set_main_task(choice::task("--task", name)?.id());
-        }
-        if let Some(is_searchable) = answers.searchable {
-            fields.set_searchable(is_searchable);
-        }
-        Ok(())
     }
 
     fn guess(&self, field: FieldName) -> Option<&str> {
@@ -242,13 +146,23 @@ impl<'a> Interview<'a> {
     fn proposal(&self, field: FieldName) -> Option<&str> {
         self.found.proposed.text(field)
     }
+}
 
-    fn report_missing(&mut self, message: Message) {
-        let problem = Problem::error(self.share.name(), message);
-        self.missing.push(problem);
+/// What the questions fill in.
+#[derive(Default)]
+struct Sheet {
+    fields: AssetFields,
+    problems: Vec<Problem>,
+    /// The questions that a script has left open.
+    missing: Vec<Problem>,
+}
+
+impl Sheet {
+    fn report_missing(&mut self, share: &Share, message: Message) {
+        self.missing.push(Problem::error(share.name(), message));
     }
 
-    fn finish(mut self) -> Result<Description, Failure> {
+    fn finish(mut self, subject: &Subject<'_>) -> Result<Description, Failure> {
         if !self.missing.is_empty() {
             // A value that was skipped in a `publiccode.yml` may be why an answer is missing.
             self.missing.append(&mut self.problems);
@@ -258,11 +172,112 @@ impl<'a> Interview<'a> {
         }
         let fields = self.fields.clone();
         Ok(Description {
-            draft: self.share.draft(fields, self.earlier, &mut self.problems)?,
+            draft: subject
+                .share
+                .draft(fields, subject.earlier, &mut self.problems)?,
             problems: self.problems,
             fields: self.fields,
-            candidate: self.candidate.cloned(),
-            earlier: self.earlier.cloned(),
+            candidate: subject.candidate.cloned(),
+            earlier: subject.earlier.cloned(),
         })
     }
+}
+
+/// Asks for what is still open. An entry that exists keeps its texts, its type and its task.
+async fn ask(
+    session: &mut Session<'_>,
+    client: &Client,
+    mut subject: Subject<'_>,
+    mut sheet: Sheet,
+) -> Result<Description, Failure> {
+    sheet.fields = subject.earlier.map(AssetFields::of).unwrap_or_default();
+    let is_software_now = subject.given_type == Some(AssetType::Software);
+    if let Some(earlier) = subject.earlier
+        && (sheet.fields.is_software() || is_software_now || subject.share.has_publiccode())
+    {
+        let loading = published_release(client, earlier);
+        subject.latest = waiting(&mut session.output, msg!("progress-check"), loading).await;
+    }
+    take_statements(&subject, &mut sheet.fields)?;
+
+    if subject.earlier.is_none() {
+        texts::ask_title(session, &subject, &mut sheet)?;
+        texts::ask_summary(session, &subject, &mut sheet)?;
+        texts::ask_description(session, &subject, &mut sheet.fields)?;
+        classification::ask(session, &subject, &mut sheet.fields)?;
+        if subject.answers.requirements.is_none() {
+            texts::ask_requirements(session, &mut sheet.fields)?;
+        }
+        texts::ask_repository(session, &subject, &mut sheet.fields)?;
+    }
+    licence::settle(session, &subject, &mut sheet)?;
+    release::settle_version(session, &subject, &mut sheet)?;
+    release::settle_notes(session, client, &subject, &mut sheet).await?;
+    release::settle_date(session, client, &subject, &mut sheet.fields).await?;
+    sheet.finish(&subject)
+}
+
+/// Asks for each field again. Enter keeps its value.
+fn ask_again(
+    session: &mut Session<'_>,
+    subject: &Subject<'_>,
+    sheet: &mut Sheet,
+) -> Result<(), Failure> {
+    let fields = &mut sheet.fields;
+    texts::ask_again(session, fields)?;
+    classification::ask_again(session, subject, fields)?;
+    texts::ask_requirements(session, fields)?;
+    if fields.is_software() {
+        texts::amend(session, fields, FieldName::Repository, |default| {
+            msg!("document-repository", default)
+        })?;
+    }
+    licence::ask_again(session, subject, sheet)?;
+    release::ask_again(session, subject, sheet)
+}
+
+/// Takes what the author has said in advance. A flag overrules `publiccode.yml`.
+fn take_statements(subject: &Subject<'_>, fields: &mut AssetFields) -> Result<(), Failure> {
+    let answers = subject.answers;
+    let before = fields.clone();
+    subject
+        .share
+        .apply_statements(fields, &subject.found, subject.latest.as_ref());
+    if answers.title.is_some() {
+        fields.copy_from(&before, FieldName::Title);
+    }
+    // The translation of an earlier text would be outdated.
+    if answers.summary.is_some() && answers.summary.as_deref() != fields.text(FieldName::Summary) {
+        fields.remove(FieldName::Summary);
+    }
+
+    // Without `--replace`, the flag has only found the entry, whose title may have been edited since.
+    if let Some(title) = &answers.title
+        && (subject.earlier.is_none() || answers.replace.is_some())
+        && fields.text(FieldName::Title) != Some(title)
+    {
+        fields.set(FieldName::Title, title);
+    }
+    match answers.summary.as_deref() {
+        Some("" | NO_TEXT) => fields.remove(FieldName::Summary),
+        Some(summary) => fields.set_in(FieldName::Summary, Language::German, summary),
+        None => {}
+    }
+    match answers.requirements.as_deref() {
+        Some("" | NO_TEXT) => fields.remove(FieldName::Requirements),
+        Some(text) if fields.text(FieldName::Requirements) != Some(text) => {
+            fields.set(FieldName::Requirements, text);
+        }
+        _ => {}
+    }
+    if let Some(asset_type) = subject.given_type {
+        fields.set_type(asset_type);
+    }
+    if let Some(name) = &answers.task {
+        fields.set_main_task(choice::task("--task", name)?.id());
+    }
+    if let Some(is_searchable) = answers.searchable {
+        fields.set_searchable(is_searchable);
+    }
+    Ok(())
 }

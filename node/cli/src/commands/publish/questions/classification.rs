@@ -5,13 +5,14 @@ use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_authoring::share::Share;
 use kreisnetz_authoring::share::document::{TYPES, type_named_in};
+use kreisnetz_authoring::share::fields::AssetFields;
 use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::text::slugify;
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, AssetType};
 use kreisnetz_query::suggest_task;
 
-use super::Interview;
+use super::Subject;
 use crate::prompts::Choice;
 use crate::session::Session;
 
@@ -20,51 +21,50 @@ const TASKS_MAX: usize = 5;
 /// Shorter words occur in the words of too many tasks.
 const WORD_CHARS_MIN: usize = 4;
 
-impl Interview<'_> {
-    pub(super) fn ask_type_and_task(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
-        let title = self
-            .fields
-            .text(FieldName::Title)
-            .unwrap_or_default()
-            .to_owned();
-        let guessed = &self.found.guessed;
-        let mut guessed_type = guessed.asset_type();
-        let mut guessed_task = guessed.main_task();
-        // A title that the author has typed says more than the name of the file.
-        if guessed.text(FieldName::Title) != Some(&title) && !guessed.is_software() {
-            if type_named_in(&title).is_some() {
-                guessed_type = None;
-            }
-            if task_named_in(&title).is_some() {
-                guessed_task = None;
-            }
+pub(super) fn ask(
+    session: &mut Session<'_>,
+    subject: &Subject<'_>,
+    fields: &mut AssetFields,
+) -> Result<(), Failure> {
+    let title = fields.text(FieldName::Title).unwrap_or_default().to_owned();
+    let guessed = &subject.found.guessed;
+    let mut guessed_type = guessed.asset_type();
+    let mut guessed_task = guessed.main_task();
+    // A title that the author has typed says more than the name of the file.
+    if guessed.text(FieldName::Title) != Some(&title) && !guessed.is_software() {
+        if type_named_in(&title).is_some() {
+            guessed_type = None;
         }
-
-        if self.fields.asset_type().is_none() {
-            let asset_type = ask_type(session, self.share, &title, guessed_type)?;
-            self.fields.set_type(asset_type);
+        if task_named_in(&title).is_some() {
+            guessed_task = None;
         }
-        if self.fields.main_task().is_none() {
-            let summary = self.fields.text(FieldName::Summary).unwrap_or_default();
-            let task = ask_task(session, &title, summary, guessed_task)?;
-            self.fields.set_main_task(&task);
-        }
-        Ok(())
     }
 
-    /// Asks for both again, with the present values as the defaults.
-    pub(super) fn ask_type_and_task_again(
-        &mut self,
-        session: &mut Session<'_>,
-    ) -> Result<(), Failure> {
-        let title = self.fields.text(FieldName::Title).unwrap_or_default();
-        let summary = self.fields.text(FieldName::Summary).unwrap_or_default();
-        let asset_type = ask_type(session, self.share, title, self.fields.asset_type())?;
-        let task = ask_task(session, title, summary, self.fields.main_task())?;
-        self.fields.set_type(asset_type);
-        self.fields.set_main_task(&task);
-        Ok(())
+    if fields.asset_type().is_none() {
+        let asset_type = ask_type(session, subject.share, &title, guessed_type)?;
+        fields.set_type(asset_type);
     }
+    if fields.main_task().is_none() {
+        let summary = fields.text(FieldName::Summary).unwrap_or_default();
+        let task = ask_task(session, &title, summary, guessed_task)?;
+        fields.set_main_task(&task);
+    }
+    Ok(())
+}
+
+/// Asks for both again, with the present values as the defaults.
+pub(super) fn ask_again(
+    session: &mut Session<'_>,
+    subject: &Subject<'_>,
+    fields: &mut AssetFields,
+) -> Result<(), Failure> {
+    let title = fields.text(FieldName::Title).unwrap_or_default();
+    let summary = fields.text(FieldName::Summary).unwrap_or_default();
+    let asset_type = ask_type(session, subject.share, title, fields.asset_type())?;
+    let task = ask_task(session, title, summary, fields.main_task())?;
+    fields.set_type(asset_type);
+    fields.set_main_task(&task);
+    Ok(())
 }
 
 /// Parses the value or a label of a type.

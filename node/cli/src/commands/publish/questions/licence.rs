@@ -3,10 +3,11 @@
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Problem, ProblemLevel};
+use kreisnetz_authoring::share::fields::AssetFields;
 use kreisnetz_entries::schema::{FieldName, licence};
 
-use super::Interview;
 use super::line::NO_TEXT;
+use super::{Sheet, Subject};
 use crate::prompts::Choice;
 use crate::session::Session;
 
@@ -26,115 +27,125 @@ const SOFTWARE_LICENCES: [&str; 5] = [EUPL, "MIT", "Apache-2.0", "AGPL-3.0-or-la
 const EUPL: &str = "EUPL-1.2";
 const NO_LICENCE: &str = "none";
 
-impl Interview<'_> {
-    pub(super) fn settle_licence(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
-        let licence = if let Some(name) = &self.answers.licence {
-            parse_licence(name)?
-        } else if let Some(known) = self.known_licence() {
-            known.to_owned()
-        } else if session.is_interactive() {
-            self.ask_licence(session)?
-        } else {
-            self.missing.push(self.open_licence());
-            return Ok(());
-        };
-        self.set_licence(&licence);
-        Ok(())
+pub(super) fn settle(
+    session: &mut Session<'_>,
+    subject: &Subject<'_>,
+    sheet: &mut Sheet,
+) -> Result<(), Failure> {
+    let licence = if let Some(name) = &subject.answers.licence {
+        parse_licence(name)?
+    } else if let Some(known) = known_licence(subject, &sheet.fields) {
+        known.to_owned()
+    } else if session.is_interactive() {
+        ask_licence(session, subject, &sheet.fields)?
+    } else {
+        sheet.missing.push(open_licence(subject, &sheet.fields));
+        return Ok(());
+    };
+    set_licence(subject, sheet, &licence);
+    Ok(())
+}
+
+/// Asks again, with the present licence as the default.
+pub(super) fn ask_again(
+    session: &mut Session<'_>,
+    subject: &Subject<'_>,
+    sheet: &mut Sheet,
+) -> Result<(), Failure> {
+    let mut offered = vec![sheet.fields.text(FieldName::Licence).unwrap_or(NO_LICENCE)];
+    let found = found_licences(subject);
+    offered.extend(found.iter().map(String::as_str));
+    offered.extend(usual_licences(&sheet.fields));
+    let licence = choose_licence(session, &offered, true)?;
+    set_licence(subject, sheet, &licence);
+    Ok(())
+}
+
+/// Sets the licence, and warns if the `publiccode.yml` names another.
+fn set_licence(subject: &Subject<'_>, sheet: &mut Sheet, licence: &str) {
+    if let Some(stated) = subject.found.stated.text(FieldName::Licence)
+        && stated != licence
+    {
+        let message = msg!("problem-licence_overruled", actual = stated);
+        sheet.problems.push(Problem::new(
+            ProblemLevel::Warning,
+            subject.share.name(),
+            message,
+        ));
     }
 
-    /// Asks again, with the present licence as the default.
-    pub(super) fn ask_licence_again(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
-        let mut offered = vec![self.fields.text(FieldName::Licence).unwrap_or(NO_LICENCE)];
-        let found = self.found_licences();
-        offered.extend(found.iter().map(String::as_str));
-        offered.extend(self.usual_licences());
-        let licence = choose_licence(session, &offered, true)?;
-        self.set_licence(&licence);
-        Ok(())
+    if licence == NO_LICENCE {
+        sheet.fields.remove(FieldName::Licence);
+    } else {
+        sheet.fields.set(FieldName::Licence, licence);
     }
+}
 
-    /// Sets the licence, and warns if the `publiccode.yml` names another.
-    fn set_licence(&mut self, licence: &str) {
-        if let Some(stated) = self.found.stated.text(FieldName::Licence)
-            && stated != licence
-        {
-            let message = msg!("problem-licence_overruled", actual = stated);
-            self.problems.push(Problem::new(
-                ProblemLevel::Warning,
-                self.share.name(),
-                message,
-            ));
-        }
-
-        if licence == NO_LICENCE {
-            self.fields.remove(FieldName::Licence);
-        } else {
-            self.fields.set(FieldName::Licence, licence);
-        }
+/// Returns the licence if the author has named it, and nothing casts doubt on it.
+fn known_licence<'a>(subject: &'a Subject<'_>, fields: &'a AssetFields) -> Option<&'a str> {
+    let stated = subject.found.stated.text(FieldName::Licence);
+    if subject.earlier.is_none() {
+        return stated;
     }
-
-    /// Returns the licence if the author has named it, and nothing casts doubt on it.
-    fn known_licence(&self) -> Option<&str> {
-        let stated = self.found.stated.text(FieldName::Licence);
-        if self.earlier.is_none() {
-            return stated;
-        }
-        let before = self.fields.text(FieldName::Licence);
-        if self.fields.is_software()
-            && !self
-                .share
-                .settles_licence(stated, before, self.latest.as_ref())
-        {
-            return None;
-        }
-        Some(stated.or(before).unwrap_or(NO_LICENCE))
+    let before = fields.text(FieldName::Licence);
+    if fields.is_software()
+        && !subject
+            .share
+            .settles_licence(stated, before, subject.latest.as_ref())
+    {
+        return None;
     }
+    Some(stated.or(before).unwrap_or(NO_LICENCE))
+}
 
-    /// Says why the author has to name the licence.
-    fn open_licence(&self) -> Problem {
-        let message = if self.earlier.is_some() {
-            let before = self.fields.text(FieldName::Licence).unwrap_or(NO_TEXT);
-            msg!("problem-licence_unconfirmed", before)
-        } else {
-            msg!("problem-licence_unstated")
-        };
-        Problem::error(self.share.name(), message)
-    }
+/// Says why the author has to name the licence.
+fn open_licence(subject: &Subject<'_>, fields: &AssetFields) -> Problem {
+    let message = if subject.earlier.is_some() {
+        let before = fields.text(FieldName::Licence).unwrap_or(NO_TEXT);
+        msg!("problem-licence_unconfirmed", before)
+    } else {
+        msg!("problem-licence_unstated")
+    };
+    Problem::error(subject.share.name(), message)
+}
 
-    fn ask_licence(&self, session: &mut Session<'_>) -> Result<String, Failure> {
-        let before = self.fields.text(FieldName::Licence);
-        let found = self.found_licences();
-        let mut offered: Vec<&str> = found.iter().map(String::as_str).collect();
-        // Enter grants only what the files or the author have said. A licence text that is not
-        // recognised may forbid everything.
-        let keeps_earlier = self.earlier.is_some() && !self.share.has_licence_text();
-        let has_default = !offered.is_empty() || keeps_earlier;
-        if self.earlier.is_some() {
-            session.explain(msg!(
-                "document-licence-again",
-                before = before.unwrap_or(NO_TEXT)
-            ));
-            offered.push(before.unwrap_or(NO_LICENCE));
-        }
-        offered.extend(self.usual_licences());
-        choose_licence(session, &offered, has_default)
+fn ask_licence(
+    session: &mut Session<'_>,
+    subject: &Subject<'_>,
+    fields: &AssetFields,
+) -> Result<String, Failure> {
+    let before = fields.text(FieldName::Licence);
+    let found = found_licences(subject);
+    let mut offered: Vec<&str> = found.iter().map(String::as_str).collect();
+    // Enter grants only what the files or the author have said. A licence text that is not
+    // recognised may forbid everything.
+    let keeps_earlier = subject.earlier.is_some() && !subject.share.has_licence_text();
+    let has_default = !offered.is_empty() || keeps_earlier;
+    if subject.earlier.is_some() {
+        session.explain(msg!(
+            "document-licence-again",
+            before = before.unwrap_or(NO_TEXT)
+        ));
+        offered.push(before.unwrap_or(NO_LICENCE));
     }
+    offered.extend(usual_licences(fields));
+    choose_licence(session, &offered, has_default)
+}
 
-    /// Returns the licences that the files suggest. The text of a GNU licence does not say whether its
-    /// later versions are allowed.
-    fn found_licences(&self) -> Vec<String> {
-        let found = self.guess(FieldName::Licence).into_iter();
-        found
-            .flat_map(|name| [name.to_owned(), name.replace("-only", "-or-later")])
-            .collect()
-    }
+/// Returns the licences that the files suggest. The text of a GNU licence does not say whether its
+/// later versions are allowed.
+fn found_licences(subject: &Subject<'_>) -> Vec<String> {
+    let found = subject.guess(FieldName::Licence).into_iter();
+    found
+        .flat_map(|name| [name.to_owned(), name.replace("-only", "-or-later")])
+        .collect()
+}
 
-    fn usual_licences(&self) -> Vec<&'static str> {
-        if self.fields.is_software() {
-            return SOFTWARE_LICENCES.to_vec();
-        }
-        LICENCES.to_vec()
+fn usual_licences(fields: &AssetFields) -> Vec<&'static str> {
+    if fields.is_software() {
+        return SOFTWARE_LICENCES.to_vec();
     }
+    LICENCES.to_vec()
 }
 
 fn choose_licence(
