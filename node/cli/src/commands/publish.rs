@@ -15,6 +15,7 @@ use kreisnetz_authoring::share::{OwnAsset, Share};
 use kreisnetz_entries::path::{SafePath, SafePathError};
 
 use self::answers::Answers;
+use self::consent::DryRun;
 use self::input::Input;
 use self::questions::Description;
 use crate::args::{parse_bool, parse_number};
@@ -293,13 +294,16 @@ impl<'a> Publication<'a> {
         node: &Node,
         request: &mut PublishRequest,
     ) -> ApiResult<PublishData> {
-        match self.call(session, node, request).await {
-            Ok(planned) => Ok(planned),
-            Err(failure) => {
-                consent::ask(session, &mut self.input, failure)?;
+        let answer = self.call(session, node, request).await;
+        match DryRun::read(answer).map_err(consent::with_flags)? {
+            DryRun::Planned(planned) => Ok(*planned),
+            DryRun::NeedsConsent(needs) if session.is_interactive() => {
+                needs.ask(session)?;
+                needs.allow(&mut self.input.request.drafts);
                 request.drafts.clone_from(&self.input.request.drafts);
                 self.call(session, node, request).await
             }
+            DryRun::NeedsConsent(needs) => Err(consent::with_flags(needs.refusal)),
         }
     }
 
@@ -331,16 +335,15 @@ impl<'a> Publication<'a> {
         node: &Node,
         mut request: PublishRequest,
     ) -> ApiResult<PublishData> {
-        let failure = match self.call(session, node, &request).await {
-            Err(failure) if consent::has_only_findings(&failure) => failure,
-            result => return result,
-        };
-        consent::allow(&mut request.drafts, failure.problems());
-        let response = self.call(session, node, &request).await?;
-        Ok(response.warn(msg!(
-            "warning-publish_stops",
-            flags = consent::flags(failure.problems())
-        )))
+        match DryRun::read(self.call(session, node, &request).await)? {
+            DryRun::Planned(planned) => Ok(*planned),
+            DryRun::NeedsConsent(needs) if needs.are_findings() => {
+                needs.allow(&mut request.drafts);
+                let response = self.call(session, node, &request).await?;
+                Ok(response.warn(msg!("warning-publish_stops", flags = needs.flags())))
+            }
+            DryRun::NeedsConsent(needs) => Err(needs.refusal),
+        }
     }
 }
 

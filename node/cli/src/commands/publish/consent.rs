@@ -4,12 +4,166 @@
 use std::collections::BTreeSet;
 
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
-use kreisnetz_api::i18n::{msg, shell_quote};
-use kreisnetz_api::{DraftText, FindingKind, Problem, ProblemKind, ProblemLevel, PublishData};
+use kreisnetz_api::i18n::{Message, msg, shell_quote};
+use kreisnetz_api::{
+    ApiResponse, ApiResult, DraftText, Finding, FindingKind, Problem, ProblemKind, ProblemLevel,
+    PublishData,
+};
 
 use super::input::Input;
 use crate::render::{preview, problem};
 use crate::session::Session;
+
+/// How far a dry run has got.
+pub(super) enum DryRun {
+    Planned(Box<ApiResponse<PublishData>>),
+    /// Only the author's consent stands between the drafts and a plan.
+    NeedsConsent(Needs),
+}
+
+impl DryRun {
+    /// Reads the node's answer. The API reports a missing consent as an error in the drafts.
+    pub(super) fn read(answer: ApiResult<PublishData>) -> Result<Self, Failure> {
+        let refusal = match answer {
+            Ok(planned) => return Ok(Self::Planned(Box::new(planned))),
+            Err(failure) => failure,
+        };
+        let items: Option<Vec<Need>> = errors(&refusal).map(Need::of).collect();
+        match items {
+            Some(items) if refusal.code() == ErrorCode::DraftInvalid => {
+                Ok(Self::NeedsConsent(Needs { items, refusal }))
+            }
+            _ => Err(refusal),
+        }
+    }
+}
+
+/// The consents that a publication lacks.
+pub(super) struct Needs {
+    items: Vec<Need>,
+    /// What the command ends with if nobody gives them.
+    pub(super) refusal: Failure,
+}
+
+impl Needs {
+    /// Fails unless the author gives each consent.
+    pub(super) fn ask(&self, session: &mut Session<'_>) -> Result<(), Failure> {
+        let private = self.problems(|consent| matches!(consent, Consent::Private(_)));
+        confirm(
+            session,
+            &private,
+            msg!("publish-findings"),
+            msg!("publish-findings-go-on"),
+        )?;
+
+        let licence = self.problems(|consent| matches!(consent, Consent::Licence(_)));
+        confirm(
+            session,
+            &licence,
+            msg!("publish-licence"),
+            msg!("publish-licence-go-on"),
+        )?;
+
+        // Secrets have a question of their own, so that allowing a comment never lets a key through.
+        let secrets = self.problems(|consent| matches!(consent, Consent::Secret { .. }));
+        confirm(
+            session,
+            &secrets,
+            msg!("publish-secrets"),
+            msg!("publish-secrets-go-on"),
+        )?;
+
+        for repeat in self.problems(|consent| matches!(consent, Consent::Repeat)) {
+            let statement = format!("{}\n", session.say(&repeat.message));
+            session.confirm_statement(&statement, msg!("publish-repeat-go-on"))?;
+        }
+        Ok(())
+    }
+
+    /// Records each consent in its draft.
+    pub(super) fn allow(&self, drafts: &mut [DraftText]) {
+        for Need { consent, problem } in &self.items {
+            for draft in drafts.iter_mut().filter(|draft| draft.path == problem.file) {
+                match consent {
+                    Consent::Private(finding) | Consent::Licence(finding) => {
+                        draft.allow.insert(finding.clone());
+                    }
+                    Consent::Secret { path } => {
+                        draft.allow_secrets.insert(path.clone());
+                    }
+                    Consent::Repeat => draft.allow_repeat = true,
+                }
+            }
+        }
+    }
+
+    /// Whether `--allow` is all that the publication lacks.
+    pub(super) fn are_findings(&self) -> bool {
+        self.items.iter().all(|need| need.finding().is_some())
+    }
+
+    pub(super) fn flags(&self) -> String {
+        flags(&self.items)
+    }
+
+    fn problems(&self, is_wanted: fn(&Consent) -> bool) -> Vec<Problem> {
+        let wanted = self.items.iter().filter(|need| is_wanted(&need.consent));
+        wanted.map(|need| need.problem.clone()).collect()
+    }
+}
+
+/// An error that the author may allow.
+struct Need {
+    consent: Consent,
+    problem: Problem,
+}
+
+enum Consent {
+    Private(Finding),
+    Licence(Finding),
+    Secret { path: String },
+    Repeat,
+}
+
+impl Need {
+    /// Returns `None` for an error that the author has to correct.
+    fn of(problem: &Problem) -> Option<Self> {
+        let consent = match problem.kind.clone()? {
+            ProblemKind::Private { finding } if finding.kind == FindingKind::Licence => {
+                Consent::Licence(finding)
+            }
+            ProblemKind::Private { finding } => Consent::Private(finding),
+            ProblemKind::Secret { path, .. } => Consent::Secret { path },
+            ProblemKind::Repeat => Consent::Repeat,
+            _ => return None,
+        };
+        Some(Self {
+            consent,
+            problem: problem.clone(),
+        })
+    }
+
+    const fn finding(&self) -> Option<&Finding> {
+        match &self.consent {
+            Consent::Private(finding) | Consent::Licence(finding) => Some(finding),
+            Consent::Secret { .. } | Consent::Repeat => None,
+        }
+    }
+}
+
+/// Asks one `question` about all of `problems`, if there are any.
+fn confirm(
+    session: &mut Session<'_>,
+    problems: &[Problem],
+    heading: Message,
+    question: Message,
+) -> Result<(), Failure> {
+    if problems.is_empty() {
+        return Ok(());
+    }
+    session.explain(heading);
+    session.confirm_statement(&preview::problems(problems, session.screen), question)
+}
 
 /// Asks whether to publish a commit that lacks some content. Adopters could not tell that it does.
 pub(super) fn ask_incomplete(session: &mut Session<'_>, input: &Input) -> Result<(), Failure> {
@@ -28,91 +182,6 @@ pub(super) fn ask_incomplete(session: &mut Session<'_>, input: &Input) -> Result
         .map(|gap| problem::line(gap, session.screen))
         .collect();
     session.confirm_statement(&statement, msg!("publish-incomplete-go-on"))
-}
-
-/// Asks whether to publish despite `failure`, and records that in `input`. Returns the failure if
-/// consent cannot resolve it.
-pub(super) fn ask(
-    session: &mut Session<'_>,
-    input: &mut Input,
-    failure: Failure,
-) -> Result<(), Failure> {
-    let may_be_allowed =
-        |problem: &Problem| is_finding(problem) || is_secret(problem) || is_repeat(problem);
-    if !session.is_interactive()
-        || failure.code() != ErrorCode::DraftInvalid
-        || !errors(failure.problems()).all(may_be_allowed)
-    {
-        return Err(with_flags(failure));
-    }
-
-    // Secrets have a question of their own, so that allowing a comment never lets a key through.
-    for (is_asked, heading, question) in [
-        (
-            is_private as fn(&Problem) -> bool,
-            msg!("publish-findings"),
-            msg!("publish-findings-go-on"),
-        ),
-        (
-            is_licence,
-            msg!("publish-licence"),
-            msg!("publish-licence-go-on"),
-        ),
-        (
-            is_secret,
-            msg!("publish-secrets"),
-            msg!("publish-secrets-go-on"),
-        ),
-    ] {
-        let asked = errors(failure.problems()).filter(|problem| is_asked(problem));
-        let asked: Vec<Problem> = asked.cloned().collect();
-        if !asked.is_empty() {
-            session.explain(heading);
-            session.confirm_statement(&preview::problems(&asked, session.screen), question)?;
-        }
-    }
-    for repeat in errors(failure.problems()).filter(|problem| is_repeat(problem)) {
-        let statement = format!("{}\n", session.say(&repeat.message));
-        session.confirm_statement(&statement, msg!("publish-repeat-go-on"))?;
-    }
-
-    allow(&mut input.request.drafts, failure.problems());
-    Ok(())
-}
-
-/// Records in each of `drafts` that its errors among `problems` are allowed.
-pub(super) fn allow(drafts: &mut [DraftText], problems: &[Problem]) {
-    for problem in errors(problems) {
-        for draft in drafts.iter_mut().filter(|draft| draft.path == problem.file) {
-            match &problem.kind {
-                Some(ProblemKind::Private { finding }) => {
-                    draft.allow.insert(finding.clone());
-                }
-                Some(ProblemKind::Secret { path, .. }) => {
-                    draft.allow_secrets.insert(path.clone());
-                }
-                Some(ProblemKind::Repeat) => draft.allow_repeat = true,
-                _ => {}
-            }
-        }
-    }
-}
-
-/// Whether `--allow` is all that the publication lacks.
-pub(super) fn has_only_findings(failure: &Failure) -> bool {
-    failure.code() == ErrorCode::DraftInvalid && errors(failure.problems()).all(is_finding)
-}
-
-/// Returns the options that allow the findings among `problems`, ready for a shell.
-pub(super) fn flags(problems: &[Problem]) -> String {
-    let flags = errors(problems).filter_map(|problem| match &problem.kind {
-        Some(ProblemKind::Private { finding }) => {
-            Some(format!("--allow {}", shell_quote(&finding.to_string())))
-        }
-        _ => None,
-    });
-    let distinct: BTreeSet<String> = flags.collect();
-    distinct.into_iter().collect::<Vec<_>>().join(" ")
 }
 
 /// Asks whether each release that `planned` sets aside should be the latest, and records that in `input`.
@@ -139,20 +208,21 @@ pub(super) fn ask_latest(
     Ok(())
 }
 
-/// Names the flags that give the missing consent.
+/// Names the flags that give the missing consent, also where the drafts have other errors too.
 pub(super) fn with_flags(failure: Failure) -> Failure {
-    let has = |is_wanted: fn(&Problem) -> bool| errors(failure.problems()).any(is_wanted);
+    let needs: Vec<Need> = errors(&failure).filter_map(Need::of).collect();
+    let has = |is_wanted: fn(&Consent) -> bool| needs.iter().any(|need| is_wanted(&need.consent));
     let mut hints = Vec::new();
-    let flags = flags(failure.problems());
-    if has(is_private) {
+    let flags = flags(&needs);
+    if has(|consent| matches!(consent, Consent::Private(_))) {
         hints.push(msg!("hint-draft_invalid-findings", flags));
-    } else if has(is_licence) {
+    } else if has(|consent| matches!(consent, Consent::Licence(_))) {
         hints.push(msg!("hint-draft_invalid-licence", flags));
     }
-    if has(is_secret) {
+    if has(|consent| matches!(consent, Consent::Secret { .. })) {
         hints.push(msg!("hint-draft_invalid-secrets"));
     }
-    if has(is_repeat) {
+    if has(|consent| matches!(consent, Consent::Repeat)) {
         hints.push(msg!("hint-draft_invalid-repeat"));
     }
     if hints.is_empty() {
@@ -161,28 +231,16 @@ pub(super) fn with_flags(failure: Failure) -> Failure {
     failure.with_hints(hints)
 }
 
-fn errors(problems: &[Problem]) -> impl Iterator<Item = &Problem> {
-    problems
-        .iter()
-        .filter(|problem| problem.level == ProblemLevel::Error)
+/// Returns the options that allow the findings among `needs`, ready for a shell.
+fn flags(needs: &[Need]) -> String {
+    let findings = needs.iter().filter_map(Need::finding);
+    let distinct: BTreeSet<String> = findings
+        .map(|finding| format!("--allow {}", shell_quote(&finding.to_string())))
+        .collect();
+    distinct.into_iter().collect::<Vec<_>>().join(" ")
 }
 
-fn is_finding(problem: &Problem) -> bool {
-    matches!(problem.kind, Some(ProblemKind::Private { .. }))
-}
-
-fn is_licence(problem: &Problem) -> bool {
-    matches!(&problem.kind, Some(ProblemKind::Private { finding }) if finding.kind == FindingKind::Licence)
-}
-
-fn is_private(problem: &Problem) -> bool {
-    is_finding(problem) && !is_licence(problem)
-}
-
-fn is_secret(problem: &Problem) -> bool {
-    matches!(problem.kind, Some(ProblemKind::Secret { .. }))
-}
-
-fn is_repeat(problem: &Problem) -> bool {
-    problem.kind == Some(ProblemKind::Repeat)
+fn errors(failure: &Failure) -> impl Iterator<Item = &Problem> {
+    let problems = failure.problems().iter();
+    problems.filter(|problem| problem.level == ProblemLevel::Error)
 }
