@@ -75,7 +75,7 @@ pub use kreisnetz_macros::Label;
 /// ```
 pub use kreisnetz_macros::msg;
 
-pub use command::{Installation, SuggestedCommand, shell_quote};
+pub use command::{Installation, SuggestedCommand, shell_quote, with_plain_spaces};
 pub use date::{ago, day, instant, utc_day};
 pub use family::Family;
 #[doc(hidden)]

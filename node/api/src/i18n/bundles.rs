@@ -8,7 +8,7 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary;
 use unic_langid::LanguageIdentifier;
 
-use super::command::quote_word;
+use super::command::{mark_boundaries, quote_word};
 use super::{Language, files, number};
 
 type Bundle = FluentBundle<FluentResource>;
@@ -52,6 +52,7 @@ fn bundle(language: Language) -> Bundle {
 
     // Disable bidi isolation marks, because they would end up in references that users copy.
     bundle.set_use_isolating(false);
+    bundle.set_transform(Some(mark_boundaries));
     bundle.set_formatter(Some(match language {
         Language::English => |value, _| format_number(Language::English, value),
         Language::German => |value, _| format_number(Language::German, value),

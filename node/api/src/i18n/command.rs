@@ -1,7 +1,8 @@
 //! Commands that the program suggests to its user.
 //!
 //! A suggestion must work when the user pastes it. Only the command line knows what that takes, so
-//! `sudo`, `--home` and the names of an instance are added while rendering.
+//! `sudo`, `--home` and the names of an instance are added while rendering. Nor may it be broken across
+//! lines, so a text has each command between `<cmd>` and `</cmd>`.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -13,6 +14,13 @@ use crate::terminal;
 
 const PROGRAM: &str = "kreisnetz";
 
+/// Stands for a space in a command until the text is printed. The figure space is one column wide,
+/// no line is broken at it, and [`terminal::line`] keeps it.
+const UNBROKEN_SPACE: &str = "\u{2007}";
+/// Stands for `<cmd>` and `</cmd>` while a message is rendered. [`terminal::line`] removes it, so no
+/// argument has one.
+const BOUNDARY: &str = "\u{e000}";
+
 /// How the user reaches her node. The default needs neither `sudo` nor `--home`.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Installation {
@@ -23,6 +31,8 @@ pub struct Installation {
     service_unit: Cow<'static, str>,
     backup_unit: Cow<'static, str>,
     settings_folder: Cow<'static, str>,
+    /// What stands between the words of a command.
+    space: &'static str,
 }
 
 impl Default for Installation {
@@ -33,6 +43,7 @@ impl Default for Installation {
             service_unit: "kreisnetz".into(),
             backup_unit: "kreisnetz-backup".into(),
             settings_folder: "/etc/kreisnetz".into(),
+            space: " ",
         }
     }
 }
@@ -73,6 +84,29 @@ impl Installation {
         self
     }
 
+    /// Renders each command as one word, for text that is wrapped later. No shell understands such a
+    /// command, so the text has to be printed [`with_plain_spaces`].
+    pub fn for_wrapping(mut self) -> Self {
+        self.space = UNBROKEN_SPACE;
+        self
+    }
+
+    /// Keeps `text` on one line, like a command.
+    pub fn unbroken(&self, text: &str) -> String {
+        text.replace(' ', self.space)
+    }
+
+    /// Renders the commands in a message that went through [`mark_boundaries`].
+    pub(super) fn render_commands(&self, text: &str) -> String {
+        let mut rendered = String::with_capacity(text.len());
+        let mut parts = text.split(BOUNDARY);
+        while let Some(prose) = parts.next() {
+            rendered += prose;
+            rendered += &self.unbroken(parts.next().unwrap_or_default());
+        }
+        rendered
+    }
+
     /// Returns the variables that every message may use. `kreisnetz_macros` has the same list.
     pub(super) fn variables(&self) -> [(&'static str, &str); 5] {
         [
@@ -83,6 +117,21 @@ impl Installation {
             ("settings_folder", &*self.settings_folder),
         ]
     }
+}
+
+/// Marks where the commands begin and end in a `text` of the Fluent files.
+pub(super) fn mark_boundaries(text: &str) -> Cow<'_, str> {
+    if !text.contains("cmd>") {
+        return text.into();
+    }
+    text.replace("<cmd>", BOUNDARY)
+        .replace("</cmd>", BOUNDARY)
+        .into()
+}
+
+/// Undoes [`Installation::for_wrapping`], once the lines of `text` are final.
+pub fn with_plain_spaces(text: &str) -> String {
+    text.replace(UNBROKEN_SPACE, " ")
 }
 
 /// A command line in English, without `--home`, such as `kreisnetz show uelzen/kuubu`.

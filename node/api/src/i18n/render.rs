@@ -67,7 +67,8 @@ impl Language {
         for (name, value) in installation.variables() {
             arguments.set(name, value);
         }
-        bundles::format(self, wording, &message.key, &arguments)
+        let text = bundles::format(self, wording, &message.key, &arguments)?;
+        Some(installation.render_commands(&text))
     }
 
     fn argument(self, installation: &Installation, wording: Wording, value: &Value) -> String {
@@ -94,7 +95,8 @@ impl Language {
 impl SuggestedCommand {
     /// Returns the line that works in `installation`, with the command's name in `language`.
     pub fn render(&self, language: Language, installation: &Installation) -> String {
-        self.line(installation, |name| language.command_name(name))
+        let line = self.line(installation, |name| language.command_name(name));
+        installation.unbroken(&line)
     }
 }
 
