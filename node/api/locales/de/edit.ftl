@@ -112,8 +112,8 @@ edit-item-entry = Eintrag
 edit-item-files = Datei
 edit-item-links = Link
 
-edit-kept = Ihr Text bleibt erhalten. Später veröffentlichen: { $kreisnetz } veröffentlichen { QUOTE($path) }
-edit-kept-removed = { $path } ist veröffentlicht und wurde gelöscht. Den Eintrag ändern: { $kreisnetz } bearbeiten NAME
+edit-kept = Ihr Text bleibt erhalten. Später veröffentlichen: <cmd>{ $kreisnetz } veröffentlichen { QUOTE($path) }</cmd>
+edit-kept-removed = { $path } ist veröffentlicht und wurde gelöscht. Den Eintrag ändern: <cmd>{ $kreisnetz } bearbeiten NAME</cmd>
 edit-kinds = Andere Einträge anlegen
 
 edit-label-adoption-about = Eintrag
@@ -270,7 +270,7 @@ edit-refused-host =
     Für die IT: Der Webserver muss den Header Host weitergeben, und der Name muss in web.allowed_hosts stehen.
 edit-refused-link =
     Dieser Link wurde bereits verwendet oder ist abgelaufen. Gespeicherte Vorschläge bleiben erhalten.
-    Einen neuen Link erhalten Sie mit: { $kreisnetz } web --edit
+    Einen neuen Link erhalten Sie mit: <cmd>{ $kreisnetz } web --edit</cmd>
 edit-refused-login =
     Zum Bearbeiten müssen Sie angemeldet sein.
     Für die IT: Der Webserver muss genau einen Header Remote-User mit dem Anmeldenamen senden.

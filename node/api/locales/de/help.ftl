@@ -1,11 +1,11 @@
 ### Texts of `kreisnetz help`. Tests parse the examples, and check that each flag is listed.
 
-help-check = { $check }: eine Prüfung von `{ $kreisnetz } status`
+help-check = { $check }: eine Prüfung von `<cmd>{ $kreisnetz } status</cmd>`
 help-check-address_stale = Der Knoten veröffentlicht die Adressen aus network.external, doch Mitglieder haben dort nichts oder einen anderen Knoten erreicht. Die Einstellung kann aus einer Sicherung oder vom bisherigen Rechner stammen. Der Knoten fragt alle zwei Minuten erneut. Mit einem Hostnamen statt einer IP-Adresse genügt bei einem Umzug eine Änderung im DNS. Außerdem ruft der Knoten stündlich seine eigene HTTPS-Adresse ab. Ist das aus Ihrem Netz heraus nicht möglich, endet die Warnung, sobald ein Mitglied die Adresse erreicht.
 help-check-address_untested = Die HTTPS-Adresse aus network.external hat seit dem Start des Knotens noch nicht geantwortet. Zwei Minuten nach dem Start ruft der Knoten sie ab. Schlägt das fehl und kommt auch kein Mitglied durch, warnt er mit address_stale.
 help-check-backup_old = Im Ordner backup.dir soll eine Sicherung liegen, die nicht älter als eine Woche ist. Vorschläge und Einstellungen lassen sich nicht aus dem Netz wiederherstellen.
-help-check-behind = Diese Herausgeber haben nachweislich einen neueren Katalog signiert, der hier noch nicht gespeichert ist. Der bisherige Stand bleibt in Gebrauch. Nach vielen Änderungen in kurzer Folge kann das bis zu einer Minute dauern. Meldet `status` zugleich, dass Datenträger oder Bestand voll sind, liegt es daran. Von Änderungen, die ihn nie erreicht haben, weiß der Knoten nichts; ob er verbunden ist, zeigt `{ $kreisnetz } peers`.
-help-check-charter_rival = Zwei Fassungen der Satzung folgen auf dieselbe, und beide haben eine Mehrheit. Jeder Knoten behält die, die er zuerst erhalten hat, und übernimmt nichts aus der anderen. Klären Sie mit den Treuhändern anhand der Prüfziffern, welche gilt. Wer der anderen folgt, führt { $kreisnetz } verbinden mit der Einladung eines Kreises aus, der der richtigen folgt. Die Warnung endet, sobald kein verbundenes Mitglied mehr einer anderen Satzung folgt.
+help-check-behind = Diese Herausgeber haben nachweislich einen neueren Katalog signiert, der hier noch nicht gespeichert ist. Der bisherige Stand bleibt in Gebrauch. Nach vielen Änderungen in kurzer Folge kann das bis zu einer Minute dauern. Meldet `status` zugleich, dass Datenträger oder Bestand voll sind, liegt es daran. Von Änderungen, die ihn nie erreicht haben, weiß der Knoten nichts; ob er verbunden ist, zeigt `<cmd>{ $kreisnetz } peers</cmd>`.
+help-check-charter_rival = Zwei Fassungen der Satzung folgen auf dieselbe, und beide haben eine Mehrheit. Jeder Knoten behält die, die er zuerst erhalten hat, und übernimmt nichts aus der anderen. Klären Sie mit den Treuhändern anhand der Prüfziffern, welche gilt. Wer der anderen folgt, führt <cmd>{ $kreisnetz } verbinden</cmd> mit der Einladung eines Kreises aus, der der richtigen folgt. Die Warnung endet, sobald kein verbundenes Mitglied mehr einer anderen Satzung folgt.
 help-check-clock_off = Der Knoten arbeitet weiter, aber seine Veröffentlichungen tragen ein falsches Datum und der Kreis kann bei anderen als inaktiv gelten.
 help-check-copies_full = Der Knoten soll mehr Dateien für andere verwahren, als `assets.total` erlaubt. Er behält diejenigen, für die er an erster Stelle zuständig ist. Ihre eigenen und die nachgenutzten Dateien sind nicht betroffen.
 help-check-copies_refused = Andere volle Knoten verlassen sich darauf, dass dieser die Dateien aufbewahrt. Fehlt auch dort der Platz und nimmt der Herausgeber keine Verbindungen an, kann niemand sie abrufen.
@@ -16,43 +16,43 @@ help-check-entry_blocked = Eine Mehrheit der Treuhänder hat diese Einträge ges
 help-check-erasure_overdue = Um gelöschte Einträge zu vernichten, kopiert der Knoten seine Datenbank in eine neue Datei. Das ist fehlgeschlagen, meist aus Platzmangel. Der Grund steht im Protokoll unter erasure_overdue.
 help-check-files_damaged = Der Knoten liest alle Dateien einmal in vier Wochen und holt beschädigte Stücke von anderen Knoten. Hat sie niemand, hilft eine Sicherung. Fehlt auch die, veröffentlichen Sie eine neue Version Ihres Eintrags, oder aktualisieren oder beenden Sie die Nachnutzung.
 help-check-files_lost = Ein laufender Knoten arbeitet mit Dateien weiter, die inzwischen gelöscht oder ausgetauscht wurden; sein nächster Start fände sie nicht mehr. Legen Sie sie zurück und starten Sie den Knoten neu.
-help-check-files_to_delete = Der Herausgeber hat den Eintrag wegen personenbezogener Daten oder aus rechtlichen Gründen zurückgezogen, oder die Treuhänder haben ihn gesperrt. Der Knoten gibt die Dateien nicht mehr heraus. Gelöscht werden sie erst, wenn Sie die Nachnutzung beenden. Löschen Sie auch Kopien, die Sie selbst gespeichert haben. Wurde dem Herausgeber der Schlüssel entwendet, warten Sie ab: Mit dem Eintrag sind auch die Dateien wieder verfügbar. Bis dahin kann die IT die nachgenutzte Kopie mit `{ $kreisnetz } herunterladen EINTRAG --despite-recall` speichern. Nach dem Ende einer Sperre ist nur die aktuelle Version wieder verfügbar; zu ihr wechseln Sie mit `{ $kreisnetz } nachnutzen EINTRAG --update`.
-help-check-foreign_head = Ein anderer Rechner hat mit dem Schlüssel dieses Kreises signiert: ein zurückgesetzter Snapshot, eine Kopie oder ein Dieb. Der Knoten führt beide Kataloge zusammen und sichert unterlegene Einträge unter conflicts/. `{ $kreisnetz } status` nennt die Änderungen. Nach einem Diebstahl hilft `{ $kreisnetz } recover --stolen`, aber nie auf einem Rechner, in den eingebrochen wurde. Andernfalls genügt `{ $kreisnetz } acknowledge`.
+help-check-files_to_delete = Der Herausgeber hat den Eintrag wegen personenbezogener Daten oder aus rechtlichen Gründen zurückgezogen, oder die Treuhänder haben ihn gesperrt. Der Knoten gibt die Dateien nicht mehr heraus. Gelöscht werden sie erst, wenn Sie die Nachnutzung beenden. Löschen Sie auch Kopien, die Sie selbst gespeichert haben. Wurde dem Herausgeber der Schlüssel entwendet, warten Sie ab: Mit dem Eintrag sind auch die Dateien wieder verfügbar. Bis dahin kann die IT die nachgenutzte Kopie mit `<cmd>{ $kreisnetz } herunterladen EINTRAG --despite-recall</cmd>` speichern. Nach dem Ende einer Sperre ist nur die aktuelle Version wieder verfügbar; zu ihr wechseln Sie mit `<cmd>{ $kreisnetz } nachnutzen EINTRAG --update</cmd>`.
+help-check-foreign_head = Ein anderer Rechner hat mit dem Schlüssel dieses Kreises signiert: ein zurückgesetzter Snapshot, eine Kopie oder ein Dieb. Der Knoten führt beide Kataloge zusammen und sichert unterlegene Einträge unter conflicts/. `<cmd>{ $kreisnetz } status</cmd>` nennt die Änderungen. Nach einem Diebstahl hilft `<cmd>{ $kreisnetz } recover --stolen</cmd>`, aber nie auf einem Rechner, in den eingebrochen wurde. Andernfalls genügt `<cmd>{ $kreisnetz } acknowledge</cmd>`.
 help-check-index_rebuilding = Der Suchindex entsteht aus den gespeicherten Katalogen und wird neu aufgebaut, wenn er beschädigt ist oder sich seine Form geändert hat. Verloren geht dabei nichts.
 help-check-key_missing = { help-slug-key_missing }
 help-check-lag = Alle paar Minuten gleicht der Knoten seine Kataloge mit anderen ab. Gelingt das einen Tag lang nicht, kann ihm fehlen, was andere veröffentlicht haben.
 help-check-local_releases_damaged = Der Knoten hat die beschädigte Datei beiseitegelegt. Bei Ihren Nachnutzungen löst nun jeder Rückruf eine Warnung aus; was nur heruntergeladen wurde, ist nicht mehr bekannt. Eine Sicherung ist ein tar-Archiv und enthält local-releases.cbor.
-help-check-mail = Der Knoten konnte eine E-Mail nicht zustellen. Sie bleibt in mail.json im Datenordner, auch über einen Neustart hinweg, und der Knoten versucht es weiter; nach `sudo systemctl restart { $service_unit }` sofort. `{ $kreisnetz } doctor` sendet eine Testnachricht. Für Postfix oder Exim auf diesem Rechner setzen Sie mail.relay auf localhost:25 und mail.tls auf false. Um wartende Nachrichten zu verwerfen, halten Sie den Knoten an und löschen mail.json.
+help-check-mail = Der Knoten konnte eine E-Mail nicht zustellen. Sie bleibt in mail.json im Datenordner, auch über einen Neustart hinweg, und der Knoten versucht es weiter; nach `<cmd>sudo systemctl restart { $service_unit }</cmd>` sofort. `<cmd>{ $kreisnetz } doctor</cmd>` sendet eine Testnachricht. Für Postfix oder Exim auf diesem Rechner setzen Sie mail.relay auf localhost:25 und mail.tls auf false. Um wartende Nachrichten zu verwerfen, halten Sie den Knoten an und löschen mail.json.
 help-check-memory_short = Der Knoten belegt mehr als 256 MiB, die Hälfte dessen, was dem Dienst zusteht. Mitglieder können sich weiterhin verbinden. Die Sperre eines Herausgebers gibt den Speicher seines Katalogs wieder frei.
 help-check-moved = { help-slug-moved }
 help-check-no_copy = Dieser Knoten soll die Dateien aufbewahren, aber die angefragten Knoten haben sie nicht. Er behält die unversehrten Stücke und fragt weiter nach dem Rest.
 help-check-no_keeper = Jedes Mitglied mit erreichbarem Knoten bewahrt eine Kopie Ihrer Dateien auf, soweit sein Platz reicht. Nach dem Veröffentlichen und danach täglich lässt sich Ihr Knoten von einigen ein zufälliges Stück schicken. Das ist bei keinem gelungen. Die Dateien sind deshalb nur bei Ihnen abrufbar, und nur solange Ihr Knoten läuft und erreichbar ist.
 help-check-no_mail = Ihr Kreis hat den Eintrag eines anderen Herausgebers gespeichert oder nutzt ihn nach, und der Knoten kann keine E-Mails versenden. Ein Rückruf fiele erst beim Blick in den Posteingang auf. Tragen Sie unter mail.relay Ihren Mailserver ein. Wertet Ihre Überwachung `status` aus, können Sie stattdessen „none“ eintragen. Starten Sie den Knoten danach neu.
-help-check-no_peers = Der Knoten hat seit zwei Minuten keine Verbindung zum Knoten eines anderen Mitglieds; Gäste zählen nicht. Sie können in den gespeicherten Katalogen suchen; Ihre Veröffentlichungen werden später übertragen. Abhilfe: kreisnetz hilfe reachability
+help-check-no_peers = Der Knoten hat seit zwei Minuten keine Verbindung zum Knoten eines anderen Mitglieds; Gäste zählen nicht. Sie können in den gespeicherten Katalogen suchen; Ihre Veröffentlichungen werden später übertragen. Abhilfe: <cmd>kreisnetz hilfe reachability</cmd>
 help-check-not_admitted = { help-slug-not_admitted }
 help-check-part_failed = Einen ausgefallenen Teil startet der Knoten binnen einer Minute selbst neu. Nur wenn die Meldung bleibt, ist etwas zu tun; das Protokoll nennt den Grund.
 help-check-pictures = Für die Webseiten legt der Knoten Kopien der Logos und Bildschirmfotos im Ordner blobs/pictures ab. Das Schreiben oder Löschen ist dort fehlgeschlagen. Fehlerhafte oder nicht erreichbare Bilder anderer Mitglieder lösen diese Meldung nicht aus.
 help-check-proposal_damaged = Jeder Vorschlag aus dem Browser ist eine Datei im Ordner proposals/waiting. Eine davon ist beschädigt oder für den Knoten nicht lesbar. Die übrigen Vorschläge sind nicht betroffen.
-help-check-provider_behind = Der Herausgeber hat einen neueren Katalog signiert, den noch kein Knoten geliefert hat. `{ $kreisnetz } peers` zeigt, wer verbunden ist.
+help-check-provider_behind = Der Herausgeber hat einen neueren Katalog signiert, den noch kein Knoten geliefert hat. `<cmd>{ $kreisnetz } peers</cmd>` zeigt, wer verbunden ist.
 help-check-recalled = { help-slug-recalled }
-help-check-settings_changed = Der Knoten liest seine Einstellungen nur beim Start; eine Änderung erfordert daher einen Neustart. Führen Sie vorher `{ $kreisnetz } config check` aus, denn mit ungültigen Einstellungen startet der Knoten nicht.
+help-check-settings_changed = Der Knoten liest seine Einstellungen nur beim Start; eine Änderung erfordert daher einen Neustart. Führen Sie vorher `<cmd>{ $kreisnetz } config check</cmd>` aus, denn mit ungültigen Einstellungen startet der Knoten nicht.
 help-check-silent = Der Knoten signiert seinen Katalog jede Woche als Lebenszeichen. Das gelingt nicht, solange er ausgeschaltet ist oder niemanden erreicht.
 help-check-site_outdated = Eine exportierte Website ändert sich nicht von selbst. Exportieren Sie sie erneut, und achten Sie darauf, dass beim Hochladen auch Dateien gelöscht werden, wie mit `rsync --delete`. Haben Sie die Website abgeschaltet, beendet `export site ORDNER --forget` die Warnung.
 help-check-slots_full = Der Knoten hat 504 Plätze für Mitglieder. Mitglieder ohne Platz wechseln sich ab und erhalten Neuigkeiten und Rückrufe unter Umständen Minuten später. Die Warnung endet eine Stunde nach der letzten Abweisung.
 help-check-stopped = Der Knoten läuft nicht. Sie können in den gespeicherten Katalogen suchen; Daten werden erst nach dem Start wieder ausgetauscht. Wenn Sie künftig ohne Server arbeiten, löschen Sie im Datenordner die Datei run/service.
 help-check-store_full = Ein Knoten fasst 120.000 Einträge oder 256 MiB. Darüber hinaus nimmt er keine neuen Herausgeber auf und keinen Katalog, der auf einmal um mehr als 64 KiB wächst. Rückrufe und Bürgschaften kommen weiterhin an.
-help-check-support_ending = Ein Eintrag, den Ihr Kreis nachnutzt, wurde gesperrt oder eingestellt, seine Wartung endet innerhalb von 180 Tagen oder ist beendet, oder sein Herausgeber ist seit 30 Tagen inaktiv oder kein Mitglied mehr. `{ $kreisnetz } posteingang` nennt die Postfächer der weiteren Nachnutzer, damit Sie sich abstimmen können. Die Warnung endet mit `{ $kreisnetz } inbox read ID`; `{ $kreisnetz } adoptions` zeigt die Nachricht weiterhin.
+help-check-support_ending = Ein Eintrag, den Ihr Kreis nachnutzt, wurde gesperrt oder eingestellt, seine Wartung endet innerhalb von 180 Tagen oder ist beendet, oder sein Herausgeber ist seit 30 Tagen inaktiv oder kein Mitglied mehr. `<cmd>{ $kreisnetz } posteingang</cmd>` nennt die Postfächer der weiteren Nachnutzer, damit Sie sich abstimmen können. Die Warnung endet mit `<cmd>{ $kreisnetz } inbox read ID</cmd>`; `<cmd>{ $kreisnetz } adoptions</cmd>` zeigt die Nachricht weiterhin.
 help-check-upgrade_needed = Mitglieder verwenden ein Format, das diese Version nicht kennt. Betroffene Einträge fehlen in der Suche; betroffene Kataloge und die Satzung bleiben auf dem letzten lesbaren Stand. Nach dem Aktualisieren holt der Knoten alles von selbst nach. Gibt es keine neuere Version, ist die Software eines Mitglieds fehlerhaft.
 
 help-command-acknowledge =
-    kreisnetz acknowledge: bestätigt Stände, die dieser Rechner nicht signiert hat
+    <cmd>kreisnetz acknowledge</cmd>: bestätigt Stände, die dieser Rechner nicht signiert hat
 
     `status` meldet solche Stände, bis Sie sie bestätigen. Sie sind harmlos, wenn
     dieser Rechner zurückgesetzt oder kopiert wurde. Andernfalls ist der
-    Signierschlüssel gestohlen: Führen Sie dann `{ $kreisnetz } recover` aus.
+    Signierschlüssel gestohlen: Führen Sie dann `<cmd>{ $kreisnetz } recover</cmd>` aus.
     Beim Zusammenführen verdrängte Einträge liegen als Dateien in conflicts/.
 help-command-adopt =
-    kreisnetz nachnutzen EINTRAG: meldet die Nutzung durch Ihren Kreis
+    <cmd>kreisnetz nachnutzen EINTRAG</cmd>: meldet die Nutzung durch Ihren Kreis
 
     Ohne --stage bekunden Sie zunächst nur Interesse. Ein erneuter Aufruf ändert
     nur die genannten Angaben. Eine ältere Version geben Sie so an:
@@ -60,9 +60,9 @@ help-command-adopt =
     Ihre Kosten gehen nur bei Einführung und Betrieb in den Preisvergleich ein.
 
     Ein Dokument gilt ohne --stage als in Betrieb. Ein gekauftes Produkt ohne
-    Eintrag beschreiben Sie als Dienst: { $kreisnetz } neu Dienst
+    Eintrag beschreiben Sie als Dienst: <cmd>{ $kreisnetz } neu Dienst</cmd>
 
-      --task AUFGABE       wofür Sie es nutzen; alle nennt: kreisnetz hilfe aufgaben
+      --task AUFGABE       wofür Sie es nutzen; alle nennt: <cmd>kreisnetz hilfe aufgaben</cmd>
       --summary TEXT       was es bei Ihnen leistet, in einem Satz
       --provider NAME      Dienstleister, der es betreibt oder liefert
       --stage STUFE        Interesse, Einführung, Betrieb oder beendet
@@ -80,12 +80,12 @@ help-command-adopt =
       --despite-recall     trotz eines Rückrufs durch den Herausgeber
       --no-files           die Dateien nicht laden
 help-command-adoptions =
-    kreisnetz nachnutzungen: was Ihr Kreis nachnutzt
+    <cmd>kreisnetz nachnutzungen</cmd>: was Ihr Kreis nachnutzt
 
       --newer              nur solche mit einer neueren Version
       --stage STUFE        nur auf dieser Stufe
 help-command-backup =
-    kreisnetz backup: sichert Katalog, Identität, Einstellungen und Vorschläge
+    <cmd>kreisnetz backup</cmd>: sichert Katalog, Identität, Einstellungen und Vorschläge
 
     Eine Sicherung ist eine tar-Datei. Schlüssel enthält sie nicht.
 
@@ -94,9 +94,9 @@ help-command-backup =
       backup verify [DATEI]    eine prüfen
       backup restore DATEI     eine zurückspielen
 
-    Einzelheiten zu jedem, etwa: kreisnetz hilfe backup restore
+    Einzelheiten zu jedem, etwa: <cmd>kreisnetz hilfe backup restore</cmd>
 help-command-charter =
-    kreisnetz satzung: Treuhänder und Sperren des Netzes
+    <cmd>kreisnetz satzung</cmd>: Treuhänder und Sperren des Netzes
 
       charter show [DATEI]       zeigt die geltende Satzung oder die einer Datei
       charter propose -o DATEI   entwirft die nächste Fassung
@@ -104,9 +104,9 @@ help-command-charter =
       charter take DATEI         setzt sie in Kraft; die Knoten geben sie weiter
 
     Mehr als die Hälfte der Treuhänder unterzeichnet. Einzelheiten zu jedem Schritt,
-    etwa: kreisnetz hilfe charter propose
+    etwa: <cmd>kreisnetz hilfe charter propose</cmd>
 help-command-compare =
-    kreisnetz vergleiche EINTRAG EINTRAG…: 2 bis 6 Einträge nebeneinander
+    <cmd>kreisnetz vergleiche EINTRAG EINTRAG…</cmd>: 2 bis 6 Einträge nebeneinander
 
     Vergleichen lassen sich Kreise oder Einträge. Die jährlichen Kosten
     gelten für Ihren Kreis, soweit der Eintrag sie nennt.
@@ -114,15 +114,15 @@ help-command-compare =
       --all                alle Zeilen, auch wenn sie nicht ins Fenster passen
       --only-diff          nur Zeilen, die sich unterscheiden
 help-command-completions =
-    kreisnetz completions SHELL: Befehlsvervollständigung für bash, zsh oder fish
+    <cmd>kreisnetz completions SHELL</cmd>: Befehlsvervollständigung für bash, zsh oder fish
 
     Ergänzt Befehle, Optionen, Einträge, Kreise, Handlungsfelder und Arten. Das Paket
     richtet sie ein. Sonst tragen Sie in die Einstellungen Ihrer Shell ein:
 
-      bash, zsh            source <(kreisnetz completions SHELL)
-      fish                 kreisnetz completions fish | source
+      bash, zsh            source <(<cmd>kreisnetz completions SHELL</cmd>)
+      fish                 <cmd>kreisnetz completions fish | source</cmd>
 help-command-config =
-    kreisnetz config: Einstellungen; config/node.toml erklärt jede
+    <cmd>kreisnetz config</cmd>: Einstellungen; config/node.toml erklärt jede
 
       config show            alle anzeigen
       config get NAME        einen Wert ausgeben
@@ -130,9 +130,9 @@ help-command-config =
       config unset NAME      einen Wert entfernen
       config check           alle Einstellungen prüfen
 
-    Einzelheiten zu jedem, etwa: kreisnetz hilfe config set
+    Einzelheiten zu jedem, etwa: <cmd>kreisnetz hilfe config set</cmd>
 help-command-connect =
-    kreisnetz verbinden EINLADUNG: ruft alle Kataloge zum Suchen und Lesen ab
+    <cmd>kreisnetz verbinden EINLADUNG</cmd>: ruft alle Kataloge zum Suchen und Lesen ab
 
     Prüft und speichert die Satzung und alle Kataloge. Sie brauchen dafür weder
     Identität noch Schlüssel oder Server. HTTPS_PROXY wird beachtet. Statt einer
@@ -144,7 +144,7 @@ help-command-connect =
     zu einer anderen Satzung, werden Sie gefragt; Identität und Einträge bleiben.
     „abgleichen“ aktualisiert die Daten; zum Veröffentlichen dient „init“.
 help-command-doctor =
-    kreisnetz doctor [EINLADUNG|ADRESSE|DATEI…]: untersucht Verbindungsprobleme
+    <cmd>kreisnetz doctor [EINLADUNG|ADRESSE|DATEI…]</cmd>: untersucht Verbindungsprobleme
 
     Prüft Proxy, Namensauflösung, TCP und HTTPS, das Zertifikat, große
     Anfragen, späte Antworten und die Uhr, dazu die Prüfungen von `status`. Das
@@ -163,7 +163,7 @@ help-command-doctor =
 
     Codes: 0 alles in Ordnung, 3 Warnungen, 1 Fehler.
 help-command-download =
-    kreisnetz herunterladen EINTRAG: speichert die geprüften Dateien eines Eintrags
+    <cmd>kreisnetz herunterladen EINTRAG</cmd>: speichert die geprüften Dateien eines Eintrags
 
     Veröffentlicht nichts und braucht keine Identität. Jede Version kommt ganz oder
     gar nicht in einen eigenen Ordner. Nach einem Abbruch einfach erneut aufrufen.
@@ -173,27 +173,27 @@ help-command-download =
       -o, --to ORDNER      ein neuer oder leerer Ordner (sonst KURZNAME-VERSION)
       --despite-recall     die Dateien trotz eines Rückrufs speichern
 help-command-edit =
-    kreisnetz bearbeiten NAME: ändert einen eigenen Eintrag im Editor
+    <cmd>kreisnetz bearbeiten NAME</cmd>: ändert einen eigenen Eintrag im Editor
 
     Aufgeführte Dateien werden dem aktuellen Ordner entnommen; fehlen sie dort,
     bleiben sie unverändert. Ein abgelehnter Text bleibt erhalten. Umgeleitet
-    erscheint nur der Text. Neue Version: { $kreisnetz } veröffentlichen PFAD.
+    erscheint nur der Text. Neue Version: <cmd>{ $kreisnetz } veröffentlichen PFAD</cmd>.
 
       --latest             mit NAME@VERSION: diese Version anbieten und alle
                            späteren zurückstellen; öffnet keinen Editor
 help-command-export =
-    kreisnetz export: gibt Kataloge als Website oder als Datei aus
+    <cmd>kreisnetz export</cmd>: gibt Kataloge als Website oder als Datei aus
 
       export site ORDNER       die öffentliche Seite, für jeden Webserver
       export bundle -o DATEI   alle signierten Kataloge in einer Datei
 
-    Einzelheiten zu jedem, etwa: kreisnetz hilfe export bundle
+    Einzelheiten zu jedem, etwa: <cmd>kreisnetz hilfe export bundle</cmd>
 help-command-help =
-    kreisnetz hilfe [THEMA]: Hilfe zu einem Befehl, Thema oder Fehler
+    <cmd>kreisnetz hilfe [THEMA]</cmd>: Hilfe zu einem Befehl, Thema oder Fehler
 
       --all                alle Befehle und Themen auflisten
 help-command-import =
-    kreisnetz import DATEI: übernimmt die gültigen Kataloge eines Bündels
+    <cmd>kreisnetz import DATEI</cmd>: übernimmt die gültigen Kataloge eines Bündels
 
     Jeder Katalog wird geprüft wie beim Abgleich im Netz; ungültige werden
     gemeldet, die übrigen übernommen. Vorhandenes wird übersprungen: Nach
@@ -204,7 +204,7 @@ help-command-import =
     Codes: 0 alles übernommen oder vorhanden, 3 teilweise abgelehnt, 20 alles
     abgelehnt, 7 kein Bündel.
 help-command-inbox =
-    kreisnetz posteingang: Neuigkeiten, die Ihren Kreis betreffen
+    <cmd>kreisnetz posteingang</cmd>: Neuigkeiten, die Ihren Kreis betreffen
 
     Zu Ihren Nachnutzungen: Rückrufe, neue Versionen und das Ende der Wartung.
     Zu Ihren Einträgen: Nachnutzer, Evaluationen und Rückmeldungen.
@@ -213,7 +213,7 @@ help-command-inbox =
       inbox read ID        diese als gelesen markieren; als ID genügt die Nummer
       inbox clear          alle als gelesen markieren
 help-command-init =
-    kreisnetz init [EINLADUNG]: gründet ein Netz oder tritt einem bei
+    <cmd>kreisnetz init [EINLADUNG]</cmd>: gründet ein Netz oder tritt einem bei
 
     Fragt fehlende Angaben ab, erzeugt die Schlüssel, signiert Ihr Profil und entwirft
     die E-Mail an mögliche Bürgen. Mit sudo startet danach der Dienst. Ein zweiter
@@ -233,14 +233,14 @@ help-command-init =
       --proxy ADRESSE      Proxy für den Internetzugang; none: ohne Proxy
       --mail-relay SERVER  HOST:PORT für E-Mails zu Rückrufen; none: keine E-Mails
 help-command-invite =
-    kreisnetz einladen: erstellt eine Einladung zum Lesen der Kataloge
+    <cmd>kreisnetz einladen</cmd>: erstellt eine Einladung zum Lesen der Kataloge
 
     Die Zeile enthält die Adressen einiger Mitglieder und die Prüfsumme der
     Satzung. Sie ist nicht vertraulich, begründet keine Mitgliedschaft und gilt,
     solange eine der Adressen erreichbar ist. Der Empfänger gibt sie beim Befehl
     „verbinden“ oder „init“ an.
 help-command-leave =
-    kreisnetz austreten: verlässt das Netz; Einträge und Bürgschaften bleiben
+    <cmd>kreisnetz austreten</cmd>: verlässt das Netz; Einträge und Bürgschaften bleiben
 
     Signiert den Katalog mit einem neuen Schlüssel, wartet, bis er samt Dateien bei
     anderen vorliegt, und vernichtet die Schlüssel. Halten Sie den Knoten vorher an.
@@ -254,7 +254,7 @@ help-command-leave =
       --revert NAME        diese Änderung verwerfen; es gilt Ihr eigener Stand
       --drop NAME          diesen Eintrag weglassen; 'spam-*' für mehrere
 help-command-list =
-    kreisnetz liste [WAS]: in den Katalogen stöbern; ohne WAS alle Einträge
+    <cmd>kreisnetz liste [WAS]</cmd>: in den Katalogen stöbern; ohne WAS alle Einträge
 
       themen               die Handlungsfelder mit der Zahl ihrer Einträge
       kreise               alle Mitglieder
@@ -274,11 +274,11 @@ help-command-list =
     Im Terminal erscheinen bis zu 1.000 Zeilen, umgeleitet alle. Die Spalten sind
     dann: Eintrag, Art, Nutzer, files oder link, Änderung, Status, Titel, Zweck.
 help-command-man =
-    kreisnetz man: gibt die Handbuchseite kreisnetz(1) aus
+    <cmd>kreisnetz man</cmd>: gibt die Handbuchseite kreisnetz(1) aus
 
       --to ORDNER          speichert sie dort, mit einer Seite für jeden Befehl
 help-command-new =
-    kreisnetz neu ART: legt einen Eintrag im Editor an und veröffentlicht ihn
+    <cmd>kreisnetz neu ART</cmd>: legt einen Eintrag im Editor an und veröffentlicht ihn
 
     ART ist Lösung, Dienst, Nutzung, Bericht, Frage, Hilfsangebot, Förderprogramm
     oder eine publiccode.yml als Ausgangspunkt. Umgeleitet erscheint nur die
@@ -288,18 +288,18 @@ help-command-new =
       --task AUFGABE       die Aufgabe; für eine Frage genügen Titel und Aufgabe
       --answer REF         statt ART: beantwortet die Frage eines anderen Kreises
 help-command-peers =
-    kreisnetz peers: Verbindungen zu anderen Knoten
+    <cmd>kreisnetz peers</cmd>: Verbindungen zu anderen Knoten
 help-command-pending =
-    kreisnetz pending: wer auf Aufnahme wartet und was dafür noch fehlt
+    <cmd>kreisnetz pending</cmd>: wer auf Aufnahme wartet und was dafür noch fehlt
 
     Zeigt Herausgeber, die noch nicht oder nicht mehr Mitglied sind. Neue Knoten
     melden sich von selbst, sobald sie verbunden sind. Die Regel erklärt
-    kreisnetz hilfe admission.
+    <cmd>kreisnetz hilfe admission</cmd>.
 
       --all                  auch ausgeblendete Anfragen
       pending ignore KREIS   ausblenden; rückgängig mit trust KREIS --forget
 help-command-publish =
-    kreisnetz veröffentlichen [PFAD…]: zeigt, was öffentlich wird, und signiert es
+    <cmd>kreisnetz veröffentlichen [PFAD…]</cmd>: zeigt, was öffentlich wird, und signiert es
 
     PFAD: Git-Arbeitsverzeichnis (sein Commit), Ordner, Archiv oder Datei, auch für
     jede neue Version. TOML-Entwürfe und publiccode.yml beschreiben Einträge.
@@ -322,11 +322,11 @@ help-command-publish =
 
     Läuft kein Knoten, übergibt der Befehl Änderung und Dateien selbst.
 help-command-recall =
-    kreisnetz rückruf NAME@VERSION…: warnt vor Versionen eines eigenen Eintrags
+    <cmd>kreisnetz rückruf NAME@VERSION…</cmd>: warnt vor Versionen eines eigenen Eintrags
     Gewarnt wird, wer den Eintrag nachnutzt oder eine solche Version gespeichert
     hat. An die Stelle einer zurückgerufenen Version tritt keine andere. Ein Eintrag
     ohne Versionen wird als Ganzes zurückgerufen.
-    Die Versionen zeigt: { $kreisnetz } zeige NAME --versions
+    Die Versionen zeigt: <cmd>{ $kreisnetz } zeige NAME --versions</cmd>
       --reason TEXT        was nicht stimmt und was zu tun ist
       --before VERSION     alle niedrigeren Versionen sowie frühere, die nicht
                            höher sind; mit Rückfrage, wo die Reihenfolge der
@@ -336,7 +336,7 @@ help-command-recall =
                            Versionen nur den Rückruf genau dieser, sonst alle,
                            die keine weitere nennen
 help-command-recover =
-    kreisnetz recover: veröffentlicht Ihren Katalog mit neuen Schlüsseln
+    <cmd>kreisnetz recover</cmd>: veröffentlicht Ihren Katalog mit neuen Schlüsseln
 
     Nach Verlust des Rechners oder Diebstahl des Schlüssels; bei angehaltenem
     Knoten. Vor dem Signieren sehen Sie eine Vorschau. Mehr: hilfe recovery
@@ -354,7 +354,7 @@ help-command-recover =
       --revert NAME        diese Änderung verwerfen; es gilt Ihr eigener Stand
       --drop NAME          diesen Eintrag weglassen; 'spam-*' für mehrere
 help-command-resolve =
-    kreisnetz erledigen EINTRAG: beendet die Warnung vor einer Version
+    <cmd>kreisnetz erledigen EINTRAG</cmd>: beendet die Warnung vor einer Version
 
     Wird eine bei Ihnen gespeicherte oder eingesetzte Version zurückgerufen,
     zurückgezogen oder gesperrt, bleibt die Warnung, bis Sie sie beenden, auch nach
@@ -367,13 +367,13 @@ help-command-resolve =
       --gone               Sie haben die Version überall entfernt
       --keep               Sie nutzen sie weiter; ein neuer Rückruf warnt erneut
 help-command-run =
-    kreisnetz run: startet den Knoten im Vordergrund
+    <cmd>kreisnetz run</cmd>: startet den Knoten im Vordergrund
 
     Das Protokoll geht nach stderr. SIGTERM und SIGINT beenden ihn geordnet, Code 0.
 
       -v, --verbose        Protokollstufe debug; -vv: trace, auch für Bibliotheken
 help-command-search =
-    kreisnetz suche WORT…: findet Einträge, mit deutschen und englischen Wortformen
+    <cmd>kreisnetz suche WORT…</cmd>: findet Einträge, mit deutschen und englischen Wortformen
 
       --kind ART           Lösung, Dienst … oder asset, service
       --topic FELD         Handlungsfeld: "Energie und Klima" oder energy-climate
@@ -395,7 +395,7 @@ help-command-search =
     Eigene Synonyme stehen in synonyms.txt im Datenordner, eine Gruppe je Zeile:
     Rufbus, Bürgerbus. Sie gelten ab dem nächsten Start des Knotens.
 help-command-show =
-    kreisnetz zeige EINTRAG: ein Eintrag, etwa uelzen/heidehelfer
+    <cmd>kreisnetz zeige EINTRAG</cmd>: ein Eintrag, etwa uelzen/heidehelfer
 
     Zeigt, was er ist, wer ihn nutzt, welche Kosten und Erfahrungen gemeldet
     sind und wen Sie fragen können. Bei allen lesenden Befehlen genügt ein
@@ -413,7 +413,7 @@ help-command-show =
       --file PFAD -o DATEI eine Datei davon holen und prüfen, ohne Nachnutzung
       --despite-recall     mit --file, auch trotz eines Rückrufs
 help-command-status =
-    kreisnetz status: zeigt, ob der Knoten betriebsbereit ist
+    <cmd>kreisnetz status</cmd>: zeigt, ob der Knoten betriebsbereit ist
 
     Codes: 0 bereit, 3 eingeschränkt, 1 nicht bereit, 12 startet oder hält an,
     11 läuft nicht (dann wird der gespeicherte Stand angezeigt).
@@ -424,7 +424,7 @@ help-command-status =
                            Code 0: Der Agent verwirft die Ausgabe eines Checks,
                            der mit einem anderen endet
 help-command-sync =
-    kreisnetz abgleichen: ruft die Änderungen aus dem Netz ab
+    <cmd>kreisnetz abgleichen</cmd>: ruft die Änderungen aus dem Netz ab
 
     Verbindet sich mit Mitgliedern und holt neuere Kataloge. Ein laufender
     Knoten erledigt das von selbst. Ist keine bekannte Adresse mehr erreichbar,
@@ -432,7 +432,7 @@ help-command-sync =
     mit Code 3, wenn der Katalog eines Herausgebers fehlt, dessen Dateien Sie
     gespeichert haben.
 help-command-trust =
-    kreisnetz trust KREIS: zeigt die Prüfziffern und die lokale Regel zum Kreis
+    <cmd>kreisnetz trust KREIS</cmd>: zeigt die Prüfziffern und die lokale Regel zum Kreis
 
       --block              auf diesem Knoten sperren
       --forget             die lokale Regel aufheben
@@ -442,12 +442,12 @@ help-command-trust =
 
     Lokale Regeln stehen in policy.toml im Datenordner.
 help-command-undo =
-    kreisnetz rückgängig: macht die letzte Veröffentlichung rückgängig
+    <cmd>kreisnetz rückgängig</cmd>: macht die letzte Veröffentlichung rückgängig
 
     Neue Einträge werden als Irrtum zurückgezogen, geänderte und zurückgezogene
     wiederhergestellt. Andere Kreise können die Angaben bereits gelesen haben.
 help-command-update =
-    kreisnetz aktualisieren [ORDNER]: nennt oder aktualisiert gespeicherte Ordner
+    <cmd>kreisnetz aktualisieren [ORDNER]</cmd>: nennt oder aktualisiert gespeicherte Ordner
 
     Ohne ORDNER wird nichts geändert. Endet mit Code 3 bei einer Warnung, wenn kein
     Ordner eines Eintrags aktuell ist oder der Abgleich misslingt. Mit -q erscheinen
@@ -463,9 +463,9 @@ help-command-update =
       --from EINTRAG@V     angeben, was ein noch nicht vermerkter Ordner enthält
       --forget             ORDNER aus der Liste streichen; die Dateien bleiben
 help-command-version =
-    kreisnetz version: Version von Programm und Formaten
+    <cmd>kreisnetz version</cmd>: Version von Programm und Formaten
 help-command-vouch =
-    kreisnetz vouch [KREIS]: bürgt öffentlich für die Identität eines Kreises
+    <cmd>kreisnetz vouch [KREIS]</cmd>: bürgt öffentlich für die Identität eines Kreises
 
     Ohne KREIS listet es Ihre Bürgschaften auf. Sonst zeigt es zwei Ziffernreihen,
     fragt, ob sie am Telefon verglichen wurden, und veröffentlicht die
@@ -476,21 +476,21 @@ help-command-vouch =
       --withdraw           die Bürgschaft zurücknehmen, sofern KREIS noch kein
                            Mitglied ist oder die Satzung ihn aufführt oder sperrt
 help-command-web =
-    kreisnetz web: nennt die Adresse der Seite für alle Beschäftigten
+    <cmd>kreisnetz web</cmd>: nennt die Adresse der Seite für alle Beschäftigten
 
       --open               im Browser öffnen (BROWSER, sonst xdg-open)
       --edit               Einmal-Link zum Bearbeiten, Freigeben und Veröffentlichen
 
     Läuft kein Knoten, zeigt der Befehl die Seite auf diesem Rechner bis Strg+C.
-    Im Knoten einschalten: { $kreisnetz } config set web.enabled true, dann den Knoten
+    Im Knoten einschalten: <cmd>{ $kreisnetz } config set web.enabled true</cmd>, dann den Knoten
     neu starten. Ihr Webserver erreicht sie auch über den Socket web.socket.
 help-command-withdraw =
-    kreisnetz zurückziehen NAME…: zieht Einträge zurück, auch nach Muster ('alt-*')
+    <cmd>kreisnetz zurückziehen NAME…</cmd>: zieht Einträge zurück, auch nach Muster ('alt-*')
 
     Ein Vermerk mit Grund bleibt sichtbar. Der Grund lässt sich nachträglich in
     rechtlich oder Personenbezug ändern. Nennen Sie dazu den genauen Namen:
     Muster und --all übergehen, was bereits zurückgezogen ist. Vor einer
-    fehlerhaften Lösung warnen Sie mit { $kreisnetz } rückruf.
+    fehlerhaften Lösung warnen Sie mit <cmd>{ $kreisnetz } rückruf</cmd>.
     NAME@VERSION zieht eine Version zurück; wer sie gespeichert hat, wird gewarnt.
     Mit einem Eintrag entfallen seine Versionen, außer beim Grund „ersetzt“.
 
@@ -501,127 +501,127 @@ help-command-withdraw =
 
 help-examples = Beispiele
 help-examples-acknowledge =
-    { $kreisnetz } bestätigen --dry-run
+    <cmd>{ $kreisnetz } bestätigen --dry-run</cmd>
 help-examples-adopt =
-    { $kreisnetz } nachnutzen uelzen/heidehelfer
-    { $kreisnetz } nachnutzen uelzen/heidehelfer --stage Betrieb --cost-year 1.200
-    { $kreisnetz } nachnutzen uelzen/verzeichnis-dorffunk
+    <cmd>{ $kreisnetz } nachnutzen uelzen/heidehelfer</cmd>
+    <cmd>{ $kreisnetz } nachnutzen uelzen/heidehelfer --stage Betrieb --cost-year 1.200</cmd>
+    <cmd>{ $kreisnetz } nachnutzen uelzen/verzeichnis-dorffunk</cmd>
 help-examples-adoptions =
-    { $kreisnetz } nachnutzungen --newer
+    <cmd>{ $kreisnetz } nachnutzungen --newer</cmd>
 help-examples-backup =
-    { $kreisnetz } sicherung anlegen /var/backups/kreisnetz
-    { $kreisnetz } sicherung prüfen
+    <cmd>{ $kreisnetz } sicherung anlegen /var/backups/kreisnetz</cmd>
+    <cmd>{ $kreisnetz } sicherung prüfen</cmd>
 help-examples-charter =
-    { $kreisnetz } satzung zeigen
-    { $kreisnetz } satzung unterzeichnen charter.cbor
+    <cmd>{ $kreisnetz } satzung zeigen</cmd>
+    <cmd>{ $kreisnetz } satzung unterzeichnen charter.cbor</cmd>
 help-examples-compare =
-    { $kreisnetz } vergleiche uelzen/heidehelfer coesfeld/raumkauz
-    { $kreisnetz } vergleiche 1 3
+    <cmd>{ $kreisnetz } vergleiche uelzen/heidehelfer coesfeld/raumkauz</cmd>
+    <cmd>{ $kreisnetz } vergleiche 1 3</cmd>
 help-examples-completions =
-    kreisnetz completions bash
+    <cmd>kreisnetz completions bash</cmd>
 help-examples-config =
-    { $kreisnetz } einstellungen zeigen --origin
-    { $kreisnetz } einstellungen setzen ui.lang de
+    <cmd>{ $kreisnetz } einstellungen zeigen --origin</cmd>
+    <cmd>{ $kreisnetz } einstellungen setzen ui.lang de</cmd>
 help-examples-connect =
-    { $kreisnetz } verbinden https://katalog.landkreis-uelzen.de
-    { $kreisnetz } verbinden kreise.bundle
+    <cmd>{ $kreisnetz } verbinden https://katalog.landkreis-uelzen.de</cmd>
+    <cmd>{ $kreisnetz } verbinden kreise.bundle</cmd>
 help-examples-doctor =
-    { $kreisnetz } diagnose
-    { $kreisnetz } diagnose --pre EINLADUNG --proxy http://proxy.intern:3128
+    <cmd>{ $kreisnetz } diagnose</cmd>
+    <cmd>{ $kreisnetz } diagnose --pre EINLADUNG --proxy http://proxy.intern:3128</cmd>
 help-examples-download =
-    { $kreisnetz } herunterladen uelzen/heidehelfer
-    { $kreisnetz } herunterladen uelzen/heidehelfer --to /tmp/heidehelfer
+    <cmd>{ $kreisnetz } herunterladen uelzen/heidehelfer</cmd>
+    <cmd>{ $kreisnetz } herunterladen uelzen/heidehelfer --to /tmp/heidehelfer</cmd>
 help-examples-edit =
-    { $kreisnetz } bearbeiten county
-    { $kreisnetz } bearbeiten rufbus@1.9.0 --latest
+    <cmd>{ $kreisnetz } bearbeiten county</cmd>
+    <cmd>{ $kreisnetz } bearbeiten rufbus@1.9.0 --latest</cmd>
 help-examples-export =
-    { $kreisnetz } exportieren site website
-    { $kreisnetz } exportieren bundle -o kataloge.bundle
+    <cmd>{ $kreisnetz } exportieren site website</cmd>
+    <cmd>{ $kreisnetz } exportieren bundle -o kataloge.bundle</cmd>
 help-examples-help =
-    kreisnetz hilfe suche
-    kreisnetz hilfe alle
+    <cmd>kreisnetz hilfe suche</cmd>
+    <cmd>kreisnetz hilfe alle</cmd>
 help-examples-import =
-    { $kreisnetz } importieren kataloge.bundle --dry-run
+    <cmd>{ $kreisnetz } importieren kataloge.bundle --dry-run</cmd>
 help-examples-inbox =
-    { $kreisnetz } posteingang
-    { $kreisnetz } posteingang clear
+    <cmd>{ $kreisnetz } posteingang</cmd>
+    <cmd>{ $kreisnetz } posteingang clear</cmd>
 help-examples-init =
-    { $kreisnetz } einrichten https://katalog.landkreis-uelzen.de
-    { $kreisnetz } einrichten --county Uelzen --contact digital@kreis.example
-    { $kreisnetz } einrichten --found --address kreisnetz.kreis.example
+    <cmd>{ $kreisnetz } einrichten https://katalog.landkreis-uelzen.de</cmd>
+    <cmd>{ $kreisnetz } einrichten --county Uelzen --contact digital@kreis.example</cmd>
+    <cmd>{ $kreisnetz } einrichten --found --address kreisnetz.kreis.example</cmd>
 help-examples-invite =
-    { $kreisnetz } einladen
+    <cmd>{ $kreisnetz } einladen</cmd>
 help-examples-leave =
-    { $kreisnetz } austreten --sheet blatt.txt --dry-run
+    <cmd>{ $kreisnetz } austreten --sheet blatt.txt --dry-run</cmd>
 help-examples-list =
-    { $kreisnetz } liste themen
-    { $kreisnetz } liste neueste --topic Verkehr
-    { $kreisnetz } liste andere uelzen
+    <cmd>{ $kreisnetz } liste themen</cmd>
+    <cmd>{ $kreisnetz } liste neueste --topic Verkehr</cmd>
+    <cmd>{ $kreisnetz } liste andere uelzen</cmd>
 help-examples-man =
-    kreisnetz man --to man1
+    <cmd>kreisnetz man --to man1</cmd>
 help-examples-new =
-    { $kreisnetz } neu Dienst
+    <cmd>{ $kreisnetz } neu Dienst</cmd>
 help-examples-peers =
-    { $kreisnetz } verbindungen
+    <cmd>{ $kreisnetz } verbindungen</cmd>
 help-examples-pending =
-    { $kreisnetz } aufnahme
-    { $kreisnetz } aufnahme ignore coesfeld
+    <cmd>{ $kreisnetz } aufnahme</cmd>
+    <cmd>{ $kreisnetz } aufnahme ignore coesfeld</cmd>
 help-examples-publish =
-    { $kreisnetz } veröffentlichen konzept.pdf
-    { $kreisnetz } veröffentlichen . --dry-run
+    <cmd>{ $kreisnetz } veröffentlichen konzept.pdf</cmd>
+    <cmd>{ $kreisnetz } veröffentlichen . --dry-run</cmd>
 help-examples-recall =
-    { $kreisnetz } rückruf heidehelfer@2.1.0 --reason "Login umgehbar"
-    { $kreisnetz } rückruf heidehelfer --all-clear "Fehlalarm, der Login ist sicher"
+    <cmd>{ $kreisnetz } rückruf heidehelfer@2.1.0 --reason "Login umgehbar"</cmd>
+    <cmd>{ $kreisnetz } rückruf heidehelfer --all-clear "Fehlalarm, der Login ist sicher"</cmd>
 help-examples-recover =
-    { $kreisnetz } wiederherstellen --sheet blatt.txt --dry-run
+    <cmd>{ $kreisnetz } wiederherstellen --sheet blatt.txt --dry-run</cmd>
 help-examples-resolve =
-    { $kreisnetz } erledigen uelzen/heidehelfer --gone
-    { $kreisnetz } erledigen uelzen/heidehelfer@2.0.0 --keep
+    <cmd>{ $kreisnetz } erledigen uelzen/heidehelfer --gone</cmd>
+    <cmd>{ $kreisnetz } erledigen uelzen/heidehelfer@2.0.0 --keep</cmd>
 help-examples-run =
-    { $kreisnetz } starten
-    { $kreisnetz } starten --verbose
+    <cmd>{ $kreisnetz } starten</cmd>
+    <cmd>{ $kreisnetz } starten --verbose</cmd>
 help-examples-search =
-    { $kreisnetz } suche Helfer für Vereine
-    { $kreisnetz } suche Buchung --kind Lösung --land NI
+    <cmd>{ $kreisnetz } suche Helfer für Vereine</cmd>
+    <cmd>{ $kreisnetz } suche Buchung --kind Lösung --land NI</cmd>
 help-examples-show =
-    { $kreisnetz } zeige ehrenamtjustiz
-    { $kreisnetz } zeige terminvergabe
-    { $kreisnetz } zeige self
+    <cmd>{ $kreisnetz } zeige ehrenamtjustiz</cmd>
+    <cmd>{ $kreisnetz } zeige terminvergabe</cmd>
+    <cmd>{ $kreisnetz } zeige self</cmd>
 help-examples-status =
-    { $kreisnetz } status
-    { $kreisnetz } status --wait --timeout 60s
+    <cmd>{ $kreisnetz } status</cmd>
+    <cmd>{ $kreisnetz } status --wait --timeout 60s</cmd>
 help-examples-sync =
-    { $kreisnetz } abgleichen
+    <cmd>{ $kreisnetz } abgleichen</cmd>
 help-examples-trust =
-    { $kreisnetz } vertrauen coesfeld
-    { $kreisnetz } vertrauen coesfeld --block
+    <cmd>{ $kreisnetz } vertrauen coesfeld</cmd>
+    <cmd>{ $kreisnetz } vertrauen coesfeld --block</cmd>
 help-examples-undo =
-    { $kreisnetz } rückgängig --dry-run
+    <cmd>{ $kreisnetz } rückgängig --dry-run</cmd>
 help-examples-update =
-    { $kreisnetz } aktualisieren
-    { $kreisnetz } aktualisieren /srv/heidehelfer --keep config.ini
-    { $kreisnetz } aktualisieren /srv/heidehelfer --version 2.0.0
+    <cmd>{ $kreisnetz } aktualisieren</cmd>
+    <cmd>{ $kreisnetz } aktualisieren /srv/heidehelfer --keep config.ini</cmd>
+    <cmd>{ $kreisnetz } aktualisieren /srv/heidehelfer --version 2.0.0</cmd>
 help-examples-version =
-    kreisnetz version --json
+    <cmd>kreisnetz version --json</cmd>
 help-examples-vouch =
-    { $kreisnetz } bürgen
-    { $kreisnetz } bürgen coesfeld
+    <cmd>{ $kreisnetz } bürgen</cmd>
+    <cmd>{ $kreisnetz } bürgen coesfeld</cmd>
 help-examples-web =
-    { $kreisnetz } seite --open
+    <cmd>{ $kreisnetz } seite --open</cmd>
 help-examples-withdraw =
-    { $kreisnetz } zurückziehen rufbus --reason Irrtum
+    <cmd>{ $kreisnetz } zurückziehen rufbus --reason Irrtum</cmd>
 
-help-global-see = Optionen aller Befehle: kreisnetz hilfe flags
+help-global-see = Optionen aller Befehle: <cmd>kreisnetz hilfe flags</cmd>
 
 help-slug = { $slug } (Code { $exit }): { $message }
 help-slug-address_in_use = Ein anderes Programm belegt die Adresse oder den Port. Nichts wurde geändert.
-help-slug-already_initialised = Eine Identität wird nur einmal angelegt. Mit denselben Angaben ändert `{ $kreisnetz } init` nichts, mit anderen bricht es ab.
+help-slug-already_initialised = Eine Identität wird nur einmal angelegt. Mit denselben Angaben ändert `<cmd>{ $kreisnetz } init</cmd>` nichts, mit anderen bricht es ab.
 help-slug-ambiguous = In 22 Fällen heißen ein Landkreis und eine Stadt gleich. Ihre Kurznamen enden auf -land und -stadt; der AGS ist immer eindeutig.
-help-slug-blocked = Die Treuhänder können einen Eintrag oder einen Herausgeber für das ganze Netz sperren. `{ $kreisnetz } charter` nennt diese Sperren, den Grund erfahren Sie bei einem Treuhänder. Sie können einen Herausgeber oder einen Eintrag auch nur auf diesem Knoten sperren; `{ $kreisnetz } trust` mit `--forget` hebt das auf. Der Katalog eines gesperrten Herausgebers wird ausgeblendet, seine Rückrufe erreichen Sie nicht mehr. Nachgenutzte Dateien bleiben Ihnen erhalten: `{ $kreisnetz } download EINTRAG`. Einen von den Treuhändern gesperrten Eintrag löschen alle Knoten außer dem des Herausgebers; nach dem Ende der Sperre ist er wieder verfügbar. Seine nachgenutzten Dateien bleiben ausgeblendet, bis Sie sie mit `{ $kreisnetz } adopt EINTRAG --stage ended` löschen.
+help-slug-blocked = Die Treuhänder können einen Eintrag oder einen Herausgeber für das ganze Netz sperren. `<cmd>{ $kreisnetz } charter</cmd>` nennt diese Sperren, den Grund erfahren Sie bei einem Treuhänder. Sie können einen Herausgeber oder einen Eintrag auch nur auf diesem Knoten sperren; `<cmd>{ $kreisnetz } trust</cmd>` mit `--forget` hebt das auf. Der Katalog eines gesperrten Herausgebers wird ausgeblendet, seine Rückrufe erreichen Sie nicht mehr. Nachgenutzte Dateien bleiben Ihnen erhalten: `<cmd>{ $kreisnetz } download EINTRAG</cmd>`. Einen von den Treuhändern gesperrten Eintrag löschen alle Knoten außer dem des Herausgebers; nach dem Ende der Sperre ist er wieder verfügbar. Seine nachgenutzten Dateien bleiben ausgeblendet, bis Sie sie mit `<cmd>{ $kreisnetz } adopt EINTRAG --stage ended</cmd>` löschen.
 help-slug-config_invalid = Einstellungen werden geprüft, bevor etwas startet. Dauern und Größen haben eine Einheit, Grenzen lassen sich nur senken, und was diese Version nicht unterstützt, lässt sich nicht einschalten.
 help-slug-config_unknown_key = Unbekannte Einstellungen werden abgelehnt, damit Tippfehler auffallen. Die Meldung schlägt den ähnlichsten Namen vor.
 help-slug-declined = Die Rückfrage wurde verneint.
-help-slug-degraded = Sie können suchen, anzeigen und veröffentlichen. Mindestens eine Prüfung meldet eine Warnung; Ursache und Abhilfe zeigt `{ $kreisnetz } status`.
+help-slug-degraded = Sie können suchen, anzeigen und veröffentlichen. Mindestens eine Prüfung meldet eine Warnung; Ursache und Abhilfe zeigt `<cmd>{ $kreisnetz } status</cmd>`.
 help-slug-disk_full = Es wurden keine unvollständigen Daten gespeichert. Die Datenbank bleibt lesbar.
 help-slug-draft_invalid = Jeder Fehler ist mit Datei, Zeile und Feld aufgeführt. Korrigieren Sie die Angaben und wiederholen Sie den Befehl.
 help-slug-encoding_invalid = Für signierte Daten ist genau eine Codierung zulässig. Jede andere wird abgelehnt, auch bei gleichem Inhalt.
@@ -632,64 +632,64 @@ help-slug-hash_mismatch = Ein Knoten oder der Datenträger lieferte andere Daten
 help-slug-home_in_use = Je Datenordner darf nur ein Knoten laufen; zwei würden denselben Stand zweimal signieren. Die Sperre endet mit dem Prozess, auch nach einem Absturz.
 help-slug-import_invalid = Eine Eingabe ist nicht lesbar. Bei `recover` ist der Wiederherstellungsschlüssel vertippt, oder das Blatt oder die Datei ist beschädigt; die Meldung nennt die Stelle. Beim Import ist die Datei kein lesbares YAML oder keine publiccode.yml; kleinere Fehler sind dort nur Warnungen.
 help-slug-internal = Im Programm ist ein unerwarteter Fehler aufgetreten. Unvollständige Daten wurden nicht signiert. Näheres steht im Protokoll des Knotens.
-help-slug-interrupted = Strg+C beendet einen Befehl sofort. Einen bereits bestätigten Auftrag kann der Knoten noch ausführen; `{ $kreisnetz } status` zeigt den Stand des Katalogs.
+help-slug-interrupted = Strg+C beendet einen Befehl sofort. Einen bereits bestätigten Auftrag kann der Knoten noch ausführen; `<cmd>{ $kreisnetz } status</cmd>` zeigt den Stand des Katalogs.
 help-slug-key_missing = Der Signier- oder Transportschlüssel liegt nicht, wo der Knoten ihn sucht. Suchen und Anzeigen bleiben möglich.
 help-slug-missing_input = Mit --no-input oder ohne Terminal wird nichts gefragt. Jede Frage hat eine Option, die sie beantwortet.
-help-slug-moved = Jemand hat auf einem anderen Rechner `kreisnetz recover` mit dem Wiederherstellungsblatt dieses Kreises ausgeführt. Damit ist der Signierschlüssel dieses Rechners widerrufen. Suchen und Anzeigen bleiben möglich.
-help-slug-network_mismatch = Die Datei oder Seite gehört zu einem anderen Netz als dieser Ordner. Um in jenes Netz zu wechseln, führen Sie `{ $kreisnetz } verbinden` mit der Einladung eines seiner Mitglieder aus; Identität und Einträge bleiben erhalten. Ist Ihr Kreis das einzige Mitglied seines Netzes, genügt auch die Adresse einer Seite. Ein Wechsel zwischen Testnetz und echtem Netz ist nicht möglich.
+help-slug-moved = Jemand hat auf einem anderen Rechner `<cmd>kreisnetz recover</cmd>` mit dem Wiederherstellungsblatt dieses Kreises ausgeführt. Damit ist der Signierschlüssel dieses Rechners widerrufen. Suchen und Anzeigen bleiben möglich.
+help-slug-network_mismatch = Die Datei oder Seite gehört zu einem anderen Netz als dieser Ordner. Um in jenes Netz zu wechseln, führen Sie `<cmd>{ $kreisnetz } verbinden</cmd>` mit der Einladung eines seiner Mitglieder aus; Identität und Einträge bleiben erhalten. Ist Ihr Kreis das einzige Mitglied seines Netzes, genügt auch die Adresse einer Seite. Ein Wechsel zwischen Testnetz und echtem Netz ist nicht möglich.
 help-slug-no_holder = Dateien liegen beim Herausgeber, bei Nachnutzern, bei allen Mitgliedern mit erreichbarem Knoten und bei fünf weiteren, sofern diese assets.keep_copies nicht abgeschaltet haben. Die angefragten Mitglieder haben nicht geantwortet oder haben die Dateien nicht. Fehlt einem der Platz, nennt die Meldung es; dann kann nur die dortige IT helfen. Wer keine Verbindungen annimmt, kann nur gefragt werden, solange er mit diesem Knoten verbunden ist. In den ersten drei Minuten nach einer Veröffentlichung fragt der Knoten wiederholt nach, da die Dateien noch unterwegs sein können.
 help-slug-node_busy = Die Warteschlange ist voll. Ihre Anfrage wurde nicht bearbeitet.
 help-slug-node_not_running = Für diesen Befehl muss der Knoten laufen. Suchen, Anzeigen und Veröffentlichen sind auch ohne ihn möglich.
-help-slug-node_starting = Der Knoten nimmt noch keine Anfragen an. `{ $kreisnetz } status --wait` kehrt zurück, sobald er bereit ist.
+help-slug-node_starting = Der Knoten nimmt noch keine Anfragen an. `<cmd>{ $kreisnetz } status --wait</cmd>` kehrt zurück, sobald er bereit ist.
 help-slug-not_admitted = Nur die Kataloge von Mitgliedern werden durchsucht und weitergegeben: die von Herausgebern, die in der Satzung stehen oder für die genug Mitglieder bürgen.
 help-slug-not_found = Kreis, Eintrag oder Thema kennt dieser Knoten nicht. Er kennt die Kataloge aufgenommener Kreise, die er abgeglichen hat.
-help-slug-not_initialised = Der Datenordner ist für diesen Befehl nicht eingerichtet. Zum Suchen und Lesen genügt `{ $kreisnetz } verbinden EINLADUNG`. Zum Veröffentlichen brauchen Sie eine Identität; `{ $kreisnetz } init` legt sie in etwa einer Minute an.
-help-slug-not_ready = Der Knoten läuft, aber eine Prüfung ist fehlgeschlagen, etwa wegen einer beschädigten Datenbank oder eines vollen Datenträgers. Näheres zeigt `{ $kreisnetz } status`.
+help-slug-not_initialised = Der Datenordner ist für diesen Befehl nicht eingerichtet. Zum Suchen und Lesen genügt `<cmd>{ $kreisnetz } verbinden EINLADUNG</cmd>`. Zum Veröffentlichen brauchen Sie eine Identität; `<cmd>{ $kreisnetz } init</cmd>` legt sie in etwa einer Minute an.
+help-slug-not_ready = Der Knoten läuft, aber eine Prüfung ist fehlgeschlagen, etwa wegen einer beschädigten Datenbank oder eines vollen Datenträgers. Näheres zeigt `<cmd>{ $kreisnetz } status</cmd>`.
 help-slug-outcome_unknown = Der Auftrag wurde an den Knoten gesendet, aber die Antwort blieb aus. Er kann trotzdem ausgeführt worden sein. Die Meldung nennt den Befehl, mit dem Sie das prüfen.
 help-slug-partial = Ein Teil des Auftrags ließ sich nicht ausführen. Erledigtes bleibt erhalten und wird nicht wiederholt.
 help-slug-permission_denied = Der Zugriff richtet sich nach den Dateirechten des Sockets, der Schlüsseldatei oder des Ordners. Schlüsseldateien, die andere lesen können, werden abgelehnt.
 help-slug-quota = Eine Grenze für Speicherplatz ist erreicht. Die Meldung nennt sie.
-help-slug-recalled = Ein Rückruf warnt vor einem Fehler. Die Dateien gibt es dann nur noch mit --despite-recall. Ist die Version bei Ihnen gespeichert oder im Einsatz, bleibt eine Warnung, bis Sie sie beenden: berichtigte Version herunterladen, einspielen und `{ $kreisnetz } erledigen EINTRAG --gone` aufrufen. Eine Löschung, eine Sperre oder das Ausscheiden des Herausgebers löst dieselbe Warnung aus. Wurde eine Version nur im Browser heruntergeladen, erhalten Sie bei Löschung und Ausscheiden lediglich eine Nachricht.
-help-slug-seq_exhausted = Der neueste Stand dieses Kreises trägt die höchstmögliche Nummer. Im normalen Betrieb wird sie nie erreicht: Jemand anderes besitzt den Signierschlüssel. `{ $kreisnetz } recover` widerruft diesen Schlüssel.
+help-slug-recalled = Ein Rückruf warnt vor einem Fehler. Die Dateien gibt es dann nur noch mit --despite-recall. Ist die Version bei Ihnen gespeichert oder im Einsatz, bleibt eine Warnung, bis Sie sie beenden: berichtigte Version herunterladen, einspielen und `<cmd>{ $kreisnetz } erledigen EINTRAG --gone</cmd>` aufrufen. Eine Löschung, eine Sperre oder das Ausscheiden des Herausgebers löst dieselbe Warnung aus. Wurde eine Version nur im Browser heruntergeladen, erhalten Sie bei Löschung und Ausscheiden lediglich eine Nachricht.
+help-slug-seq_exhausted = Der neueste Stand dieses Kreises trägt die höchstmögliche Nummer. Im normalen Betrieb wird sie nie erreicht: Jemand anderes besitzt den Signierschlüssel. `<cmd>{ $kreisnetz } recover</cmd>` widerruft diesen Schlüssel.
 help-slug-signature_invalid = Die Daten sind nicht mit dem angegebenen Schlüssel signiert. Sie wurden nicht gespeichert.
 help-slug-signatures_missing = Eine neue Fassung der Satzung benötigt die Unterschriften von mehr als der Hälfte der Treuhänder. Die vorhandenen bleiben gültig; geben Sie die Datei an die übrigen Treuhänder weiter.
-help-slug-store_damaged = Gespeicherte Daten stimmen nicht mit ihrer Prüfsumme überein. Halten Sie den Knoten an und spielen Sie mit `{ $kreisnetz } backup restore --replace DATEI` eine Sicherung ein. Die Kataloge anderer Kreise lassen sich erneut aus dem Netz laden.
-help-slug-store_incompatible = Jede Version öffnet die Datenordner früher veröffentlichter Versionen, aber nicht den einer späteren Version oder einer Entwicklungsversion. Müssen Sie zu einer früheren Version zurückkehren, spielen Sie eine von ihr erstellte Sicherung zurück: `{ $kreisnetz } backup restore DATEI --replace`. Dafür benötigen Sie das Wiederherstellungsblatt.
+help-slug-store_damaged = Gespeicherte Daten stimmen nicht mit ihrer Prüfsumme überein. Halten Sie den Knoten an und spielen Sie mit `<cmd>{ $kreisnetz } backup restore --replace DATEI</cmd>` eine Sicherung ein. Die Kataloge anderer Kreise lassen sich erneut aus dem Netz laden.
+help-slug-store_incompatible = Jede Version öffnet die Datenordner früher veröffentlichter Versionen, aber nicht den einer späteren Version oder einer Entwicklungsversion. Müssen Sie zu einer früheren Version zurückkehren, spielen Sie eine von ihr erstellte Sicherung zurück: `<cmd>{ $kreisnetz } backup restore DATEI --replace</cmd>`. Dafür benötigen Sie das Wiederherstellungsblatt.
 help-slug-terminated = Der Prozess erhielt SIGTERM und endete geordnet.
-help-slug-timeout = Der Knoten hat nicht rechtzeitig geantwortet, bearbeitet den Auftrag aber möglicherweise noch. Ohne `--timeout` wartet ein Befehl, bis der Knoten 30 Sekunden lang nicht vorangekommen ist. Den Stand zeigt `{ $kreisnetz } status`. Bei `recover` war kein anderer Knoten erreichbar, und nichts wurde geändert. Einem neuen Rechner fehlen oft die Einstellungen für den Proxy oder für private Adressen: `kreisnetz hilfe recovery`.
+help-slug-timeout = Der Knoten hat nicht rechtzeitig geantwortet, bearbeitet den Auftrag aber möglicherweise noch. Ohne `--timeout` wartet ein Befehl, bis der Knoten 30 Sekunden lang nicht vorangekommen ist. Den Stand zeigt `<cmd>{ $kreisnetz } status</cmd>`. Bei `recover` war kein anderer Knoten erreichbar, und nichts wurde geändert. Einem neuen Rechner fehlen oft die Einstellungen für den Proxy oder für private Adressen: `<cmd>kreisnetz hilfe recovery</cmd>`.
 help-slug-too_large = Ein Eintrag hat höchstens 32 KiB, eine Datei oder eine Anfrage eine feste Größe. Die Meldung nennt die größten Felder.
-help-slug-unknown_command = Befehle können Sie auf Englisch oder Deutsch eingeben, etwa search oder suchen, publish oder veröffentlichen. Eine Übersicht zeigt `kreisnetz hilfe`.
+help-slug-unknown_command = Befehle können Sie auf Englisch oder Deutsch eingeben, etwa search oder suchen, publish oder veröffentlichen. Eine Übersicht zeigt `<cmd>kreisnetz hilfe</cmd>`.
 help-slug-unknown_field = Die Anfrage enthält einen Parameter, den es an dieser Stelle nicht gibt. Die Meldung zählt die vorhandenen auf.
 help-slug-usage = Eine Option oder Angabe fehlt, ist unbekannt oder ungültig. Es wurde nichts geändert.
 help-slug-vouch_limit = Um Missbrauch zu begrenzen, gibt ein Kreis höchstens 24 Bürgschaften ab (ein Treuhänder 400). Bürgschaften für Mitglieder, die die Satzung aufführt, werden nicht mehr benötigt und lassen sich zurücknehmen.
-help-slug-withdrawn = Der Herausgeber hat den Eintrag zurückgezogen. Ein Hinweis mit dem Grund bleibt 180 Tage sichtbar. Wenn Sie eine Nachnutzung beenden, führen Sie `{ $kreisnetz } adopt EINTRAG --stage ended` aus. Geht es um personenbezogene Daten oder rechtliche Gründe, blendet der Knoten die nachgenutzten Dateien aus und löscht sie mit dem Ende der Nachnutzung. Löschen Sie auch selbst gespeicherte Kopien, etwa Ordner aus adopt --to.
+help-slug-withdrawn = Der Herausgeber hat den Eintrag zurückgezogen. Ein Hinweis mit dem Grund bleibt 180 Tage sichtbar. Wenn Sie eine Nachnutzung beenden, führen Sie `<cmd>{ $kreisnetz } adopt EINTRAG --stage ended</cmd>` aus. Geht es um personenbezogene Daten oder rechtliche Gründe, blendet der Knoten die nachgenutzten Dateien aus und löscht sie mit dem Ende der Nachnutzung. Löschen Sie auch selbst gespeicherte Kopien, etwa Ordner aus adopt --to.
 
 help-subcommand-backup-create =
-    kreisnetz backup create [ORDNER]: schreibt eine Sicherung
+    <cmd>kreisnetz backup create [ORDNER]</cmd>: schreibt eine Sicherung
 
     Der Knoten darf dabei laufen. Ohne ORDNER liegt die Datei in backup.dir; dort
     bleiben die neuesten backup.keep Dateien. Kopieren Sie sie in ein anderes Gebäude.
 help-subcommand-backup-list =
-    kreisnetz backup list [ORDNER]: nennt die Sicherungen, die neueste zuerst
+    <cmd>kreisnetz backup list [ORDNER]</cmd>: nennt die Sicherungen, die neueste zuerst
 
     Ohne ORDNER gilt backup.dir.
 help-subcommand-backup-restore =
-    kreisnetz backup restore DATEI: spielt eine Sicherung in einen leeren Ordner ein
+    <cmd>kreisnetz backup restore DATEI</cmd>: spielt eine Sicherung in einen leeren Ordner ein
 
     Halten Sie zuerst den Knoten an. Der Befehl zeigt die Einstellungen und Regeln der
     Sicherung und fragt nach. Da sie keine Schlüssel enthält, folgt danach:
-    { $kreisnetz } recover
+    <cmd>{ $kreisnetz } recover</cmd>
 
       --replace            in einen belegten Ordner; sein Inhalt wird verschoben
       --accept-settings    mit --yes: Freigabe- und Bearbeitungsrechte sowie
                            Sperren der Sicherung übernehmen
       --files-only         nur beschädigte oder verlorene Dateien ersetzen
 help-subcommand-backup-verify =
-    kreisnetz backup verify [DATEI]: prüft, ob eine Sicherung unversehrt ist
+    <cmd>kreisnetz backup verify [DATEI]</cmd>: prüft, ob eine Sicherung unversehrt ist
 
     Ohne DATEI wird die neueste in backup.dir geprüft.
 help-subcommand-charter-propose =
-    kreisnetz charter propose -o DATEI: entwirft die nächste Fassung der Satzung
+    <cmd>kreisnetz charter propose -o DATEI</cmd>: entwirft die nächste Fassung der Satzung
 
     Sie gilt erst, wenn mehr als die Hälfte der Treuhänder unterzeichnet hat. Ein
     Treuhänder ohne Adresse erhält die Adressen, die sein Knoten veröffentlicht hat.
@@ -705,53 +705,53 @@ help-subcommand-charter-propose =
       --unblock KREIS|EINTRAG   hebt diese Sperre auf
       --name NAME               der Name des Netzes
 help-subcommand-charter-show =
-    kreisnetz charter show [DATEI]: zeigt Treuhänder und Sperren
+    <cmd>kreisnetz charter show [DATEI]</cmd>: zeigt Treuhänder und Sperren
 
     Ohne DATEI wird die geltende Satzung gezeigt.
 
       -o DATEI             speichert die geltende Satzung
 help-subcommand-charter-sign =
-    kreisnetz charter sign DATEI: zeigt einen Entwurf und unterzeichnet ihn
+    <cmd>kreisnetz charter sign DATEI</cmd>: zeigt einen Entwurf und unterzeichnet ihn
 
     Treuhänder unterzeichnen mit ihrem Wiederherstellungsblatt, auch auf einem Rechner
     ohne Knoten. Geben Sie die Datei weiter, bis die Mehrheit unterzeichnet hat.
 
       --sheet DATEI        das Wiederherstellungsblatt; sonst eintippen
 help-subcommand-charter-take =
-    kreisnetz charter take DATEI: setzt eine unterzeichnete Fassung in Kraft
+    <cmd>kreisnetz charter take DATEI</cmd>: setzt eine unterzeichnete Fassung in Kraft
 
     Das genügt auf einem Knoten; die Knoten geben die Fassung untereinander weiter.
 
       --drop KREIS         hinnehmen, dass dieses Mitglied ausscheidet; wiederholbar
       --without-majority   auf diesem Knoten übernehmen, obwohl Unterschriften fehlen
 help-subcommand-config-check =
-    kreisnetz config check [DATEI]: prüft alle Einstellungen
+    <cmd>kreisnetz config check [DATEI]</cmd>: prüft alle Einstellungen
 
     Unbekannte und ungültige Einstellungen werden mit Datei und Zeile genannt.
     Mit DATEI prüfen Sie neue Einstellungen, bevor Sie sie installieren.
 help-subcommand-config-get =
-    kreisnetz config get NAME: gibt den Wert einer Einstellung aus
+    <cmd>kreisnetz config get NAME</cmd>: gibt den Wert einer Einstellung aus
 
     NAME besteht aus Abschnitt und Schlüssel, etwa proxy.url.
 help-subcommand-config-set =
-    kreisnetz config set NAME WERT: prüft und speichert eine Einstellung
+    <cmd>kreisnetz config set NAME WERT</cmd>: prüft und speichert eine Einstellung
 
     Der Wert steht danach in config.toml im Datenordner; das geht auch vor „init“. Er
     gilt ab dem nächsten Start des Knotens. Eine Liste schreiben Sie als '["a", "b"]'.
 
       --system             stattdessen in /etc/kreisnetz speichern
 help-subcommand-config-show =
-    kreisnetz config show: zeigt alle Einstellungen
+    <cmd>kreisnetz config show</cmd>: zeigt alle Einstellungen
 
       --origin             jeweils mit Datei und Zeile
 help-subcommand-config-unset =
-    kreisnetz config unset NAME: entfernt eine Einstellung, auch eine unbekannte
+    <cmd>kreisnetz config unset NAME</cmd>: entfernt eine Einstellung, auch eine unbekannte
 
     Danach gilt der Wert aus /etc/kreisnetz oder die Voreinstellung.
 
       --system             stattdessen aus /etc/kreisnetz entfernen
 help-subcommand-export-bundle =
-    kreisnetz export bundle -o DATEI: schreibt alle Kataloge in eine Datei
+    <cmd>kreisnetz export bundle -o DATEI</cmd>: schreibt alle Kataloge in eine Datei
 
     Die Datei ist für einen Kreis ohne Netz und für das Archiv gedacht. Jeder Katalog
     ist signiert und wird beim Schreiben geprüft.
@@ -759,27 +759,27 @@ help-subcommand-export-bundle =
       -o DATEI             Zieldatei; überschreiben mit --yes
       --publisher KREIS    nur von diesem Kreis; mehrfach möglich
 help-subcommand-export-site =
-    kreisnetz export site ORDNER: schreibt die öffentliche Seite als Dateien
+    <cmd>kreisnetz export site ORDNER</cmd>: schreibt die öffentliche Seite als Dateien
 
     Jeder Webserver kann den Ordner ausliefern. Er enthält die signierten Kataloge und
     ersetzt einen früheren Export. „status“ warnt, wenn ein neuer Export nötig ist.
 
       --forget             nichts exportieren und diese Website nicht mehr prüfen
 help-subcommand-inbox-clear =
-    kreisnetz inbox clear: markiert alle Nachrichten als gelesen
+    <cmd>kreisnetz inbox clear</cmd>: markiert alle Nachrichten als gelesen
 
     Die Warnung vor einer Version bleibt stehen, bis Sie sie mit „erledigen“ beenden.
 help-subcommand-inbox-read =
-    kreisnetz inbox read ID: markiert eine Nachricht als gelesen
+    <cmd>kreisnetz inbox read ID</cmd>: markiert eine Nachricht als gelesen
 
     Im Terminal genügt als ID die Nummer aus der letzten Liste.
 help-subcommand-pending-ignore =
-    kreisnetz pending ignore KREIS: blendet eine Bitte um Bürgschaft aus
+    <cmd>kreisnetz pending ignore KREIS</cmd>: blendet eine Bitte um Bürgschaft aus
 
     Das gilt nur für diesen Knoten. So erscheint sie wieder:
-    { $kreisnetz } trust KREIS --forget
+    <cmd>{ $kreisnetz } trust KREIS --forget</cmd>
 help-top =
-    Aufruf: kreisnetz BEFEHL [Angaben] [Optionen]
+    Aufruf: <cmd>kreisnetz BEFEHL [Angaben] [Optionen]</cmd>
 
     Umsehen; dafür brauchen Sie kein Konto
       verbinden EINLADUNG     die Kataloge aller Kreise abrufen
@@ -800,8 +800,8 @@ help-top =
       starten                 verbunden bleiben und die Seite bereitstellen
       status                  prüfen, ob alles in Ordnung ist
 
-    Optionen und Beispiele: kreisnetz hilfe BEFEHL
-    Alle Befehle: kreisnetz hilfe alle; Begriffe: kreisnetz hilfe glossar
+    Optionen und Beispiele: <cmd>kreisnetz hilfe BEFEHL</cmd>
+    Alle Befehle: <cmd>kreisnetz hilfe alle</cmd>; Begriffe: <cmd>kreisnetz hilfe glossar</cmd>
 
 help-topic-accessibility =
     Barrierefreiheit
@@ -819,16 +819,16 @@ help-topic-admission =
     Eine Bürgschaft gilt bis zur Rücknahme, auch wenn der Bürge seinen Knoten
     abschaltet.
 
-    Was Sie tun: { $kreisnetz } init EINLADUNG ausführen und die dabei
+    Was Sie tun: <cmd>{ $kreisnetz } init EINLADUNG</cmd> ausführen und die dabei
     entworfene E-Mail versenden (buergschaft.txt im Datenordner). Die Mitglieder
     vergleichen am Telefon die Prüfziffern und bürgen für Sie. Sammeln Sie
     fünf Bürgschaften, damit Sie von keiner einzelnen abhängen. Was fehlt, zeigt
-    { $kreisnetz } pending. Suchen und nachnutzen können Sie schon vorher.
+    <cmd>{ $kreisnetz } pending</cmd>. Suchen und nachnutzen können Sie schon vorher.
 
     Jede neue Satzung führt die Mitglieder auf; ihre Mitgliedschaft können nur die
     Treuhänder beenden. Wer noch nicht aufgeführt ist und durch einen Angriff Bürgen
     verliert, wird ausgeblendet. Zwei Mitglieder mit demselben AGS gelten als
-    umstritten: kreisnetz hilfe disputed.
+    umstritten: <cmd>kreisnetz hilfe disputed</cmd>.
 help-topic-all =
     Alle Befehle, mit deutschem und englischem Namen
 
@@ -878,7 +878,7 @@ help-topic-all =
       man                            die Handbuchseite ausgeben
       help                           Befehle, Themen und Fehler erklären
 
-    Mehr: kreisnetz hilfe BEFEHL, auch zu Fehlern, glossar, flags, environment,
+    Mehr: <cmd>kreisnetz hilfe BEFEHL</cmd>, auch zu Fehlern, glossar, flags, environment,
     tasks, exit-codes, formats, accessibility, admission, reachability, recovery
 help-topic-environment =
     Umgebung
@@ -947,15 +947,15 @@ help-topic-reachability =
     direkt, über den Proxy des Kreises oder in gewöhnlichen HTTPS-Anfragen. Den
     Proxy kennt er aus HTTPS_PROXY oder von Ihnen:
 
-    {"  "}{ $kreisnetz } config set proxy.url http://proxy.intern:3128
+    {"  "}<cmd>{ $kreisnetz } config set proxy.url http://proxy.intern:3128</cmd>
 
-    `{ $kreisnetz } doctor` sagt, welche Wege offen sind und wer die anderen öffnet.
+    `<cmd>{ $kreisnetz } doctor</cmd>` sagt, welche Wege offen sind und wer die anderen öffnet.
 
     Um angewählt zu werden, öffnen Sie tcp/4480. Ist er von außen unter
     einer anderen Adresse erreichbar als im eigenen Netz, etwa hinter einer Firewall,
     dann nennen Sie diese und starten den Knoten neu:
 
-    {"  "}{ $kreisnetz } config set network.external kreisnetz.kreis.example:4480
+    {"  "}<cmd>{ $kreisnetz } config set network.external kreisnetz.kreis.example:4480</cmd>
 
     Den anderen teilt der Knoten das selbst mit: Sobald Sie etwas veröffentlicht
     haben, signiert er Kennung und Adressen im Eintrag „node“ Ihres Katalogs, wann
@@ -970,19 +970,19 @@ help-topic-recovery =
     Wiederherstellung
 
     Der Wiederherstellungsschlüssel auf Ihrem Blatt weist Ihren Kreis aus. Er
-    liegt auf keinem Rechner. Mit ihm erzeugt { $kreisnetz } recover neue Schlüssel für
+    liegt auf keinem Rechner. Mit ihm erzeugt <cmd>{ $kreisnetz } recover</cmd> neue Schlüssel für
     den Knoten und signiert Ihren Katalog erneut. Frühere Schlüssel gelten danach
     nicht mehr.
 
-    Rechner verloren: Führen Sie auf einem neuen Rechner { $kreisnetz } connect EINLADUNG
-    aus, dann { $kreisnetz } recover. Katalog und Dateien kommen von anderen Knoten. Mit
-    einer Sicherung tritt { $kreisnetz } backup restore DATEI an die Stelle von connect.
+    Rechner verloren: Führen Sie auf einem neuen Rechner <cmd>{ $kreisnetz } connect EINLADUNG</cmd>
+    aus, dann <cmd>{ $kreisnetz } recover</cmd>. Katalog und Dateien kommen von anderen Knoten. Mit
+    einer Sicherung tritt <cmd>{ $kreisnetz } backup restore DATEI</cmd> an die Stelle von connect.
     Ohne Sicherung tragen Sie bei Bedarf zuerst Proxy und private Adressen ein:
-      { $kreisnetz } config set proxy.url http://proxy.intern:3128
-      { $kreisnetz } config set network.private_ranges 10.0.0.0/8
+      <cmd>{ $kreisnetz } config set proxy.url http://proxy.intern:3128</cmd>
+      <cmd>{ $kreisnetz } config set network.private_ranges 10.0.0.0/8</cmd>
 
     Schlüssel gestohlen: Ist der Rechner noch vertrauenswürdig, halten Sie den
-    Knoten an und führen dort { $kreisnetz } recover --stolen aus. Anderswo signierte
+    Knoten an und führen dort <cmd>{ $kreisnetz } recover --stolen</cmd> aus. Anderswo signierte
     Änderungen werden rückgängig gemacht. Auf einem neuen Rechner spielen Sie zuerst
     eine Sicherung von vor dem Diebstahl ein.
 
@@ -994,7 +994,7 @@ help-topic-recovery =
     Sie selbst, auf Nachfrage oder mit --keep, --revert und --drop.
 
     Blatt verloren oder gestohlen: Halten Sie den Knoten an, und führen Sie
-    { $kreisnetz } init --new-identity aus. Übernehmen Sie Ihre Einträge mit
-    { $kreisnetz } veröffentlichen --from KREIS, und bitten Sie Ihre Bürgen, für die
+    <cmd>{ $kreisnetz } init --new-identity</cmd> aus. Übernehmen Sie Ihre Einträge mit
+    <cmd>{ $kreisnetz } veröffentlichen --from KREIS</cmd>, und bitten Sie Ihre Bürgen, für die
     neue Identität zu bürgen, und danach die Treuhänder, die alte zu sperren.
 help-topic-tasks = Aufgaben: wofür ein Kreis Software oder einen Dienst braucht. Bei --task gilt jede der beiden Spalten.

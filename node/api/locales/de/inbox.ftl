@@ -1,6 +1,6 @@
 inbox-about-own = Betrifft „{ $title }“.
 inbox-charter = Satzung { $version }
-inbox-charter-next = Einzelheiten: { $kreisnetz } charter
+inbox-charter-next = Einzelheiten: <cmd>{ $kreisnetz } charter</cmd>
 inbox-charter-others =
     { $change }; { $count ->
         [one] eine weitere Änderung
@@ -24,7 +24,7 @@ inbox-questions = { $count ->
         [one] 1 offene Frage
        *[other] { $count } offene Fragen
     }
-inbox-read = Als gelesen markieren: { $kreisnetz } posteingang gelesen { QUOTE($id) }
+inbox-read = Als gelesen markieren: <cmd>{ $kreisnetz } posteingang gelesen { QUOTE($id) }</cmd>
 inbox-vouch-request = Eine Identität mit dem Namen { $name } bittet um Ihre Bürgschaft. Den Namen kann jeder angeben: Rufen Sie die Nummer von der amtlichen Internetseite an und vergleichen Sie die Prüfziffern { $digits }
 inbox-what-adoption = Nachnutzung
 inbox-what-all_clear = Entwarnung

@@ -1,6 +1,6 @@
 note-line = Hinweis: { $text }
 note-not-compared = Der Abgleich mit anderen Knoten ist nicht gelungen: { $why }. Es wird mit den gespeicherten Daten gearbeitet; sie können veraltet sein.
-note-old = Hinweis: Stand der Daten: { $as_of }; aktualisieren mit: { $kreisnetz } abgleichen
+note-old = Hinweis: Stand der Daten: { $as_of }; aktualisieren mit: <cmd>{ $kreisnetz } abgleichen</cmd>
 note-row = Nr. { $row } aus „{ $list }“: { $ref }
 note-store = Hinweis: Der Knoten läuft nicht; Stand der Daten: { $as_of }
 note-web-edit = Der Link gilt eine Stunde lang für einen Aufruf und beendet eine frühere Sitzung. Wer ihn öffnet, kann für Ihren Kreis veröffentlichen. Von einem anderen Rechner aus zuerst: ssh -L { $port }:127.0.0.1:{ $port } DIESER_RECHNER

@@ -5,7 +5,7 @@ according-to = { $text } (laut { $name })
 acknowledge-done = Bestätigt.
 acknowledge-go-on = Bestätigen? [j/n]
 acknowledge-nothing = Es gibt nichts zu bestätigen.
-acknowledge-plan = Bestätigen Sie diese Stände nur, wenn dieser Rechner zurückgesetzt oder kopiert wurde. Die fremden Änderungen bleiben dann veröffentlicht, und der frühere Katalog wird nicht länger aufbewahrt. Andernfalls ist der Signierschlüssel gestohlen: Führen Sie dann `{ $kreisnetz } recover --stolen` aus.
+acknowledge-plan = Bestätigen Sie diese Stände nur, wenn dieser Rechner zurückgesetzt oder kopiert wurde. Die fremden Änderungen bleiben dann veröffentlicht, und der frühere Katalog wird nicht länger aufbewahrt. Andernfalls ist der Signierschlüssel gestohlen: Führen Sie dann `<cmd>{ $kreisnetz } recover --stolen</cmd>` aus.
 
 admission-admitted = aufgenommen
 admission-blocked = gesperrt
@@ -31,7 +31,7 @@ adoptions-count =
         [0] {""}
        *[other] , { $newer } mit einer anderen Version beim Herausgeber
     }.
-adoptions-next-none = Weiter: { $kreisnetz } suche WORT
+adoptions-next-none = Weiter: <cmd>{ $kreisnetz } suche WORT</cmd>
 adoptions-none = Es wurde keine Nachnutzung gefunden.
 
 adoptions-services = Außerdem für Ihre eigenen Dienste im Einsatz: { $names }
@@ -117,9 +117,9 @@ config-effective = Es gilt { $value } ({ $origin }).
 config-ignored = Der Knoten startet erst wieder, wenn diese Einstellungen berichtigt oder entfernt sind.
 config-no-backups = Hinweis: Der Ordner { $folder } fehlt oder ist nicht zugänglich. Solange das so ist, schlagen Sicherungen fehl.
 config-ok = Die Einstellungen sind in Ordnung.
-config-set = { $key } ist jetzt { $value }. Rückgängig: { $kreisnetz } config { $undo }
+config-set = { $key } ist jetzt { $value }. Rückgängig: <cmd>{ $kreisnetz } config { $undo }</cmd>
 config-set-but = Hinweis: Mit diesen Einstellungen startet der Knoten nicht: { $why }
-config-set-restart = Ein laufender Knoten übernimmt das erst nach einem Neustart; als Dienst: sudo systemctl restart { $service_unit }
+config-set-restart = Ein laufender Knoten übernimmt das erst nach einem Neustart; als Dienst: <cmd>sudo systemctl restart { $service_unit }</cmd>
 config-unpublishable = Hinweis: { $address } wird nicht veröffentlicht. network.external erfordert einen öffentlichen Hostnamen, eine öffentliche oder in network.private_ranges genannte IP-Adresse sowie Port 443 oder einen Port ab 1024. Nach https:// muss ein Hostname stehen.
 config-unset = { $key } wurde aus { $file } entfernt.
 config-unset-absent = { $key } ist in { $file } nicht gesetzt. Es wurde nichts geändert.
@@ -139,8 +139,8 @@ connect-counts =
     }
 connect-digits = Prüfziffern der Satzung: { $digits }
 connect-done = Netz „{ $network }“: { $counts }, Signaturen geprüft
-connect-next = Weiter: { $kreisnetz } suche WORT · { $kreisnetz } liste · { $kreisnetz } web
-connect-next-init = Weiter: Bürgschaften erbitten, falls Sie dort noch nicht Mitglied sind: { $kreisnetz } init
+connect-next = Weiter: <cmd>{ $kreisnetz } suche WORT</cmd> · <cmd>{ $kreisnetz } liste</cmd> · <cmd>{ $kreisnetz } web</cmd>
+connect-next-init = Weiter: Bürgschaften erbitten, falls Sie dort noch nicht Mitglied sind: <cmd>{ $kreisnetz } init</cmd>
 connect-other-charter = Dieser Ordner folgt der Satzung von „{ $own }“ (Fassung { $own_version }, Prüfziffern { $own_digits }). Ihre Eingabe führt zu einer anderen: „{ $new }“ (Fassung { $new_version }, Prüfziffern { $new_digits }).
 connect-private = Die Einladung nennt interne Adressen, die kreisnetz sonst nicht anwählt. Verbindungen dorthin sind jetzt erlaubt: { $ranges } (Einstellung network.private_ranges)
 connect-replace = Ihre Identität und Ihre Einträge bleiben erhalten. Rufen Sie im Zweifel einen Treuhänder an und vergleichen Sie die Prüfziffern. Der anderen Satzung folgen? [j/n]
@@ -204,17 +204,17 @@ download-done = { $title } in { $to } gespeichert: { $count ->
        *[other] { $count } Dateien
     }, { $size }, signiert von { $name }
 download-install = Bitte spielen Sie diese Version ein und entfernen Sie die betroffene.
-download-next = Falls Sie es nutzen, melden Sie das: { $kreisnetz } nachnutzen { QUOTE($ref) }
-download-next-update = Nach der Umstellung: { $kreisnetz } nachnutzen { QUOTE($ref) } --update
+download-next = Falls Sie es nutzen, melden Sie das: <cmd>{ $kreisnetz } nachnutzen { QUOTE($ref) }</cmd>
+download-next-update = Nach der Umstellung: <cmd>{ $kreisnetz } nachnutzen { QUOTE($ref) } --update</cmd>
 download-package = Fertiges Paket: { $path }
-download-resolve = Danach die Warnung beenden: { $kreisnetz } erledigen { QUOTE($ref) } --gone
+download-resolve = Danach die Warnung beenden: <cmd>{ $kreisnetz } erledigen { QUOTE($ref) } --gone</cmd>
 download-start = Beginnen Sie mit { $path }
 export-done =
     { $file }: { $catalogs ->
         [one] 1 Katalog
        *[other] { $catalogs } Kataloge
     }, { $size }
-export-next = Weiter: { $kreisnetz } import { QUOTE($file) }
+export-next = Weiter: <cmd>{ $kreisnetz } import { QUOTE($file) }</cmd>
 export-sha256 = SHA-256
 export-skipped = bisher ohne Katalog: { $names }
 export-would =
@@ -227,7 +227,7 @@ failure-asked = { $summary }. Angefragt bei: { $asked }
 failure-code = [{ $slug }, Code { $exit }]
 failure-example = zum Beispiel: { $line }
 failure-first = Fehler: { $text }
-failure-help = Hilfe: kreisnetz hilfe { $topic }
+failure-help = Hilfe: <cmd>kreisnetz hilfe { $topic }</cmd>
 failure-hint = Tipp:  { $text }
 failure-more = {"        "}{ $text }
 failure-more-problems = … und { $count } weitere, die --json nennt
@@ -240,7 +240,7 @@ failure-suggestions =
 failure-unreached-list =
     { $summary }
     { $unreached }
-file-next = Weiter: { $kreisnetz } nachnutzen { QUOTE($ref) }
+file-next = Weiter: <cmd>{ $kreisnetz } nachnutzen { QUOTE($ref) }</cmd>
 file-saved = { $path }, { $size }: nach { $to } geschrieben
 file-would-fetch = { $path }, { $size }, davon { $missing } zu holen bei { $holders }.
 file-would-held = { $path }, { $size }: bereits vorhanden.
@@ -257,7 +257,7 @@ finding-on-service = zum Dienst „{ $title }“
 finding-participants = Teilgenommen haben { $count } Personen.
 finding-period = Gilt für die Zeit { $period }.
 
-first-step = Veröffentlichen Sie ein erstes Dokument, samt Startbestand: { $kreisnetz } veröffentlichen konzept.pdf --starter
+first-step = Veröffentlichen Sie ein erstes Dokument, samt Startbestand: <cmd>{ $kreisnetz } veröffentlichen konzept.pdf --starter</cmd>
 found-address = Öffentlicher Hostname dieses Rechners, etwa kreisnetz.kreis.example (leer, wenn nicht erreichbar):
 
 freshness-current = aktuell
@@ -272,21 +272,21 @@ greeting =
     Willkommen bei kreisnetz. Hier teilen Landkreise ihre digitalen Lösungen.
 
     Die Kataloge abrufen, mit der Einladung eines Mitglieds:
-    {"  "}{ $kreisnetz } verbinden EINLADUNG
+    {"  "}<cmd>{ $kreisnetz } verbinden EINLADUNG</cmd>
 
     Einen Überblick gewinnen:
-    {"  "}{ $kreisnetz } liste
+    {"  "}<cmd>{ $kreisnetz } liste</cmd>
 
     Eine Lösung finden, mit Ihren eigenen Worten:
-    {"  "}{ $kreisnetz } suche Helfer für Vereine
+    {"  "}<cmd>{ $kreisnetz } suche Helfer für Vereine</cmd>
 
     Sehen, was der erste Treffer kostet und wer ihn nutzt:
-    {"  "}{ $kreisnetz } zeige 1
+    {"  "}<cmd>{ $kreisnetz } zeige 1</cmd>
 
     Eine eigene Lösung anbieten:
-    {"  "}{ $kreisnetz } neu Lösung
+    {"  "}<cmd>{ $kreisnetz } neu Lösung</cmd>
 
-    Weitere Befehle: kreisnetz hilfe
+    Weitere Befehle: <cmd>kreisnetz hilfe</cmd>
 handover-files-held = Die Dateien von { $slug } liegen bei: { $names }
 
 head-first = erster
@@ -390,11 +390,11 @@ lapsing =
         [one] Dadurch verliert 1 Herausgeber die Mitgliedschaft; seine
        *[other] Dadurch verlieren { $count } Herausgeber die Mitgliedschaft; ihre
     } Einträge erscheinen dann in keiner Suche mehr:
-lapsing-unknown = Wer dadurch die Mitgliedschaft verliert, lässt sich ohne die Kataloge der anderen nicht berechnen. Prüfen Sie es nach dem Start mit { $kreisnetz } pending.
+lapsing-unknown = Wer dadurch die Mitgliedschaft verliert, lässt sich ohne die Kataloge der anderen nicht berechnen. Prüfen Sie es nach dem Start mit <cmd>{ $kreisnetz } pending</cmd>.
 layout-names = 11
 layout-see = Siehe: { $command }
 
-leave-done = Sie sind ausgetreten, die Schlüssel sind vernichtet. Schalten Sie den Dienst ab und bewahren Sie das Wiederherstellungsblatt auf: Mit { $kreisnetz } recover machen Sie den Austritt rückgängig.
+leave-done = Sie sind ausgetreten, die Schlüssel sind vernichtet. Schalten Sie den Dienst ab und bewahren Sie das Wiederherstellungsblatt auf: Mit <cmd>{ $kreisnetz } recover</cmd> machen Sie den Austritt rückgängig.
 leave-go-on = Dies ist Ihre letzte Veröffentlichung. Sie wird an etwaige weitere Mitglieder übergeben; danach werden die Schlüssel auf diesem Rechner vernichtet. Austreten? [j/n]
 leave-title = { $name } tritt aus dem Netz aus; Einträge und Bürgschaften bleiben erhalten
 licence-official = amtliches Werk (§ 5 UrhG)
@@ -413,23 +413,23 @@ mirror-mark = Angaben aus { $source }, ungeprüft
 mirror-variant = in der Beschreibung von { $name }
 money = { $amount }{"\u00A0"}€
 
-next-answer = Antworten: { $kreisnetz } neu --answer { QUOTE($ref) }
-next-details = Näheres: { $kreisnetz } zeige { QUOTE($ref) }
-next-download = Speichern: { $kreisnetz } herunterladen { QUOTE($ref) }
-next-join = Interesse melden: { $kreisnetz } nachnutzen { QUOTE($ref) }
-next-publisher = Weitere Einträge: { $kreisnetz } zeige { QUOTE($ref) }
-next-request = Andere fragen: { $kreisnetz } neu Frage --title { QUOTE($words) }
-next-request-task = Andere fragen: { $kreisnetz } neu Frage --task { QUOTE($id) } --title "…"
-next-similar = Ähnliches: { $kreisnetz } zeige { QUOTE($ref) }
+next-answer = Antworten: <cmd>{ $kreisnetz } neu --answer { QUOTE($ref) }</cmd>
+next-details = Näheres: <cmd>{ $kreisnetz } zeige { QUOTE($ref) }</cmd>
+next-download = Speichern: <cmd>{ $kreisnetz } herunterladen { QUOTE($ref) }</cmd>
+next-join = Interesse melden: <cmd>{ $kreisnetz } nachnutzen { QUOTE($ref) }</cmd>
+next-publisher = Weitere Einträge: <cmd>{ $kreisnetz } zeige { QUOTE($ref) }</cmd>
+next-request = Andere fragen: <cmd>{ $kreisnetz } neu Frage --title { QUOTE($words) }</cmd>
+next-request-task = Andere fragen: <cmd>{ $kreisnetz } neu Frage --task { QUOTE($id) } --title "…"</cmd>
+next-similar = Ähnliches: <cmd>{ $kreisnetz } zeige { QUOTE($ref) }</cmd>
 
-next-topics = Nach Themen: { $kreisnetz } liste themen
+next-topics = Nach Themen: <cmd>{ $kreisnetz } liste themen</cmd>
 no = nein
 not-stated = keine Angabe
 nothing-written = Es wurde nichts gespeichert. Zum Ausführen lassen Sie --dry-run weg.
 
 offer-begins = Von { $slug } wird damit die { $release } angeboten.
 offer-changes = Von { $slug } wird damit die { $release } anstelle der { $before } angeboten.
-offer-none = Von { $slug } wird keine Version angeboten. Veröffentlichen Sie eine neue, oder wählen Sie eine vorhandene: { $kreisnetz } bearbeiten { QUOTE($slug) }@VERSION --latest
+offer-none = Von { $slug } wird keine Version angeboten. Veröffentlichen Sie eine neue, oder wählen Sie eine vorhandene: <cmd>{ $kreisnetz } bearbeiten { QUOTE($slug) }@VERSION --latest</cmd>
     .form = Von { $slug } wird danach keine Version angeboten. Um eine berichtigte oder eine frühere anzubieten, laden Sie deren Datei erneut hoch.
 offer-stays = Von { $slug } wird weiterhin die { $release } angeboten.
 origin-by = { $kind } von { $name }
@@ -454,7 +454,7 @@ peer-backoff = später erneut
 peer-banned = gesperrt
 peer-dialling = wird verbunden
 
-peers-none = Noch ist kein anderer Knoten bekannt. Einen Kreis laden Sie ein mit: { $kreisnetz } einladen
+peers-none = Noch ist kein anderer Knoten bekannt. Einen Kreis laden Sie ein mit: <cmd>{ $kreisnetz } einladen</cmd>
 
 peers-others = { $count ->
         [one] 1 weiterer Knoten hat keine Adresse oder wird derzeit nicht benötigt.
@@ -582,7 +582,7 @@ update-affected = Betroffen: { $folder }
 update-ahead = In { $folder } bleibt { $version }. Angeboten wird { $offered }; sie ist nicht neuer.
 update-changed = geändert
 update-closer = Der Ordner entspricht eher { $closer }.
-update-command = Ordner aktualisieren: { $kreisnetz } aktualisieren { QUOTE($folder) }
+update-command = Ordner aktualisieren: <cmd>{ $kreisnetz } aktualisieren { QUOTE($folder) }</cmd>
 update-compared = Dateien von { $release }: { $equal } gleich, { $count } geändert oder nicht vorhanden.
 update-conflict-added = { $path }: Die Version fügt diese Datei hinzu, aber an ihrer Stelle liegt etwas von Ihnen.
 update-conflict-changed = { $path }: Sie haben die Datei geändert, und die Version ändert Folgendes:
@@ -594,7 +594,7 @@ update-declined = In { $folder } bleibt { $version }. Sie haben sie gewählt, al
 update-done = { $folder } enthält nun { $ref }, { $after }
 update-files = Dateien: { $added } neu, { $changed } geändert, { $removed } entfernt.
 update-files-unknown = Die Dateien lassen sich nicht vergleichen, weil eine der beiden Listen nicht erreichbar ist.
-update-forget = Aus dieser Liste streichen: { $kreisnetz } aktualisieren { QUOTE($folder) } --forget
+update-forget = Aus dieser Liste streichen: <cmd>{ $kreisnetz } aktualisieren { QUOTE($folder) } --forget</cmd>
 update-forgotten = { $folder } wird nicht mehr aufgeführt. Vor einem Rückruf von { $ref }, { $version }, werden Sie weiterhin gewarnt
 update-from-go-on = Enthält { $folder } die Version { $release }? [j/n]
 update-go-on = Den Ordner aktualisieren? [j/n]
@@ -617,9 +617,9 @@ update-state-missing = nicht mehr vorhanden
 update-state-no-offer = kein Angebot
 update-state-outdated = Aktualisierung verfügbar
 update-state-unconfirmed = nur aus einer Sicherung bekannt
-update-take = Dennoch wechseln: { $kreisnetz } aktualisieren { QUOTE($folder) } --version { QUOTE($version) }
+update-take = Dennoch wechseln: <cmd>{ $kreisnetz } aktualisieren { QUOTE($folder) } --version { QUOTE($version) }</cmd>
 update-versions = { $version }, angeboten: { $offer }
-update-warned = Zu dieser Version ist eine Warnung offen. Näheres: { $kreisnetz } posteingang
+update-warned = Zu dieser Version ist eine Warnung offen. Näheres: <cmd>{ $kreisnetz } posteingang</cmd>
 update-would-finish = Eine Aktualisierung von { $folder } wurde unterbrochen. Ohne --dry-run wird sie zuerst abgeschlossen.
 use-ended =
     { $count ->
@@ -663,7 +663,7 @@ view-not-admitted = { $name } ist nicht in das Netz aufgenommen. Den Namen kann 
 view-package = Paket
 view-plans = Plant
 view-price = Preis
-view-readme = README lesen: { $kreisnetz } zeige { QUOTE($ref) } --readme
+view-readme = README lesen: <cmd>{ $kreisnetz } zeige { QUOTE($ref) } --readme</cmd>
 view-related = Siehe auch
 view-reports = { $count ->
         [one] 1 Bericht.

@@ -3,12 +3,12 @@ pending-hidden =
     { $count ->
         [one] 1 weitere Anfrage ist
        *[other] { $count } weitere Anfragen sind
-    } ausgeblendet: { $kreisnetz } pending --all
+    } ausgeblendet: <cmd>{ $kreisnetz } pending --all</cmd>
 pending-lacks = Es fehlt
 pending-next = Weiter: { $command }
-pending-none = Kein Kreis wartet auf Aufnahme. Eine Einladung erhalten Sie mit: { $kreisnetz } einladen
+pending-none = Kein Kreis wartet auf Aufnahme. Eine Einladung erhalten Sie mit: <cmd>{ $kreisnetz } einladen</cmd>
 pending-rival = Eine andere Identität mit diesem AGS ist Mitglied. Eine Bürgschaft für diese kommt nur in Betracht, wenn der Kreis selbst sie Ihnen als seine neue Identität nennt.
 pending-state = Zustand
-pending-stopped = Hinweis: Der Knoten läuft nicht. Neue Anfragen und Bürgschaften sehen Sie nach: { $kreisnetz } sync
+pending-stopped = Hinweis: Der Knoten läuft nicht. Neue Anfragen und Bürgschaften sehen Sie nach: <cmd>{ $kreisnetz } sync</cmd>
 pending-unnamed = eine Identität, die hier noch nicht bekannt ist
 pending-voucher = Bürge

@@ -45,7 +45,7 @@ publish-new-entry = { $count ->
         [one] Es entsteht ein neuer Eintrag.
        *[other] Es entstehen { $count } neue Einträge.
     } Für eine neue Version eines Ihrer Einträge geben Sie --replace KURZNAME an.
-publish-next-alone = Weiter: { $kreisnetz } web · { $kreisnetz } exportieren site ORDNER · { $kreisnetz } einladen
+publish-next-alone = Weiter: <cmd>{ $kreisnetz } web</cmd> · <cmd>{ $kreisnetz } exportieren site ORDNER</cmd> · <cmd>{ $kreisnetz } einladen</cmd>
 publish-not-held = Noch hat kein anderer Knoten den Empfang bestätigt. Lassen Sie den Knoten laufen; er gibt die Änderung weiter.
 publish-nothing = Nichts zu veröffentlichen; der Katalog von { $name } bleibt unverändert.
 publish-nothing-ever = Nichts zu veröffentlichen; der Katalog von { $name } hat noch keine Einträge.
@@ -64,7 +64,7 @@ publish-warnings-above = { $count ->
         [one] Bitte lesen Sie auch die Warnung weiter oben.
        *[other] Bitte lesen Sie auch die Warnungen weiter oben.
     }
-publish-what = Nennen Sie, was veröffentlicht werden soll, etwa: { $kreisnetz } veröffentlichen konzept.pdf. Einen Eintrag schreiben: { $kreisnetz } neu ART
+publish-what = Nennen Sie, was veröffentlicht werden soll, etwa: <cmd>{ $kreisnetz } veröffentlichen konzept.pdf</cmd>. Einen Eintrag schreiben: <cmd>{ $kreisnetz } neu ART</cmd>
 publish-whole-folder = der ganze Ordner
 publish-withdraw = zurückgezogen
 publish-would = Vorschau der Änderungen am Katalog von { $name }:

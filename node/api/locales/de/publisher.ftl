@@ -11,7 +11,7 @@ publisher-missing = Es fehlt
 publisher-path = Aufnahme
 publisher-reader =
     Dieser Rechner hat einen Lesezugang zum Netz „{ $network }“ und keine eigene Identität.
-    Mit dem eigenen Kreis teilnehmen: { $kreisnetz } init
+    Mit dem eigenen Kreis teilnehmen: <cmd>{ $kreisnetz } init</cmd>
 publisher-rival = Gleicher AGS
 publisher-vouched = aufgenommen, weil Mitglieder für ihn bürgen
 publisher-voucher = Bürge

@@ -30,13 +30,13 @@ recall-row-saved = { $count ->
     }
 recall-row-used = Sie nutzen diese Version
 recall-steps =
-    1. Angebotene Version abrufen: { $kreisnetz } herunterladen { QUOTE($ref) }
+    1. Angebotene Version abrufen: <cmd>{ $kreisnetz } herunterladen { QUOTE($ref) }</cmd>
        Nennt der Herausgeber eine andere als Abhilfe, ergänzen Sie @VERSION.
     2. Diese einspielen und die betroffene Version entfernen.
-    3. Warnung beenden: { $kreisnetz } erledigen { QUOTE($affected) } --gone
+    3. Warnung beenden: <cmd>{ $kreisnetz } erledigen { QUOTE($affected) } --gone</cmd>
     Soll die betroffene Version im Einsatz bleiben, geben Sie stattdessen --keep an.
 recall-steps-no-fix =
-    Sobald die betroffene Version entfernt ist: { $kreisnetz } erledigen { QUOTE($affected) } --gone
+    Sobald die betroffene Version entfernt ist: <cmd>{ $kreisnetz } erledigen { QUOTE($affected) } --gone</cmd>
     Soll sie im Einsatz bleiben, geben Sie stattdessen --keep an.
 recall-text = RÜCKRUF: { $name } hat { $entry } ({ $versions }) am { $day } zurückgerufen. { $reason }
 recall-unknown-version = eine nicht näher bekannte Version

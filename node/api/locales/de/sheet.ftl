@@ -1,7 +1,7 @@
 sheet-data =
-    Die folgenden Daten sind öffentlich. „{ $kreisnetz } recover --sheet DATEI“ liest
+    Die folgenden Daten sind öffentlich. „<cmd>{ $kreisnetz } recover --sheet DATEI</cmd>“ liest
     sie ein. Wenn Sie nur den Ausdruck und keine Sicherung haben, führen Sie zuerst
-    „{ $kreisnetz } connect EINLADUNG“ aus. Eine Einladung erhalten Sie von jedem Mitglied.
+    „<cmd>{ $kreisnetz } connect EINLADUNG</cmd>“ aus. Eine Einladung erhalten Sie von jedem Mitglied.
 sheet-facts =
     { $name }
     Prüfziffern: { $digits }
@@ -9,9 +9,9 @@ sheet-facts =
     Netz: { $network }
     Erstellt am: { $day }
 sheet-no-charter =
-    Die folgenden Daten sind öffentlich. „{ $kreisnetz } recover --sheet DATEI“ liest
+    Die folgenden Daten sind öffentlich. „<cmd>{ $kreisnetz } recover --sheet DATEI</cmd>“ liest
     sie ein. Zusätzlich benötigen Sie die Satzung Ihres Netzes: Spielen Sie eine
-    Sicherung zurück, oder führen Sie zuerst „{ $kreisnetz } connect EINLADUNG“ aus.
+    Sicherung zurück, oder führen Sie zuerst „<cmd>{ $kreisnetz } connect EINLADUNG</cmd>“ aus.
     Eine Einladung erhalten Sie von jedem Mitglied.
 sheet-purpose =
     Dies ist Ihr Wiederherstellungsschlüssel. Wer ihn besitzt, kann in Ihrem Namen
@@ -28,7 +28,7 @@ sheet-screen =
     Dies ist Ihr Wiederherstellungsschlüssel. Schreiben Sie diese Seite ab und
     legen Sie sie in den Tresor. Der Schlüssel wird nicht gespeichert und nie
     wieder angezeigt. Nach Verlust des Rechners oder einem Einbruch benötigen Sie
-    ihn und die Satzung für: { $kreisnetz } recover
+    ihn und die Satzung für: <cmd>{ $kreisnetz } recover</cmd>
 
     Für ein gedrucktes Blatt samt Satzung drücken Sie Strg+C und ergänzen
     den Befehl um --sheet DATEI.html
@@ -40,6 +40,6 @@ sheet-title =
 sheet-use =
     Nach Verlust des Rechners, nach einem Einbruch oder wenn ein Datenträger oder
     Abbild das Haus verlassen hat: Installieren Sie kreisnetz auf einem sauberen
-    Rechner und starten Sie „{ $kreisnetz } recover“. Geben Sie den Schlüssel ein
+    Rechner und starten Sie „<cmd>{ $kreisnetz } recover</cmd>“. Geben Sie den Schlüssel ein
     (Groß- oder Kleinschreibung). Prüfen Sie Name, Prüfziffern und Einträge,
-    bestätigen Sie und starten Sie den Knoten. Hilfe: kreisnetz hilfe recovery
+    bestätigen Sie und starten Sie den Knoten. Hilfe: <cmd>kreisnetz hilfe recovery</cmd>

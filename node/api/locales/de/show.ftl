@@ -1,5 +1,5 @@
-show-also-county = „{ $name }“ ist auch ein Herausgeber: { $kreisnetz } zeige { QUOTE($county) }/
-show-also-entry = „{ $name }“ ist auch ein Eintrag: { $kreisnetz } zeige { QUOTE($ref) }
+show-also-county = „{ $name }“ ist auch ein Herausgeber: <cmd>{ $kreisnetz } zeige { QUOTE($county) }/</cmd>
+show-also-entry = „{ $name }“ ist auch ein Eintrag: <cmd>{ $kreisnetz } zeige { QUOTE($ref) }</cmd>
 show-altered = aus den Texten wurden unsichtbare Zeichen entfernt; den Originaltext zeigt --json
 show-basis-charter = in der Satzung genannt
 show-basis-none = nicht aufgenommen

@@ -32,8 +32,8 @@ web-card-use = Im Einsatz
 web-changes = Änderungen
 web-check-digits = Prüfziffern
 web-check-digits-use = zum telefonischen Abgleich unter der Rufnummer von der amtlichen Internetseite
-web-command-adopt = { $kreisnetz } nachnutzen { QUOTE($value) }
-web-command-update = { $kreisnetz } nachnutzen { QUOTE($value) } --update
+web-command-adopt = <cmd>{ $kreisnetz } nachnutzen { QUOTE($value) }</cmd>
+web-command-update = <cmd>{ $kreisnetz } nachnutzen { QUOTE($value) } --update</cmd>
 
 web-compare = Vergleich
 web-compare-add = Eintrag hinzufügen
@@ -305,7 +305,7 @@ web-join-connect = Dieser Befehl lädt alle Kataloge und prüft ihre Signaturen.
 web-join-contact = An wen Sie sich wenden
 web-join-it = Für Ihre IT
 web-join-program = Das Programm läuft unter Linux; alle anderen benötigen nur einen Browser.
-web-join-site = { $kreisnetz } connect ADRESSE-DIESER-SEITE
+web-join-site = <cmd>{ $kreisnetz } connect ADRESSE-DIESER-SEITE</cmd>
 web-join-text =
     Kreise beschaffen und entwickeln dieselbe Software, meist ohne voneinander zu wissen. kreisnetz ist ihr gemeinsamer Katalog. Einen zentralen Betreiber gibt es nicht: Jeder Kreis verantwortet seine eigenen Angaben.
     # Was Ihr Kreis davon hat
@@ -430,7 +430,7 @@ web-news-text-revised = { $name } hat einen Eintrag geändert, den wir nachnutze
 web-news-text-variant = { $name } hat eine Weiterentwicklung von „{ $about }“ veröffentlicht: { $title }
 web-news-text-withdrawn = { $name } hat diesen Eintrag zurückgezogen. Unser Kreis nutzt ihn nach.
 web-news-tidy = Nachrichten als erledigt markieren
-web-news-tidy-command = Ihre IT kann Nachrichten mit dem Befehl „{ $kreisnetz } posteingang clear“ als erledigt markieren.
+web-news-tidy-command = Ihre IT kann Nachrichten mit dem Befehl „<cmd>{ $kreisnetz } posteingang clear</cmd>“ als erledigt markieren.
 web-news-urgent = Bitte entscheiden
 
 web-next = Nächste Seite
@@ -604,14 +604,14 @@ web-starting =
     } { $held } von { $all } vor.
 
 web-status = Technischer Betrieb
-web-status-checks = Befunde (Näheres für die IT: „{ $kreisnetz } status“)
+web-status-checks = Befunde (Näheres für die IT: „<cmd>{ $kreisnetz } status</cmd>“)
 web-status-compared = Letzter Abgleich
 web-status-entries =
     { $value ->
         [one] Eintrag
        *[other] Einträge
     }
-web-status-foreign = Unser Katalog wurde auf einem anderen Rechner signiert. Für die IT: Hat niemand diesen Rechner zurückgesetzt oder kopiert, ist der Schlüssel gestohlen; führen Sie „{ $kreisnetz } recover --stolen“ aus, andernfalls „{ $kreisnetz } acknowledge“.
+web-status-foreign = Unser Katalog wurde auf einem anderen Rechner signiert. Für die IT: Hat niemand diesen Rechner zurückgesetzt oder kopiert, ist der Schlüssel gestohlen; führen Sie „<cmd>{ $kreisnetz } recover --stolen</cmd>“ aus, andernfalls „<cmd>{ $kreisnetz } acknowledge</cmd>“.
 web-status-members =
     { $value ->
         [one] Mitglied im Netz

@@ -19,9 +19,9 @@ backup-holds =
        *[other] { $members } files
     }
 backup-incomplete = { $file } can be restored, but is not complete: { $county }, { $day }, catalog revision { $seq }
-backup-lacking-files = These files were damaged or missing at the node, so the backup lacks them: { $names }. See kreisnetz help files_damaged
-backup-left-out = The backup had no room for the files of { $names }. It holds at most 100,000 files, and leaves space free on its disk. Save these with { $kreisnetz } download.
-backup-next = Next: copy it to another building · { $kreisnetz } backup verify { QUOTE($file) }
+backup-lacking-files = These files were damaged or missing at the node, so the backup lacks them: { $names }. See <cmd>kreisnetz help files_damaged</cmd>
+backup-left-out = The backup had no room for the files of { $names }. It holds at most 100,000 files, and leaves space free on its disk. Save these with <cmd>{ $kreisnetz } download</cmd>.
+backup-next = Next: copy it to another building · <cmd>{ $kreisnetz } backup verify { QUOTE($file) }</cmd>
 backup-none = There are no backups.
 backup-outside = Outside the home, and not in it: { $paths }
 backup-removed = Removed, beyond backup.keep: { $file }
@@ -32,7 +32,7 @@ backup-restored =
        *[other] { $records } records
     }
 backup-restored-downloads = What was downloaded after this backup is not recorded here. Download it again, or its recalls will not warn you.
-backup-restored-next = Next: { $kreisnetz } recover, with the recovery sheet. It creates the keys and fetches your newest catalog.
+backup-restored-next = Next: <cmd>{ $kreisnetz } recover</cmd>, with the recovery sheet. It creates the keys and fetches your newest catalog.
 backup-review = Only the catalog is signed. Anybody who had access to this backup could have changed its proposals and the following. Check them before the node runs.
 backup-without = It holds no key; other counties' catalogs come back from the network.
 backup-would = Would write { $file }.

@@ -112,8 +112,8 @@ edit-item-entry = Entry
 edit-item-files = File
 edit-item-links = Link
 
-edit-kept = Your text is kept. To publish it later: { $kreisnetz } publish { QUOTE($path) }
-edit-kept-removed = { $path } is published, and has been deleted. To change the entry: { $kreisnetz } edit SLUG
+edit-kept = Your text is kept. To publish it later: <cmd>{ $kreisnetz } publish { QUOTE($path) }</cmd>
+edit-kept-removed = { $path } is published, and has been deleted. To change the entry: <cmd>{ $kreisnetz } edit SLUG</cmd>
 edit-kinds = Create other entries
 
 edit-label-adoption-about = Solution
@@ -270,7 +270,7 @@ edit-refused-host =
     For IT: the web server must pass on the Host header, and the name must be listed in web.allowed_hosts.
 edit-refused-link =
     This link has already been used or has expired. Saved proposals are kept.
-    To get a new link, run: { $kreisnetz } web --edit
+    To get a new link, run: <cmd>{ $kreisnetz } web --edit</cmd>
 edit-refused-login =
     You must be signed in to edit.
     For IT: the web server must send exactly one Remote-User header with the login name.

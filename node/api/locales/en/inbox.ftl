@@ -1,6 +1,6 @@
 inbox-about-own = Concerns “{ $title }”.
 inbox-charter = Charter { $version }
-inbox-charter-next = Details: { $kreisnetz } charter
+inbox-charter-next = Details: <cmd>{ $kreisnetz } charter</cmd>
 inbox-charter-others =
     { $change }; { $count ->
         [one] 1 other change
@@ -24,7 +24,7 @@ inbox-questions = { $count ->
         [one] 1 open question
        *[other] { $count } open questions
     }
-inbox-read = Mark as read: { $kreisnetz } inbox read { QUOTE($id) }
+inbox-read = Mark as read: <cmd>{ $kreisnetz } inbox read { QUOTE($id) }</cmd>
 inbox-vouch-request = An identity with the name { $name } asks for your vouch. Anybody can claim a name: call the number on its official website and compare the check digits { $digits }
 inbox-what-adoption = adoption
 inbox-what-all_clear = all-clear

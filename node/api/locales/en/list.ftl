@@ -5,7 +5,7 @@ list-column-type = TYPE
 list-column-users = USERS
 list-count = { $shown } of { $total }.
 list-count-more = { $shown } of { $total } (more: --offset { $offset }).
-list-legend = Entries with { $mark } have files. Details: { $kreisnetz } show NO
+list-legend = Entries with { $mark } have files. Details: <cmd>{ $kreisnetz } show NO</cmd>
 list-more = { $count } more
 list-neighbours = Members nearest to { $county }, from centre to centre
 list-no-members = No members.
@@ -14,5 +14,5 @@ list-past-end = 0 of { $total }. Choose a smaller --offset, or leave it out.
 list-total = { $total ->
         [one] 1 entry
        *[other] { $total } entries
-    }, { $files } with files ({ $mark }). Details: { $kreisnetz } show NO
-list-total-cut = { $total } entries, { $shown } of them here. To narrow the list: { $kreisnetz } list topics
+    }, { $files } with files ({ $mark }). Details: <cmd>{ $kreisnetz } show NO</cmd>
+list-total-cut = { $total } entries, { $shown } of them here. To narrow the list: <cmd>{ $kreisnetz } list topics</cmd>

@@ -1,6 +1,6 @@
 note-line = note: { $text }
 note-not-compared = Could not compare with another node: { $why }. Continuing with the stored data, which may be outdated.
-note-old = note: data as of { $as_of }; to refresh it: { $kreisnetz } sync
+note-old = note: data as of { $as_of }; to refresh it: <cmd>{ $kreisnetz } sync</cmd>
 note-row = row { $row } of "{ $list }" is { $ref }
 note-store = note: the node is not running; data as of { $as_of }
 note-web-edit = The link works once, within an hour, and ends any earlier session. Whoever opens it can publish for your county. From another computer, run first: ssh -L { $port }:127.0.0.1:{ $port } THIS_MACHINE

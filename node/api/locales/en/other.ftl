@@ -5,7 +5,7 @@ according-to = { $text } (according to { $name })
 acknowledge-done = Acknowledged.
 acknowledge-go-on = Acknowledge them? [y/n]
 acknowledge-nothing = There is nothing to acknowledge.
-acknowledge-plan = Acknowledge these heads only if somebody restored or cloned this machine. The foreign changes then stay published, and the catalog from before them is no longer kept. If nobody did, the signing key is stolen: run `{ $kreisnetz } recover --stolen` instead.
+acknowledge-plan = Acknowledge these heads only if somebody restored or cloned this machine. The foreign changes then stay published, and the catalog from before them is no longer kept. If nobody did, the signing key is stolen: run `<cmd>{ $kreisnetz } recover --stolen</cmd>` instead.
 
 admission-admitted = admitted
 admission-blocked = blocked
@@ -31,7 +31,7 @@ adoptions-count =
         [0] {""}
        *[other] , { $newer } with another version at the publisher
     }.
-adoptions-next-none = Next: { $kreisnetz } search WORD
+adoptions-next-none = Next: <cmd>{ $kreisnetz } search WORD</cmd>
 adoptions-none = No adoption was found.
 
 adoptions-services = Also in use, because your services run on it: { $names }
@@ -94,9 +94,9 @@ config-effective = The value is { $value } ({ $origin }).
 config-ignored = The node will not start until these settings are corrected or removed.
 config-no-backups = note: the folder { $folder } is missing or cannot be reached. Backups fail until that is corrected.
 config-ok = The settings are valid.
-config-set = { $key } is now { $value }. Undo: { $kreisnetz } config { $undo }
+config-set = { $key } is now { $value }. Undo: <cmd>{ $kreisnetz } config { $undo }</cmd>
 config-set-but = note: the node will not start with these settings: { $why }
-config-set-restart = To apply it, restart the node; as a service: sudo systemctl restart { $service_unit }
+config-set-restart = To apply it, restart the node; as a service: <cmd>sudo systemctl restart { $service_unit }</cmd>
 config-unpublishable = note: { $address } will not be published. network.external needs a public host name, a public IP address or one in network.private_ranges, and port 443 or a port from 1024. https:// needs a host name.
 config-unset = Removed { $key } from { $file }.
 config-unset-absent = { $key } is not set in { $file }. Nothing was changed.
@@ -116,8 +116,8 @@ connect-counts =
     }
 connect-digits = Check digits of the charter: { $digits }
 connect-done = Network "{ $network }": { $counts }, signatures verified
-connect-next = Next: { $kreisnetz } search WORD · { $kreisnetz } list · { $kreisnetz } web
-connect-next-init = Next, unless you are a member there already, ask for vouches: { $kreisnetz } init
+connect-next = Next: <cmd>{ $kreisnetz } search WORD</cmd> · <cmd>{ $kreisnetz } list</cmd> · <cmd>{ $kreisnetz } web</cmd>
+connect-next-init = Next, unless you are a member there already, ask for vouches: <cmd>{ $kreisnetz } init</cmd>
 connect-other-charter = This folder follows the charter of "{ $own }" (version { $own_version }, digits { $own_digits }). What you entered leads to another one: "{ $new }" (version { $new_version }, digits { $new_digits }).
 connect-private = The invitation names internal addresses, which Kreisnetz does not normally connect to. These are now allowed: { $ranges } (setting network.private_ranges)
 connect-replace = Your identity and your entries stay. If in doubt, call a trustee and compare the digits. Follow the other charter? [y/n]
@@ -181,17 +181,17 @@ download-done = Saved { $title } to { $to }: { $count ->
        *[other] { $count } files
     }, { $size }, signed by { $name }
 download-install = Install it and remove the affected version.
-download-next = If you use it, tell the others: { $kreisnetz } adopt { QUOTE($ref) }
-download-next-update = Once you use this version: { $kreisnetz } adopt { QUOTE($ref) } --update
+download-next = If you use it, tell the others: <cmd>{ $kreisnetz } adopt { QUOTE($ref) }</cmd>
+download-next-update = Once you use this version: <cmd>{ $kreisnetz } adopt { QUOTE($ref) } --update</cmd>
 download-package = Ready to install: { $path }
-download-resolve = Then end the warning: { $kreisnetz } resolve { QUOTE($ref) } --gone
+download-resolve = Then end the warning: <cmd>{ $kreisnetz } resolve { QUOTE($ref) } --gone</cmd>
 download-start = Start with { $path }
 export-done =
     { $file }: { $catalogs ->
         [one] 1 catalog
        *[other] { $catalogs } catalogs
     }, { $size }
-export-next = Next: { $kreisnetz } import { QUOTE($file) }
+export-next = Next: <cmd>{ $kreisnetz } import { QUOTE($file) }</cmd>
 export-sha256 = SHA-256
 export-skipped = without a catalog so far: { $names }
 export-would =
@@ -204,7 +204,7 @@ failure-asked = { $summary }; asked: { $asked }
 failure-code = [{ $slug }, exit { $exit }]
 failure-example = for example: { $line }
 failure-first = error: { $text }
-failure-help = help: kreisnetz help { $topic }
+failure-help = help: <cmd>kreisnetz help { $topic }</cmd>
 failure-hint = hint: { $text }
 failure-more = {"       "}{ $text }
 failure-more-problems = … and { $count } more, which --json lists
@@ -217,7 +217,7 @@ failure-suggestions =
 failure-unreached-list =
     { $summary }
     { $unreached }
-file-next = Next: { $kreisnetz } adopt { QUOTE($ref) }
+file-next = Next: <cmd>{ $kreisnetz } adopt { QUOTE($ref) }</cmd>
 file-saved = { $path }, { $size }: written to { $to }
 file-would-fetch = { $path }, { $size }, of which { $missing } to fetch from { $holders }.
 file-would-held = { $path }, { $size }: here already.
@@ -234,7 +234,7 @@ finding-on-service = about the service "{ $title }"
 finding-participants = { $count } people took part.
 finding-period = Covers the time { $period }.
 
-first-step = Share a first document, with the starter content: { $kreisnetz } publish konzept.pdf --starter
+first-step = Share a first document, with the starter content: <cmd>{ $kreisnetz } publish konzept.pdf --starter</cmd>
 found-address = Public host name of this machine, such as kreisnetz.kreis.example (empty if others cannot reach it):
 
 freshness-current = current
@@ -249,22 +249,22 @@ greeting =
     Welcome to kreisnetz, where German counties share their digital solutions.
 
     Get the catalogs, with an invitation from any member:
-    {"  "}{ $kreisnetz } connect INVITATION
+    {"  "}<cmd>{ $kreisnetz } connect INVITATION</cmd>
 
     See what there is:
-    {"  "}{ $kreisnetz } list
+    {"  "}<cmd>{ $kreisnetz } list</cmd>
 
     Find a solution, in your own words:
-    {"  "}{ $kreisnetz } search volunteers
+    {"  "}<cmd>{ $kreisnetz } search volunteers</cmd>
 
     See what the first hit costs and who uses it:
-    {"  "}{ $kreisnetz } show 1
+    {"  "}<cmd>{ $kreisnetz } show 1</cmd>
 
     Offer a solution of your own:
-    {"  "}{ $kreisnetz } new asset
+    {"  "}<cmd>{ $kreisnetz } new asset</cmd>
 
-    More commands: kreisnetz help
-    Auf Deutsch: kreisnetz --lang de
+    More commands: <cmd>kreisnetz help</cmd>
+    Auf Deutsch: <cmd>kreisnetz --lang de</cmd>
 handover-files-held = The files of { $slug } are held by: { $names }
 
 head-first = first
@@ -368,11 +368,11 @@ lapsing =
         [one] This ends the membership of 1 publisher, whose
        *[other] This ends the membership of { $count } publishers, whose
     } entries then leave every search:
-lapsing-unknown = Who lapses as a result cannot be computed without the other catalogs. Check with { $kreisnetz } pending once the node runs.
+lapsing-unknown = Who lapses as a result cannot be computed without the other catalogs. Check with <cmd>{ $kreisnetz } pending</cmd> once the node runs.
 layout-names = 10
 layout-see = See: { $command }
 
-leave-done = You have left, and the keys are destroyed. Disable the service, and keep the recovery sheet: { $kreisnetz } recover undoes this.
+leave-done = You have left, and the keys are destroyed. Disable the service, and keep the recovery sheet: <cmd>{ $kreisnetz } recover</cmd> undoes this.
 leave-go-on = This is your last publication. It is handed over to the other members, if there are any, and then the keys on this machine are destroyed. Leave? [y/n]
 leave-title = { $name } leaves the network; its entries and vouches stay
 licence-official = official work (§ 5 UrhG)
@@ -391,23 +391,23 @@ mirror-mark = copied from { $source }, unverified
 mirror-variant = as published by { $name }
 money = €{ $amount }
 
-next-answer = Add yours: { $kreisnetz } new --answer { QUOTE($ref) }
-next-details = Details: { $kreisnetz } show { QUOTE($ref) }
-next-download = Save it: { $kreisnetz } download { QUOTE($ref) }
-next-join = Report your interest: { $kreisnetz } adopt { QUOTE($ref) }
-next-publisher = More entries: { $kreisnetz } show { QUOTE($ref) }
-next-request = Ask the others: { $kreisnetz } new request --title { QUOTE($words) }
-next-request-task = Ask the others: { $kreisnetz } new request --task { QUOTE($id) } --title "…"
-next-similar = More like it: { $kreisnetz } show { QUOTE($ref) }
+next-answer = Add yours: <cmd>{ $kreisnetz } new --answer { QUOTE($ref) }</cmd>
+next-details = Details: <cmd>{ $kreisnetz } show { QUOTE($ref) }</cmd>
+next-download = Save it: <cmd>{ $kreisnetz } download { QUOTE($ref) }</cmd>
+next-join = Report your interest: <cmd>{ $kreisnetz } adopt { QUOTE($ref) }</cmd>
+next-publisher = More entries: <cmd>{ $kreisnetz } show { QUOTE($ref) }</cmd>
+next-request = Ask the others: <cmd>{ $kreisnetz } new request --title { QUOTE($words) }</cmd>
+next-request-task = Ask the others: <cmd>{ $kreisnetz } new request --task { QUOTE($id) } --title "…"</cmd>
+next-similar = More like it: <cmd>{ $kreisnetz } show { QUOTE($ref) }</cmd>
 
-next-topics = By topic: { $kreisnetz } list topics
+next-topics = By topic: <cmd>{ $kreisnetz } list topics</cmd>
 no = no
 not-stated = not stated
 nothing-written = Nothing was written. To do it, run the command without --dry-run.
 
 offer-begins = With this, { $release } of { $slug } is on offer.
 offer-changes = With this, { $release } of { $slug } is on offer instead of { $before }.
-offer-none = There is no version of { $slug } on offer. Publish a new one, or choose one with: { $kreisnetz } edit { QUOTE($slug) }@VERSION --latest
+offer-none = There is no version of { $slug } on offer. Publish a new one, or choose one with: <cmd>{ $kreisnetz } edit { QUOTE($slug) }@VERSION --latest</cmd>
     .form = There is then no version of { $slug } on offer. To offer a corrected or an earlier one, upload its file again.
 offer-stays = With this, { $release } of { $slug } stays on offer.
 origin-by = { $kind } by { $name }
@@ -432,7 +432,7 @@ peer-backoff = retried later
 peer-banned = banned
 peer-dialling = dialling
 
-peers-none = No other node is known yet. To invite a county: { $kreisnetz } invite
+peers-none = No other node is known yet. To invite a county: <cmd>{ $kreisnetz } invite</cmd>
 
 peers-others = { $count ->
         [one] 1 other node has no address, or is not needed at present.
@@ -557,7 +557,7 @@ update-affected = Affected: { $folder }
 update-ahead = { $folder } keeps { $version }. On offer is { $offered }, which is not newer.
 update-changed = changed
 update-closer = The folder is closer to { $closer }.
-update-command = Update the folder: { $kreisnetz } update { QUOTE($folder) }
+update-command = Update the folder: <cmd>{ $kreisnetz } update { QUOTE($folder) }</cmd>
 update-compared = Files of { $release }: { $equal } equal, { $count } changed or missing.
 update-conflict-added = { $path }: the release adds this file, but something of yours is in its way.
 update-conflict-changed = { $path }: you have changed it, and the release changes this:
@@ -569,7 +569,7 @@ update-declined = { $folder } keeps { $version }. You chose it while { $offered 
 update-done = { $folder } now holds { $ref }, { $after }
 update-files = Files: { $added } added, { $changed } changed, { $removed } removed.
 update-files-unknown = The files cannot be compared, because nobody reachable has both lists.
-update-forget = Drop it from this list: { $kreisnetz } update { QUOTE($folder) } --forget
+update-forget = Drop it from this list: <cmd>{ $kreisnetz } update { QUOTE($folder) } --forget</cmd>
 update-forgotten = { $folder } is no longer listed. You are still warned of a recall of { $ref }, { $version }
 update-from-go-on = Does { $folder } hold { $release }? [y/n]
 update-go-on = Update the folder? [y/n]
@@ -592,9 +592,9 @@ update-state-missing = no longer exists
 update-state-no-offer = nothing on offer
 update-state-outdated = update available
 update-state-unconfirmed = known only from a backup
-update-take = To take it anyway: { $kreisnetz } update { QUOTE($folder) } --version { QUOTE($version) }
+update-take = To take it anyway: <cmd>{ $kreisnetz } update { QUOTE($folder) } --version { QUOTE($version) }</cmd>
 update-versions = { $version }, on offer: { $offer }
-update-warned = A warning about this version is open. Read it: { $kreisnetz } inbox
+update-warned = A warning about this version is open. Read it: <cmd>{ $kreisnetz } inbox</cmd>
 update-would-finish = An update of { $folder } was interrupted. Without --dry-run, it is finished first.
 use-ended =
     { $count ->
@@ -638,7 +638,7 @@ view-not-admitted = { $name } is not admitted to the network. Anybody can claim 
 view-package = Package
 view-plans = Plans
 view-price = Price
-view-readme = Read its README: { $kreisnetz } show { QUOTE($ref) } --readme
+view-readme = Read its README: <cmd>{ $kreisnetz } show { QUOTE($ref) } --readme</cmd>
 view-related = Related
 view-reports = { $count ->
         [one] 1 report.

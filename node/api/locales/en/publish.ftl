@@ -45,7 +45,7 @@ publish-new-entry = { $count ->
         [one] This makes a new entry.
        *[other] This makes { $count } new entries.
     } For a new version of one of your entries, use --replace SLUG.
-publish-next-alone = Next: { $kreisnetz } web · { $kreisnetz } export site FOLDER · { $kreisnetz } invite
+publish-next-alone = Next: <cmd>{ $kreisnetz } web</cmd> · <cmd>{ $kreisnetz } export site FOLDER</cmd> · <cmd>{ $kreisnetz } invite</cmd>
 publish-not-held = No other node is known to hold this yet. Keep the node running; it passes the change on.
 publish-nothing = Nothing to publish; the catalog of { $name } stays as it is.
 publish-nothing-ever = Nothing to publish; the catalog of { $name } has no entries yet.
@@ -64,7 +64,7 @@ publish-warnings-above = { $count ->
         [one] Please also read the warning above.
        *[other] Please also read the warnings above.
     }
-publish-what = Name what to publish, such as: { $kreisnetz } publish konzept.pdf. To write an entry: { $kreisnetz } new KIND
+publish-what = Name what to publish, such as: <cmd>{ $kreisnetz } publish konzept.pdf</cmd>. To write an entry: <cmd>{ $kreisnetz } new KIND</cmd>
 publish-whole-folder = the whole folder
 publish-withdraw = withdrawn
 publish-would = Would change the catalog of { $name }:

@@ -11,7 +11,7 @@ publisher-missing = Missing
 publisher-path = Admitted
 publisher-reader =
     This machine is a reader of the network "{ $network }" and has no identity.
-    To take part with your county: { $kreisnetz } init
+    To take part with your county: <cmd>{ $kreisnetz } init</cmd>
 publisher-rival = Rival
 publisher-vouched = admitted because members vouch for it
 publisher-voucher = Voucher

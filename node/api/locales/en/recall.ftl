@@ -30,13 +30,13 @@ recall-row-saved = { $count ->
     }
 recall-row-used = You use this version
 recall-steps =
-    1. Get the version on offer: { $kreisnetz } download { QUOTE($ref) }
+    1. Get the version on offer: <cmd>{ $kreisnetz } download { QUOTE($ref) }</cmd>
        If the publisher names another version as the fix, add @VERSION.
     2. Install it and remove the affected version.
-    3. End the warning: { $kreisnetz } resolve { QUOTE($affected) } --gone
+    3. End the warning: <cmd>{ $kreisnetz } resolve { QUOTE($affected) } --gone</cmd>
     If you decide to go on using the affected version, give --keep instead.
 recall-steps-no-fix =
-    Once you have removed the affected version: { $kreisnetz } resolve { QUOTE($affected) } --gone
+    Once you have removed the affected version: <cmd>{ $kreisnetz } resolve { QUOTE($affected) } --gone</cmd>
     If you decide to go on using it, give --keep instead.
 recall-text = RECALL of { $entry } ({ $versions }) by { $name } on { $day }: { $reason }
 recall-unknown-version = an unknown version

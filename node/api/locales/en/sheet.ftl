@@ -1,6 +1,6 @@
 sheet-data =
-    The data below is public. "{ $kreisnetz } recover --sheet FILE" reads it. If you
-    have only the paper and no backup, first run "{ $kreisnetz } connect INVITATION"
+    The data below is public. "<cmd>{ $kreisnetz } recover --sheet FILE</cmd>" reads it. If you
+    have only the paper and no backup, first run "<cmd>{ $kreisnetz } connect INVITATION</cmd>"
     with an invitation from any member.
 sheet-facts =
     { $name }
@@ -9,9 +9,9 @@ sheet-facts =
     Network: { $network }
     Created: { $day }
 sheet-no-charter =
-    The data below is public. "{ $kreisnetz } recover --sheet FILE" reads it. You also
+    The data below is public. "<cmd>{ $kreisnetz } recover --sheet FILE</cmd>" reads it. You also
     need the charter of your network: restore a backup, or first run
-    "{ $kreisnetz } connect INVITATION" with an invitation from any member.
+    "<cmd>{ $kreisnetz } connect INVITATION</cmd>" with an invitation from any member.
 sheet-purpose =
     This is your recovery key. Whoever has it can publish in your name. Print this
     sheet, put it in the safe, and delete the file. The key is stored nowhere else
@@ -24,7 +24,7 @@ sheet-purpose-shared =
 sheet-screen =
     This is your recovery key. Copy this page by hand and put it in the safe.
     It is stored nowhere and cannot be shown again. If the machine is lost or
-    broken into, you need it and the charter for: { $kreisnetz } recover
+    broken into, you need it and the charter for: <cmd>{ $kreisnetz } recover</cmd>
 
     For a printed sheet that includes the charter, press Ctrl-C and add
     --sheet FILE.html to the command
@@ -35,6 +35,6 @@ sheet-title =
     }
 sheet-use =
     If the machine is lost or broken into, or a disk or image has left your control:
-    install kreisnetz on a clean machine and run "{ $kreisnetz } recover". Type in the
+    install kreisnetz on a clean machine and run "<cmd>{ $kreisnetz } recover</cmd>". Type in the
     key; case does not matter. Check the name, the check digits and the list of
-    entries, confirm, and start the node. Help: kreisnetz help recovery
+    entries, confirm, and start the node. Help: <cmd>kreisnetz help recovery</cmd>

@@ -1,5 +1,5 @@
-show-also-county = "{ $name }" is also a publisher: { $kreisnetz } show { QUOTE($county) }/
-show-also-entry = "{ $name }" is also an entry: { $kreisnetz } show { QUOTE($ref) }
+show-also-county = "{ $name }" is also a publisher: <cmd>{ $kreisnetz } show { QUOTE($county) }/</cmd>
+show-also-entry = "{ $name }" is also an entry: <cmd>{ $kreisnetz } show { QUOTE($ref) }</cmd>
 show-altered = invisible characters were removed from its texts; --json has them
 show-basis-charter = the charter names it
 show-basis-none = not admitted

@@ -32,8 +32,8 @@ web-card-use = In use
 web-changes = What has changed
 web-check-digits = Check digits
 web-check-digits-use = to compare by telephone, at the number on the official website
-web-command-adopt = { $kreisnetz } adopt { QUOTE($value) }
-web-command-update = { $kreisnetz } adopt { QUOTE($value) } --update
+web-command-adopt = <cmd>{ $kreisnetz } adopt { QUOTE($value) }</cmd>
+web-command-update = <cmd>{ $kreisnetz } adopt { QUOTE($value) } --update</cmd>
 
 web-compare = Comparison
 web-compare-add = Add an entry
@@ -309,7 +309,7 @@ web-join-connect = This command copies all catalogs and verifies their signature
 web-join-contact = Whom to write to
 web-join-it = For your IT
 web-join-program = The program runs on Linux; everybody else needs only a browser.
-web-join-site = { $kreisnetz } connect ADDRESS-OF-THIS-PAGE
+web-join-site = <cmd>{ $kreisnetz } connect ADDRESS-OF-THIS-PAGE</cmd>
 web-join-text =
     Counties buy and build the same software, mostly without knowing of each other. kreisnetz is their shared catalog. It has no central operator: each county is responsible for its own entries.
     # What your county gains
@@ -434,7 +434,7 @@ web-news-text-revised = { $name } has changed an entry that we adopted.
 web-news-text-variant = { $name } has published a variant of “{ $about }”: { $title }
 web-news-text-withdrawn = { $name } no longer offers something that we adopted.
 web-news-tidy = Mark messages as done
-web-news-tidy-command = Your IT department can mark messages as done, with the command "{ $kreisnetz } inbox clear".
+web-news-tidy-command = Your IT department can mark messages as done, with the command "<cmd>{ $kreisnetz } inbox clear</cmd>".
 web-news-urgent = Please decide
 
 web-next = Next page
@@ -608,14 +608,14 @@ web-starting =
     } arrived so far.
 
 web-status = State of the node
-web-status-checks = Findings (details for IT: “{ $kreisnetz } status”)
+web-status-checks = Findings (details for IT: “<cmd>{ $kreisnetz } status</cmd>”)
 web-status-compared = comparison with others
 web-status-entries =
     { $value ->
         [one] Entry
        *[other] Entries
     }
-web-status-foreign = Our catalog was signed on another machine. For IT: if nobody restored or cloned this machine, the key is stolen; run “{ $kreisnetz } recover --stolen”. Otherwise run “{ $kreisnetz } acknowledge”.
+web-status-foreign = Our catalog was signed on another machine. For IT: if nobody restored or cloned this machine, the key is stolen; run “<cmd>{ $kreisnetz } recover --stolen</cmd>”. Otherwise run “<cmd>{ $kreisnetz } acknowledge</cmd>”.
 web-status-members =
     { $value ->
         [one] Member of the network
