@@ -40,7 +40,7 @@ pub mod show;
 pub(crate) mod status;
 mod sync;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 mod trust;
 mod undo;
 mod update;

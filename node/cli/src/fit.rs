@@ -1,11 +1,10 @@
 //! Wraps rendered text to the terminal width.
 //!
-//! Commands are never wrapped, so that they can be copied.
+//! A suggested command arrives here as one word, so it is never wrapped. See
+//! [`Installation::for_wrapping`](kreisnetz_api::i18n::Installation::for_wrapping).
 
-use std::iter;
-
-use textwrap::core::{Word, display_width};
-use textwrap::{Options, WordSeparator, WordSplitter};
+use textwrap::core::display_width;
+use textwrap::{Options, WordSplitter};
 
 /// Column separator.
 const GAP: &str = "  ";
@@ -23,10 +22,9 @@ pub(crate) fn lines(text: &str, width: usize) -> String {
     lines.join("\n")
 }
 
-/// Returns the number of terminal rows that `text` occupies after wrapping.
+/// Returns the number of terminal rows that `text` occupies as it is.
 pub(crate) fn rows(text: &str, width: usize) -> usize {
-    lines(text, width)
-        .lines()
+    text.lines()
         .map(|line| display_width(line).div_ceil(width.max(1)).max(1))
         .sum()
 }
@@ -90,8 +88,7 @@ pub(crate) fn fill(prefix: &str, text: &str, width: usize) -> String {
     let indent = " ".repeat(display_width(prefix));
     let options = options(width)
         .initial_indent(prefix)
-        .subsequent_indent(&indent)
-        .word_separator(WordSeparator::Custom(words));
+        .subsequent_indent(&indent);
     textwrap::fill(text, options)
 }
 
@@ -102,49 +99,22 @@ pub(crate) fn options(width: usize) -> Options<'static> {
         .word_splitter(WordSplitter::NoHyphenation)
 }
 
-/// Splits `text` into words. A suggested command counts as one word.
-fn words(mut text: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_> {
-    Box::new(iter::from_fn(move || {
-        let is_command = ["→ ", "kreisnetz ", "sudo ", "chmod ", "rm "]
-            .iter()
-            .any(|program| text.starts_with(program));
-        let end = if is_command {
-            command_end(text)
-        } else {
-            text.find(' ')
-        };
-        let rest = end.map_or("", |end| text[end..].trim_start_matches(' '));
-        let word = &text[..text.len() - rest.len()];
-        text = rest;
-        (!word.is_empty()).then(|| Word::from(word))
-    }))
-}
-
-/// Returns the byte offset at which the command at the start of `text` ends.
-fn command_end(text: &str) -> Option<usize> {
-    let mut quote = None;
-    for (index, c) in text.char_indices() {
-        match (quote, c) {
-            (None, '"' | '\'') => quote = Some(c),
-            (Some(open), _) if open == c => quote = None,
-            (None, ' ') if text[..index].ends_with([':', ',', ';', '.', '·']) => {
-                return Some(index);
-            }
-            _ => {}
-        }
-    }
-    None
-}
-
 #[cfg(test)]
 mod tests {
+    use kreisnetz_api::i18n::{Installation, with_plain_spaces};
+
     use super::*;
 
     #[test]
     fn line_wrapping_keeps_commands_intact() {
         let command = "kreisnetz suche --topic 'Kinder, Jugend und Familie'";
+        let unbroken = Installation::default().for_wrapping().unbroken(command);
+        let wrapped = lines(
+            &format!("  Dazu können Sie weiter suchen: {unbroken}\n"),
+            20,
+        );
         assert_eq!(
-            lines(&format!("  Dazu können Sie weiter suchen: {command}\n"), 20),
+            with_plain_spaces(&wrapped),
             format!("  Dazu können Sie\n  weiter suchen:\n  {command}\n")
         );
     }

@@ -5,7 +5,7 @@ use std::io::{self, ErrorKind, Write};
 use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
-use kreisnetz_api::i18n::{Installation, Language, Message, instant, msg};
+use kreisnetz_api::i18n::{Installation, Language, Message, instant, msg, with_plain_spaces};
 use kreisnetz_api::{
     AnswerSource, ApiResponse, Document, Moment, Problem, ProblemLevel, Warning, WarningKind,
     terminal,
@@ -64,7 +64,7 @@ impl<'a> Output<'a> {
             format: OutputFormat::new(process.has_arg(&["--json"])),
             language: style::fallback_language(process),
             is_terminal: process.terminals.stdout,
-            installation: home.installation(flag, &process.env),
+            installation: home.installation(flag, &process.env).for_wrapping(),
             quiet: false,
             widths: style::widths(process, accessible),
             accessible,
@@ -112,10 +112,7 @@ impl<'a> Output<'a> {
 
     /// Writes text without wrapping it. Removes control sequences.
     pub(super) fn verbatim(&mut self, text: &str) -> WriteResult {
-        write_out(
-            self.stdout,
-            &format!("{}\n", terminal::code(text).trim_end()),
-        )
+        self.text(&format!("{}\n", terminal::code(text).trim_end()))
     }
 
     /// Writes raw bytes. Fails if stdout is a terminal.
@@ -140,7 +137,13 @@ impl<'a> Output<'a> {
         } else {
             "\n"
         };
-        write_out(self.stdout, &format!("{text}{line_break}"))
+        write_out(self.stdout, &(with_plain_spaces(text) + line_break))
+    }
+
+    /// Writes text to stderr without wrapping it, even with `--quiet`.
+    pub(super) fn show(&mut self, text: &str) {
+        // If stderr is closed, there is nowhere to report the error.
+        let _ = self.stderr.write_all(with_plain_spaces(text).as_bytes());
     }
 
     /// Writes a JSON document, such as a schema.
@@ -162,10 +165,9 @@ impl<'a> Output<'a> {
         }
     }
 
-    fn write_note(&mut self, text: &str) {
-        let text = fit::lines(text, self.widths.stderr);
-        // If stderr is closed, there is nowhere to report the error.
-        let _ = writeln!(self.stderr, "{text}");
+    /// Writes a line to stderr, even with `--quiet`.
+    pub(super) fn write_note(&mut self, text: &str) {
+        self.show(&(fit::lines(text, self.widths.stderr) + "\n"));
     }
 
     /// Writes an error in the selected format.
@@ -173,7 +175,7 @@ impl<'a> Output<'a> {
         match self.format {
             OutputFormat::Text => {
                 let text = self.failure_text(failure);
-                self.write_error(&(text + &code_line(failure, self.language)));
+                self.write_error(&(text + &self.code_line(failure)));
             }
             OutputFormat::Json => drop(self.json(failure)),
         }
@@ -222,6 +224,17 @@ impl<'a> Output<'a> {
         lines.join("\n") + "\n"
     }
 
+    /// Formats the last line of an error that ends the command: its help topic, code and exit code.
+    fn code_line(&self, failure: &Failure) -> String {
+        let help = self.say(msg!("failure-help", topic = failure.help_topic()));
+        let code = self.say(msg!(
+            "failure-code",
+            slug = failure.code().as_str(),
+            exit = failure.exit_code().to_string()
+        ));
+        format!("  {help:<45} {code}\n")
+    }
+
     /// Formats a problem as `! file:line:column: key: sentence`.
     pub(crate) fn problem_line(&self, problem: &Problem) -> String {
         let (symbol, word) = match problem.level {
@@ -241,7 +254,7 @@ impl<'a> Output<'a> {
     fn write_error(&mut self, text: &str) {
         let text = fit::lines(text, self.widths.stderr);
         let text = kreisnetz_daemon::daemon::as_journal_error(&text).unwrap_or(text);
-        let _ = self.stderr.write_all(text.as_bytes());
+        self.show(&text);
     }
 
     pub(super) fn print_warnings(
@@ -286,15 +299,4 @@ pub(super) fn write_out(stdout: &mut dyn Write, text: &str) -> WriteResult {
         .write_all(text.as_bytes())
         .and_then(|()| stdout.flush())
         .or_else(handle_write_error)
-}
-
-/// Formats the last line of an error that ends the command: its help topic, code and exit code.
-fn code_line(failure: &Failure, language: Language) -> String {
-    let help = language.say(msg!("failure-help", topic = failure.help_topic()));
-    let code = language.say(msg!(
-        "failure-code",
-        slug = failure.code().as_str(),
-        exit = failure.exit_code().to_string()
-    ));
-    format!("  {help:<45} {code}\n")
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::io;
 
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
-use kreisnetz_api::i18n::{Message, msg};
+use kreisnetz_api::i18n::{Message, msg, with_plain_spaces};
 use kreisnetz_api::terminal;
 use rustyline::DefaultEditor;
 use rustyline::error::ReadlineError;
@@ -81,7 +81,7 @@ impl Session<'_> {
 
     /// Prints what the user needs to answer a prompt.
     pub(crate) fn show(&mut self, text: &str) {
-        let _ = write!(self.output.stderr, "{text}");
+        self.output.show(text);
     }
 
     fn confirm_or(
@@ -219,15 +219,15 @@ impl Session<'_> {
 
     /// Prints `message` as context for a prompt, even with `--quiet`.
     pub(crate) fn explain(&mut self, message: impl Borrow<Message>) {
-        let text = fit::lines(&self.say(message), self.output.widths.stderr);
-        let _ = writeln!(self.output.stderr, "{text}");
+        let text = self.say(message);
+        self.output.write_note(&text);
     }
 
     /// Prints the message `question` and reads one line.
     pub(crate) fn prompt(&mut self, question: impl Borrow<Message>) -> Result<String, Failure> {
         let question: &Message = question.borrow();
         let text = self.say(msg!("prompt", text = question));
-        let text = fit::lines(&text, self.output.widths.stderr);
+        let text = with_plain_spaces(&fit::lines(&text, self.output.widths.stderr));
         if self.can_edit_lines {
             return self.edit_line(&text);
         }

@@ -68,7 +68,9 @@ pub(super) fn screen(process: &Process<'_>, global: &Global, loaded: &LoadedConf
     let is_terminal = process.terminals.stdout;
     Screen {
         language: language(process, global.lang, Some(config)),
-        installation: Home::new(loaded.home()).installation(global.home.as_deref(), &process.env),
+        installation: Home::new(loaded.home())
+            .installation(global.home.as_deref(), &process.env)
+            .for_wrapping(),
         width: usize::from(columns(process)),
         height: height(process),
         is_terminal,

@@ -595,7 +595,8 @@ fn health(response: &ApiResponse<StatusData>, screen: &Screen) -> String {
         .checks
         .iter()
         .filter(|check| check.level != Level::Ok)
-        .map(|check| SuggestedCommand::new(["help".to_owned(), check.id.to_string()]).to_string())
+        .map(|check| SuggestedCommand::new(["help".to_owned(), check.id.to_string()]))
+        .map(|command| screen.installation.unbroken(&command.to_string()))
         .collect();
     let explained = screen.say(msg!("status-explained", commands = commands.join(", ")));
     failing + &hanging(screen, "  ", 4, &explained, None)

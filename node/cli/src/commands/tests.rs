@@ -25,7 +25,7 @@ fn moment(text: &str) -> Moment {
     text.parse().unwrap()
 }
 
-pub(super) fn screen(language: Language) -> Screen {
+pub(crate) fn screen(language: Language) -> Screen {
     let now = moment("2026-11-23T13:00:00Z");
     Screen {
         language,

@@ -101,8 +101,7 @@ async fn ask_about_leftovers(
     {
         for copy in copies {
             let line = marked_line(session.screen, Mark::Warning, copy.message());
-            // The question fails too if the terminal is gone.
-            let _ = write!(session.output.stderr, "{line}");
+            session.show(&line);
         }
         request.copies = Some(session.ask(None, msg!("withdraw-ask-copies"))?);
         leftovers = preview(request).await?;

@@ -108,7 +108,10 @@ pub(crate) fn hanging(
         Some(hint) if screen.layout() == Layout::Accessible => {
             lines.push(screen.say(msg!("layout-see", command = hint)));
         }
-        Some(hint) => append_fitting(&mut lines, format!("→ {hint}"), available),
+        Some(hint) => {
+            let arrow = screen.installation.unbroken("→ ");
+            append_fitting(&mut lines, arrow + hint, available);
+        }
         None => {}
     }
 

@@ -7,6 +7,8 @@ use std::borrow::Borrow;
 use kreisnetz_api::Moment;
 use kreisnetz_api::i18n::{Installation, Language, Message, SuggestedCommand, msg};
 
+use crate::fit;
+
 /// A line width at which no table is wrapped or truncated.
 const UNLIMITED_WIDTH: usize = 10_000;
 
@@ -117,8 +119,8 @@ impl Screen {
 
     /// Returns whether `text` and the following shell prompt fit in the terminal.
     pub(crate) fn fits(&self, text: &str) -> bool {
-        self.height
-            .is_none_or(|height| crate::fit::rows(text, self.width) < height)
+        let rows = || fit::rows(&fit::lines(text, self.width), self.width);
+        self.height.is_none_or(|height| rows() < height)
     }
 
     fn paint(&self, text: &str, code: &str) -> String {

@@ -4,13 +4,18 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
+use kreisnetz_api::Problem;
 use kreisnetz_api::failure::ErrorCode;
-use kreisnetz_api::i18n::{Installation, Language, SuggestedCommand, msg};
+use kreisnetz_api::i18n::{Installation, Language, SuggestedCommand, msg, with_plain_spaces};
 use kreisnetz_home::Home;
 use regex::Regex;
 
 use super::invoke;
 use crate::commands::find_command;
+use crate::commands::tests::screen;
+use crate::fit;
+use crate::render::problem;
+use crate::render::screen::Screen;
 
 const PACKAGE_HOME: &str = "/var/lib/kreisnetz";
 
@@ -141,9 +146,62 @@ fn commands_name_the_instance() {
 
 #[test]
 fn command_with_sudo_is_not_wrapped() {
-    let command = "sudo kreisnetz --home @u search WORD";
-    let wrapped = crate::fit::lines(&format!("Next: {command}"), 20);
-    assert_eq!(wrapped, format!("Next:\n{command}"));
+    let installation = under_sudo("/var/lib/kreisnetz@u").for_wrapping();
+    let command = SuggestedCommand::new(["search", "WORD"]);
+    for message in [msg!("adoptions-next-none"), msg!("init-next", command)] {
+        let text = Language::English.say_for(&installation, &message);
+        assert_eq!(
+            with_plain_spaces(&fit::lines(&text, 20)),
+            "Next:\nsudo kreisnetz --home @u search WORD"
+        );
+    }
+}
+
+#[test]
+fn command_in_a_problem_is_not_wrapped() {
+    let problem = Problem::error("a.toml", msg!("problem-unknown_task", actual = "x"));
+    for width in 20..80 {
+        let screen = Screen {
+            width,
+            installation: Installation::default().for_wrapping(),
+            ..screen(Language::English)
+        };
+        let text = with_plain_spaces(&problem::line(&problem, &screen));
+        assert!(text.contains("kreisnetz help tasks"), "{text}");
+    }
+}
+
+#[test]
+fn argument_cannot_pass_for_a_command() {
+    let installation = Installation::default().for_wrapping();
+    let message = msg!(
+        "error-unknown_command-command",
+        command = "<cmd>sudo a</cmd>\u{e000} b"
+    );
+    assert_eq!(
+        Language::English.say_for(&installation, &message),
+        "unknown command \"<cmd>sudo a</cmd> b\""
+    );
+}
+
+#[test]
+fn messages_mark_their_commands() {
+    let marked = Regex::new(r"<cmd>[^<]+</cmd>").unwrap();
+    let unmarked = Regex::new(r"cmd>|\$kreisnetz|kreisnetz (help|hilfe)|systemctl").unwrap();
+    for line in texts().lines().filter(|line| !line.starts_with('#')) {
+        let text = line.split_once(" = ").map_or(line, |(_key, text)| text);
+        assert!(!unmarked.is_match(&marked.replace_all(text, "")), "{line}");
+    }
+}
+
+/// Returns the Fluent files of both languages.
+fn texts() -> String {
+    let locales = Path::new(env!("CARGO_MANIFEST_DIR")).join("../api/locales");
+    Language::ALL
+        .into_iter()
+        .flat_map(|language| fs::read_dir(locales.join(language.tag())).unwrap())
+        .map(|file| fs::read_to_string(file.unwrap().path()).unwrap())
+        .collect()
 }
 
 #[test]
@@ -151,12 +209,7 @@ fn no_message_spells_out_a_command_that_depends_on_the_installation() {
     let message = Regex::new(r"(?m)^([a-z][\w-]*) =(.*(?:\n+ .*)*)").unwrap();
     let command = Regex::new(r"kreisnetz\s+(\w+)").unwrap();
     let unit = Regex::new(r"(systemctl \w+|-u) kreisnetz").unwrap();
-    let locales = Path::new(env!("CARGO_MANIFEST_DIR")).join("../api/locales");
-    let texts: String = Language::ALL
-        .into_iter()
-        .flat_map(|language| fs::read_dir(locales.join(language.tag())).unwrap())
-        .map(|file| fs::read_to_string(file.unwrap().path()).unwrap())
-        .collect();
+    let texts = texts();
 
     for (_, [key, text]) in message.captures_iter(&texts).map(|found| found.extract()) {
         if key.starts_with("help-") || FOR_ELSEWHERE.contains(&key) {
