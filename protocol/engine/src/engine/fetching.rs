@@ -49,18 +49,29 @@ impl<P: Clone + Ord> Engine<P> {
         for source in &sources {
             let due = self.neighbours[&source.peer].retries.due(lane, now);
             let publishers = due.filter_map(|(_, need)| need.publisher());
-            let mut candidates: Vec<PublisherId> = publishers.take(CANDIDATES_MAX).collect();
+            let candidates: Vec<PublisherId> = publishers.take(CANDIDATES_MAX).collect();
 
-            let count = candidates.len();
-            candidates.retain(|publisher| !self.set_aside(&source.peer, *publisher));
-            has_set_aside |= candidates.len() < count;
-
-            let chosen = self.choose(source, &sources, &candidates, is_urgent);
+            let mut chosen = Vec::new();
+            for publisher in candidates {
+                if self.set_aside(&source.peer, publisher) {
+                    has_set_aside = true;
+                } else if !self.is_first(source, &sources, publisher) {
+                    yielded = yielded.or(Some(publisher));
+                } else if !is_urgent && !self.pulls.history(&publisher).is_alone {
+                    chosen.push(publisher);
+                    if chosen.len() >= self.pulls.batch_size() {
+                        break;
+                    }
+                } else if chosen.is_empty() {
+                    // This catalog needs a request of its own.
+                    chosen.push(publisher);
+                    break;
+                }
+            }
             if !chosen.is_empty() {
                 self.start_pull(source, chosen);
                 return true;
             }
-            yielded = yielded.or(candidates.first().copied());
         }
         // Many sources offer the same catalog. Starting over after each would rank them all again.
         if has_set_aside {
@@ -119,32 +130,6 @@ impl<P: Clone + Ord> Engine<P> {
                 && self.is_members_node(peer)
                 && self.tries(peer, &publisher) == 0
         })
-    }
-
-    /// Picks the catalogs for one request to `source`.
-    fn choose(
-        &self,
-        source: &Source<P>,
-        sources: &[Source<P>],
-        candidates: &[PublisherId],
-        is_urgent: bool,
-    ) -> Vec<PublisherId> {
-        let is_batched =
-            |publisher: &PublisherId| !is_urgent && !self.pulls.history(publisher).is_alone;
-        let mut its_turn = candidates
-            .iter()
-            .copied()
-            .filter(|publisher| self.is_first(source, sources, *publisher));
-
-        let Some(first) = its_turn.next() else {
-            return Vec::new();
-        };
-        let mut chosen = vec![first];
-        if is_batched(&first) {
-            let others = its_turn.filter(is_batched);
-            chosen.extend(others.take(self.pulls.batch_size() - 1));
-        }
-        chosen
     }
 
     fn start_pull(&mut self, source: &Source<P>, publishers: Vec<PublisherId>) {
