@@ -2,7 +2,7 @@
 //!
 //! A round runs after changes, but on average at most once every few seconds, and less often if it is slow. It
 //! decides what is kept (see `retention`), and what is missing. The publishers then get turns to supply
-//! their files. A turn can outlast many rounds.
+//! their files. A turn can outlast many rounds, so small sets have turns of their own.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -40,8 +40,10 @@ const IDLE_RETRIES_MAX: usize = 12;
 const IDLE_BACKOFF_MAX: u64 = 8;
 /// Maximum number of rounds between two garbage collections.
 const GC_EVERY_ROUNDS: u64 = 30;
-/// Maximum number of publishers whose files are fetched at the same time.
+/// Maximum number of publishers whose large sets are fetched at the same time, and likewise for small ones.
 const TURNS_MAX: usize = 8;
+/// Maximum size of a small set. Its author may be waiting until we have it.
+const SMALL_BYTES_MAX: u64 = 8 << 20;
 /// Maximum duration of one publisher's turn.
 const TURN_TIMEOUT: Duration = Duration::from_secs(120);
 /// The file sets to fetch, for each of their publishers.
@@ -132,16 +134,18 @@ impl Housekeeping {
 
     /// Runs housekeeping until `stop` is cancelled.
     pub(super) async fn run(&self, stop: CancellationToken) {
-        let (sender, receiver) = mpsc::channel(1);
+        let (small, small_rx) = mpsc::channel(1);
+        let (large, large_rx) = mpsc::channel(1);
         tokio::select! {
             () = stop.cancelled() => {}
-            () = self.run_rounds(sender) => {}
-            () = self.run_turns(receiver) => {}
+            () = self.run_rounds(small, large) => {}
+            () = self.run_turns(small_rx) => {}
+            () = self.run_turns(large_rx) => {}
         }
     }
 
     /// Plans the rounds, and sends what each of them is to fetch.
-    async fn run_rounds(&self, turns: mpsc::Sender<Due>) {
+    async fn run_rounds(&self, small_turns: mpsc::Sender<Due>, large_turns: mpsc::Sender<Due>) {
         let mut changes = self.store_view.changes();
         let mut fork_changes = self.store_view.fork_changes();
         let mut retries = Retries::default();
@@ -166,9 +170,12 @@ impl Housekeeping {
             let pause = throttle::pause_after(start.elapsed(), self.round_pause);
             let earliest = pauses.next_round(Instant::now(), pause);
 
-            let due = self.by_publisher(retries.due(&missing));
-            if turns.send(due).await.is_err() {
-                return;
+            let due = retries.due(&missing).iter().cloned();
+            let (small, large) = due.partition(|(asset, _)| asset.summary.bytes <= SMALL_BYTES_MAX);
+            for (turns, sets) in [(&small_turns, small), (&large_turns, large)] {
+                if turns.send(self.by_publisher(sets)).await.is_err() {
+                    return;
+                }
             }
 
             let next_round = async {
@@ -218,14 +225,13 @@ impl Housekeeping {
     }
 
     /// Groups assets by their publisher, and omits those of unknown publishers.
-    fn by_publisher(&self, missing: &[(AssetFiles, Purpose)]) -> Due {
+    fn by_publisher(&self, missing: Vec<(AssetFiles, Purpose)>) -> Due {
         let derived = self.store_view.snapshot().derived;
         let mut groups = Due::new();
-        for item in missing {
-            let (asset, _) = item;
+        for (asset, purpose) in missing {
             let publisher = asset.entry_key.publisher;
             if derived.publisher(&publisher).is_some() {
-                groups.entry(publisher).or_default().push(item.clone());
+                groups.entry(publisher).or_default().push((asset, purpose));
             }
         }
         groups

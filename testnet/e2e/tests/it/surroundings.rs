@@ -80,6 +80,29 @@ fn small_files_pass_the_copies_of_large_ones() {
 
 #[test]
 #[ignore = "slow: takes five seconds or more"]
+fn small_copy_passes_a_large_one_of_the_same_publisher() {
+    const LARGE: usize = 16_000_000;
+    let mut town = Town::founded(2);
+    town.nodes[0].set("assets.upload_rate", "64KiB");
+    start(&mut town.nodes);
+    let [author, keeper] = &town.nodes[..] else {
+        unreachable!()
+    };
+    publish(author, "large", LARGE);
+    wait_for("the copy to begin", || have_begun(keeper, [LARGE; 2]));
+
+    write(author, "small", 50_000);
+    // With the whole folder of drafts, the command would wait for the large files too.
+    let draft = author.draft("small");
+    author
+        .run(&["publish", &draft, "--yes", "--wait", "1"])
+        .ok();
+    assert!(is_intact(keeper, 50_000));
+    assert!(!is_intact(keeper, LARGE));
+}
+
+#[test]
+#[ignore = "slow: takes five seconds or more"]
 fn small_download_passes_two_large_ones() {
     const LARGE: [usize; 2] = [16_000_000, 16_000_001];
     let mut town = Town::founded(2);
