@@ -8,6 +8,7 @@ use file_format::{FileFormat, Kind};
 use flate2::bufread::MultiGzDecoder;
 
 use super::INSPECTED_BYTES_MAX;
+use super::names::has_extension;
 
 /// The usual extensions of the archives that can be read.
 pub(super) const EXTENSIONS: &[&str] = &["ear", "gz", "jar", "tar", "tgz", "war", "whl", "zip"];
@@ -16,12 +17,19 @@ const CONTENT_BYTES_MAX: u64 = 1 << 30;
 /// Maximum size of all names and headers, which the libraries keep in memory.
 const HEADER_BYTES_MAX: u64 = 32 << 20;
 
-/// Whether files of this format hold other files. Office documents do not count.
-pub(super) fn is_archive(format: FileFormat) -> bool {
-    matches!(
-        format.kind(),
-        Kind::Archive | Kind::Compressed | Kind::Package
-    )
+/// Whether the file `name`, which begins with `start`, holds other files. Office documents do not count.
+pub(super) fn is_archive(name: &str, start: &[u8], format: FileFormat) -> bool {
+    // The format of a ZIP file is guessed from the names of its members, and is unknown if its end is cut off.
+    (is_zip(start) && has_extension(name, EXTENSIONS))
+        || matches!(
+            format.kind(),
+            Kind::Archive | Kind::Compressed | Kind::Package
+        )
+}
+
+/// An executable jar has a shell script in front.
+const fn is_zip(start: &[u8]) -> bool {
+    matches!(start, [b'P', b'K', 3, 4, ..] | [b'#', b'!', ..])
 }
 
 /// Calls `visit` with the path and the first [`INSPECTED_BYTES_MAX`] of each regular file in `archive`.
@@ -40,7 +48,7 @@ pub(super) fn read(mut archive: File, visit: impl FnMut(&str, &[u8])) -> io::Res
         remaining: CONTENT_BYTES_MAX,
     };
     match source.fill_buf()? {
-        [b'P', b'K', 3, 4, ..] => members.read_zip(source),
+        start if is_zip(start) => members.read_zip(source),
         [0x1f, 0x8b, ..] => members.read_tar(MultiGzDecoder::new(source)),
         _ => members.read_tar(source),
     }
@@ -71,7 +79,10 @@ impl<V: FnMut(&str, &[u8])> Members<'_, V> {
 
     fn read_tar(&mut self, source: impl Read) -> io::Result<()> {
         let allowance = self.allowance;
-        for member in tar::Archive::new(Metered { source, allowance }).entries()? {
+        let mut archive = tar::Archive::new(Metered { source, allowance });
+        // Another archive may have been appended.
+        archive.set_ignore_zeros(true);
+        for member in archive.entries()? {
             let member = member?;
             if member.header().entry_type().is_file() {
                 let path = String::from_utf8_lossy(&member.path_bytes()).into_owned();

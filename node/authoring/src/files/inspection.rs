@@ -154,7 +154,12 @@ impl<'a, 's> Inspection<'a, 's> {
     pub(super) fn check(&mut self, candidate: &Candidate<'_>) -> Result<Vec<Problem>, Failure> {
         let name = candidate.name();
         let mut problems = Vec::new();
-        problems.extend(self.check_secrets(candidate)?);
+        let is_archive = archives::is_archive(name, candidate.start, candidate.format);
+        let is_unpacked = is_archive && self.check_archive(candidate, &mut problems)?;
+        // Otherwise a secret in an uncompressed archive would have to be allowed twice.
+        if !is_unpacked {
+            problems.extend(self.check_secrets(candidate)?);
+        }
 
         let mut observations = match candidate.member {
             Some(_) => observe_history(name).into_iter().collect(),
@@ -169,9 +174,6 @@ impl<'a, 's> Inspection<'a, 's> {
                 observations.extend(observe_document(name, &reading));
                 problems.extend(name_authors(name, reading));
             }
-            if archives::is_archive(candidate.format) {
-                problems.extend(self.check_archive(candidate)?);
-            }
         }
 
         for observation in observations {
@@ -180,10 +182,14 @@ impl<'a, 's> Inspection<'a, 's> {
         Ok(problems)
     }
 
-    /// Checks the members of `archive` like the files of a folder.
-    fn check_archive(&mut self, archive: &Candidate<'_>) -> Result<Vec<Problem>, Failure> {
+    /// Checks the members of `archive` like the files of a folder. Returns whether none is left unchecked.
+    fn check_archive(
+        &mut self,
+        archive: &Candidate<'_>,
+        problems: &mut Vec<Problem>,
+    ) -> Result<bool, Failure> {
         if self.public.contains(archive.sha256())? {
-            return Ok(Vec::new());
+            return Ok(true);
         }
         let mut results = Vec::new();
         // An archive inside another is usually somebody else's library.
@@ -193,15 +199,15 @@ impl<'a, 's> Inspection<'a, 's> {
                 |path: &str, bytes: &[u8]| results.push(self.check_member(archive, path, bytes));
             archives::read(file, check).is_ok()
         };
-        if !is_checked && !archive.is_in_tree {
+        let is_library = archive.member.is_some() && archive.is_in_tree;
+        if !is_checked && !is_library {
             self.remarks.warn(Remark::FilesArchive, archive.name());
         }
 
-        let mut problems = Vec::new();
         for result in results {
             problems.extend(result?);
         }
-        Ok(problems)
+        Ok(is_checked)
     }
 
     fn check_member(
@@ -212,7 +218,7 @@ impl<'a, 's> Inspection<'a, 's> {
     ) -> Result<Vec<Problem>, Failure> {
         let format = FileFormat::from_bytes(bytes);
         // Compiled libraries quote the first line of a key, followed by anything.
-        if format.kind() == Kind::Executable {
+        if format.kind() == Kind::Executable && bytes.contains(&0) {
             return Ok(Vec::new());
         }
         // Every release has a new archive, in which most files are the same.

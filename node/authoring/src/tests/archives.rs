@@ -58,7 +58,10 @@ async fn secret_in_an_archive_stops_the_publication() {
     for (name, bytes) in [
         ("app.zip", zip(&members)),
         ("demo.jar", zip(&java)),
+        ("launcher.jar", [&b"#!/bin/sh\n"[..], &zip(&java)].concat()),
+        ("like-word.zip", zip(&[("word/a.txt", b"a"), SETTINGS])),
         ("app.tar", tar(&members)),
+        ("joined.tar", [tar(&[PROGRAM]), tar(&[SETTINGS])].concat()),
         ("app.tar.gz", gzip(&tar(&members))),
     ] {
         let found = stops(&node, request(&node, name, &bytes)).await;
@@ -111,6 +114,16 @@ async fn next_archive_stops_only_at_what_has_changed() {
     let members = [SETTINGS, PROGRAM, (".env", &b"PORT=80"[..])];
     let second = request(&node, "b.zip", &zip(&members));
     assert_eq!(stops(&node, second).await, ["b.zip/.env"]);
+}
+
+#[tokio::test]
+async fn secret_in_an_uncompressed_archive_is_allowed_by_its_own_path() {
+    let [node] = network(["uelzen"]);
+    let token = ("ci.sh", &b"token = 'glpat-abcdefghij0123456789'"[..]);
+    let mut request = request(&node, "app.tar", &tar(&[token]));
+    assert_eq!(stops(&node, request.clone()).await, ["app.tar/ci.sh:1"]);
+    request.drafts[0].allow_secrets = ["app.tar/ci.sh".to_owned()].into();
+    node.authoring.publish(request).await.unwrap();
 }
 
 #[tokio::test]
