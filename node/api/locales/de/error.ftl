@@ -353,6 +353,7 @@ error-timeout-stuck = Der Knoten kommt nicht mehr voran
 error-timeout-sync = Kein anderer Knoten war erreichbar
 error-timeout-sync_incomplete = Andere Knoten haben neuere Daten angekündigt, aber nicht vollständig geliefert (fehlende Kataloge: { $missing })
 error-timeout-unreachable = Kein anderer Knoten hat geantwortet ({ $asked } angefragt), daher ist Ihr neuester Katalog unbekannt; nichts wurde geändert
+error-timeout-vouch = Die Bürgschaft bleibt bestehen, da der Kreis inzwischen aufgenommen worden sein könnte: { $why }
 error-too_large = Die zulässige Größe ist überschritten
 error-too_large-catalog = Der Katalog hätte mehr als { $limit } Einträge oder { $kib } KiB. Ziehen Sie Einträge zurück, die Sie nicht mehr brauchen
 error-too_large-entry = { $slug } hat { $actual } Bytes, mehr als ein Eintrag haben darf ({ $limit })

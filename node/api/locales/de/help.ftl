@@ -482,7 +482,7 @@ help-command-web =
       --edit               Einmal-Link zum Bearbeiten, Freigeben und Veröffentlichen
 
     Läuft kein Knoten, zeigt der Befehl die Seite auf diesem Rechner bis Strg+C.
-    Im Knoten einschalten: <cmd>{ $kreisnetz } config set web.enabled true</cmd>, dann den Knoten
+    Im Knoten einschalten: <cmd>{ $kreisnetz } config set web.enabled true</cmd> und den Knoten
     neu starten. Ihr Webserver erreicht sie auch über den Socket web.socket.
 help-command-withdraw =
     <cmd>kreisnetz zurückziehen NAME…</cmd>: zieht Einträge zurück, auch nach Muster ('alt-*')
@@ -995,6 +995,6 @@ help-topic-recovery =
 
     Blatt verloren oder gestohlen: Halten Sie den Knoten an, und führen Sie
     <cmd>{ $kreisnetz } init --new-identity</cmd> aus. Übernehmen Sie Ihre Einträge mit
-    <cmd>{ $kreisnetz } veröffentlichen --from KREIS</cmd>, und bitten Sie Ihre Bürgen, für die
+    <cmd>{ $kreisnetz } veröffentlichen --from KREIS</cmd> und bitten Sie Ihre Bürgen, für die
     neue Identität zu bürgen, und danach die Treuhänder, die alte zu sperren.
 help-topic-tasks = Aufgaben: wofür ein Kreis Software oder einen Dienst braucht. Bei --task gilt jede der beiden Spalten.

@@ -353,6 +353,7 @@ error-timeout-stuck = the node has stopped making progress
 error-timeout-sync = no other node could be reached
 error-timeout-sync_incomplete = other nodes announced newer data but did not deliver all of it (catalogs missing: { $missing })
 error-timeout-unreachable = no other node answered ({ $asked } tried), so your newest catalog is unknown; nothing was changed
+error-timeout-vouch = the vouch stays, because this node may not know that the county was admitted meanwhile: { $why }
 error-too_large = it is over its limit
 error-too_large-catalog = the catalog would have more than { $limit } entries or { $kib } KiB; withdraw entries that are no longer needed
 error-too_large-entry = { $slug } has { $actual } bytes, more than an entry may have ({ $limit })

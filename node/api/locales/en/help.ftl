@@ -972,6 +972,6 @@ help-topic-recovery =
     or changed entry needs an answer, or --keep, --revert or --drop.
 
     If the sheet is lost or stolen, stop the node and run <cmd>{ $kreisnetz } init</cmd>
-    with --new-identity. Copy your entries with <cmd>{ $kreisnetz } publish --from COUNTY</cmd>,
-    ask for vouches for the new identity, and then the trustees to block the old.
+    with --new-identity. Copy your entries with <cmd>{ $kreisnetz } publish --from COUNTY</cmd>
+    and ask for new vouches. Then ask the trustees to block the old identity.
 help-topic-tasks = Tasks: what a county needs software or a service for. --task takes either column.

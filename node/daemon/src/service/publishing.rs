@@ -1,5 +1,6 @@
 //! Handlers that change the county's own catalog.
 
+use kreisnetz_api::failure::failure;
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
     AcknowledgeData, AcknowledgeRequest, AdoptData, AdoptRequest, ApiResult, AssetDrafts,
@@ -59,7 +60,10 @@ impl Handler for WithdrawRequest {
         // Vouches that have not arrived here may have admitted the county, which would lose its
         // membership with ours. Waiting costs nothing, as a withdrawal acts only once it is passed on.
         if self.vouch.is_some() && !self.dry_run {
-            SyncRequest {}.handle(node).await?;
+            SyncRequest {}.handle(node).await.map_err(|failure| {
+                failure!("error-timeout-vouch", why = failure.message())
+                    .with_hints(failure.hints().to_vec())
+            })?;
         }
         let response = node.authoring.withdraw(self).await?;
         node.erase_copies().await;
