@@ -69,6 +69,7 @@ hint-encoding_invalid-node_file = Starten Sie den Knoten neu. Tritt der Fehler w
 hint-exists = anderen Namen wählen oder das Vorhandene bearbeiten
 hint-exists-busy = Warten Sie, bis er beendet ist, und wiederholen Sie den Aufruf
 hint-exists-conflict = Übernehmen Sie die Änderung in Ihre Datei und ergänzen Sie --keep { QUOTE($path) }. Möchten Sie stattdessen die neue Datei erhalten, entfernen Sie Ihre aus dem Ordner
+hint-exists-conflict_removed = Benötigen Sie Ihre Datei weiterhin, ergänzen Sie --keep { QUOTE($path) }. Andernfalls löschen Sie sie
 hint-exists-occupied = jede Version braucht einen neuen oder leeren Ordner: --to ORDNER
 hint-exists-site = diese Datei stammt aus keinem früheren Export; verschieben Sie sie, oder nennen Sie einen anderen Ordner
 hint-exists-site_link = Der Export folgt keinen symbolischen Links. Entfernen Sie den Link, oder wählen Sie einen anderen Ordner

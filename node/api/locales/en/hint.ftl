@@ -69,6 +69,7 @@ hint-encoding_invalid-node_file = restart the node; if this happens again, someb
 hint-exists = choose another name, or edit what is there
 hint-exists-busy = wait until it has ended, and run this command again
 hint-exists-conflict = carry the release's change over to your file, and add --keep { QUOTE($path) }. To take the release's file instead, move yours away
+hint-exists-conflict_removed = if you still need your file, add --keep { QUOTE($path) }. Otherwise delete it
 hint-exists-occupied = each version needs a new or empty folder: --to DIR
 hint-exists-site = no earlier export wrote this file; move it away, or name another folder
 hint-exists-site_link = the export follows no symbolic link; remove the link, or choose another folder

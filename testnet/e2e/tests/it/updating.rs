@@ -97,6 +97,21 @@ fn folder_follows_the_offer_and_keeps_the_countys_files() {
 }
 
 #[test]
+fn hint_for_a_removed_file_offers_no_new_one() {
+    let town = adopted();
+    let user = &town.nodes[1];
+    fs::write(path(user, "app/README"), "Notizen").unwrap();
+    release(&town, "1.1", "git rm -q README");
+
+    assert_refused(
+        &run_line(user, "update app"),
+        &["--keep README", "Otherwise delete it"],
+    );
+    fs::remove_file(path(user, "app/README")).unwrap();
+    run_line(user, "update app").ok();
+}
+
+#[test]
 fn conflict_changes_nothing_until_the_file_is_kept() {
     let town = adopted();
     let user = &town.nodes[1];

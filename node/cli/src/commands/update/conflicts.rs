@@ -58,8 +58,12 @@ pub(super) async fn refuse(
     }
 
     let paths = Value::list(conflicts.iter().map(|step| step.path.to_string()));
-    Err(failure!("error-exists-conflict", folder, paths)
-        .hint(msg!("hint-exists-conflict", path = first.path.to_string())))
+    let path = first.path.to_string();
+    let hint = match first.new {
+        Some(_) => msg!("hint-exists-conflict", path),
+        None => msg!("hint-exists-conflict_removed", path),
+    };
+    Err(failure!("error-exists-conflict", folder, paths).hint(hint))
 }
 
 fn heading(step: &Step, is_compared: bool) -> Message {
