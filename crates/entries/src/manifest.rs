@@ -9,7 +9,7 @@ mod hazards;
 
 pub use hazards::{Hazard, hazards};
 
-use std::collections::BTreeSet;
+use std::collections::HashSet;
 
 use kreisnetz_cbor::{DecodeError, decode_extensible};
 use kreisnetz_identity::Digest;
@@ -107,6 +107,7 @@ impl ManifestFile {
 pub struct Manifest {
     files: Vec<ManifestFile>,
     bytes: u64,
+    digest: Digest,
     /// The original bytes, if the manifest has unknown fields. They are kept because the digest
     /// covers those fields too.
     extended: Option<Vec<u8>>,
@@ -179,17 +180,16 @@ impl Manifest {
         files.sort_by(|a, b| a.path.cmp(&b.path));
         files.dedup();
         let bytes = check(&files)?;
-        let manifest = Self {
+        let document = encode(&files);
+        if document.len() > MANIFEST_BYTES_MAX {
+            return Err(ManifestError::DocumentTooLarge(document.len()));
+        }
+        Ok(Self {
             files,
             bytes,
+            digest: Digest::of(&document),
             extended: None,
-        };
-
-        let length = manifest.encode().len();
-        if length > MANIFEST_BYTES_MAX {
-            return Err(ManifestError::DocumentTooLarge(length));
-        }
-        Ok(manifest)
+        })
     }
 
     /// Decodes and validates a manifest.
@@ -238,50 +238,22 @@ impl Manifest {
             }
         }
 
-        let mut manifest = Self {
+        Ok(Self {
             bytes: check(&files)?,
+            digest: Digest::of(bytes),
+            extended: (encode(&files) != bytes).then(|| bytes.to_vec()),
             files,
-            extended: None,
-        };
-        if manifest.encode() != bytes {
-            manifest.extended = Some(bytes.to_vec());
-        }
-        Ok(manifest)
+        })
     }
 
     /// Encodes the manifest as deterministic CBOR.
     pub fn encode(&self) -> Vec<u8> {
-        if let Some(document) = &self.extended {
-            return document.clone();
-        }
-
-        let record = |file: &ManifestFile| {
-            FileRecord(
-                file.path.to_string(),
-                file.size,
-                Digest::from_bytes(file.sha256),
-                Digest::from_bytes(file.blake3),
-            )
-        };
-        let mut document = Document {
-            v: VERSION,
-            files: self.files.iter().map(record).collect(),
-            executable: Vec::new(),
-            links: Vec::new(),
-        };
-        for (index, file) in self.files.iter().enumerate() {
-            match &file.mode {
-                FileMode::Regular => {}
-                FileMode::Executable => document.executable.push(index),
-                FileMode::Link(target) => document.links.push((index, target.clone())),
-            }
-        }
-        kreisnetz_cbor::encode(&document)
+        self.extended.clone().unwrap_or_else(|| encode(&self.files))
     }
 
     /// Returns the digest of the encoding, which peers use to request the manifest.
-    pub fn digest(&self) -> Digest {
-        Digest::of(&self.encode())
+    pub const fn digest(&self) -> Digest {
+        self.digest
     }
 
     /// Returns the files, sorted by path.
@@ -347,6 +319,31 @@ impl Manifest {
     }
 }
 
+fn encode(files: &[ManifestFile]) -> Vec<u8> {
+    let record = |file: &ManifestFile| {
+        FileRecord(
+            file.path.to_string(),
+            file.size,
+            Digest::from_bytes(file.sha256),
+            Digest::from_bytes(file.blake3),
+        )
+    };
+    let mut document = Document {
+        v: VERSION,
+        files: files.iter().map(record).collect(),
+        executable: Vec::new(),
+        links: Vec::new(),
+    };
+    for (index, file) in files.iter().enumerate() {
+        match &file.mode {
+            FileMode::Regular => {}
+            FileMode::Executable => document.executable.push(index),
+            FileMode::Link(target) => document.links.push((index, target.clone())),
+        }
+    }
+    kreisnetz_cbor::encode(&document)
+}
+
 /// Validates a sorted file list and returns the total size.
 fn check(files: &[ManifestFile]) -> Result<u64, ManifestError> {
     if files.is_empty() {
@@ -374,8 +371,8 @@ fn check(files: &[ManifestFile]) -> Result<u64, ManifestError> {
 /// Checks that no two paths collide on a case-insensitive file system.
 fn check_names(files: &[ManifestFile]) -> Result<(), ManifestError> {
     let folded: Vec<String> = files.iter().map(|file| file.path.folded()).collect();
-    let mut names = BTreeSet::new();
-    let mut folders = BTreeSet::new();
+    let mut names = HashSet::with_capacity(files.len());
+    let mut folders = HashSet::new();
     for (file, name) in files.iter().zip(&folded) {
         // The folders around a known one are known too.
         for (end, _) in name.rmatch_indices('/') {

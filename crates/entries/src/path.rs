@@ -105,7 +105,7 @@ impl FromStr for SafePath {
         if text.len() > PATH_BYTES_MAX || text.split('/').count() > PATH_PARTS_MAX {
             return Err(SafePathError::TooLong);
         }
-        if !is_nfc(text) {
+        if !text.is_ascii() && !is_nfc(text) {
             return Err(SafePathError::NotNormalised);
         }
         text.split('/').try_for_each(check_part)?;
