@@ -7,8 +7,8 @@ use kreisnetz_api::FactValue::{Adoptions, Bool, Counties, Decimal, Json, Number,
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Family, Language, msg};
 use kreisnetz_api::{
-    AdoptionCounts, ApiResponse, ApiResult, CompareData, CompareKey, CompareRequest, CompareRow,
-    Costs, FactValue, Price, UntrustedText, VocabularyTerm, Warning,
+    Adopter, AdoptionCounts, ApiResponse, ApiResult, CompareData, CompareKey, CompareRequest,
+    CompareRow, Costs, FactValue, Price, UntrustedText, VocabularyTerm, Warning,
 };
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
@@ -118,14 +118,18 @@ impl QueryView {
     }
 
     /// Quotes a few counties on a solution, first those that advise against it.
-    fn experience(&self, found: &LiveEntry<'_>, lang: Language) -> Result<Vec<String>, Failure> {
+    fn experience(
+        &self,
+        found: &LiveEntry<'_>,
+        users: &[Adopter],
+        lang: Language,
+    ) -> Result<Vec<String>, Failure> {
         let Some(solution) = self.solution_of(found) else {
             return Ok(Vec::new());
         };
         let mut reports = self.reports(&solution, lang)?;
         reports.retain(|report| !report.is_by_maker);
         reports.sort_by_key(|report| !report.advises_against());
-        let users = self.describe_users(solution.users(), lang)?;
 
         let findings = reports.iter().map(|report| {
             let name = &report.publisher.name;
@@ -223,7 +227,7 @@ impl QueryView {
         lang: Language,
     ) -> Result<Cells, Failure> {
         let users = self.users(found);
-        let usage = self.usage(found, lang)?;
+        let usage = self.usage_among(found, &users, lang)?;
         let like_mine = (!self.is_reader()).then(|| self.count_similar_operators(&users));
 
         let asset = found.entry.asset();
@@ -261,10 +265,10 @@ impl QueryView {
 
         let costs = usage.costs;
         let stated = costs.publisher.unwrap_or_default();
-        let mut payers = self.describe_users(users, lang)?;
-        payers.retain(|user| user.stage.is_acquired());
-        let of_users = payers
+        let users = self.describe_users(users, lang)?;
+        let of_users = users
             .iter()
+            .filter(|user| user.stage.is_acquired())
             .map(|user| (&user.publisher.name, &user.costs));
         let covers: Vec<String> = std::iter::once((&item.publisher.name, &stated))
             .chain(of_users)
@@ -317,7 +321,7 @@ impl QueryView {
             (CompareKey::LikeMine, like_mine.map(Counties)),
             (
                 CompareKey::Experience,
-                texts(self.experience(found, lang)?.into_iter()),
+                texts(self.experience(found, &users, lang)?.into_iter()),
             ),
             (CompareKey::Year, year),
             (CompareKey::Once, once),
