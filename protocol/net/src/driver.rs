@@ -147,6 +147,7 @@ pub struct Driver {
     engine: Engine<PeerId>,
     swarm: Swarm<Behaviour>,
     topic: super::gossip::Topic,
+    awaits_gossip: bool,
     rules: DialRules,
     dialler: Dialler,
     /// Dials in progress. Bounded by the limit on pending connections.
@@ -305,6 +306,7 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
         engine,
         swarm,
         topic: settings.network.topic,
+        awaits_gossip: settings.network.awaits_gossip,
         rules,
         dialler,
         dials: BTreeMap::new(),

@@ -52,6 +52,8 @@ pub struct NetworkSettings {
     pub connections_out: u32,
     /// Guests are refused while the process uses more memory than this.
     pub memory_bytes_max: usize,
+    /// Whether the node stays to hear of changes by gossip. The node of a command syncs once instead.
+    pub awaits_gossip: bool,
     pub topic: Topic,
 }
 
@@ -69,6 +71,7 @@ impl NetworkSettings {
             connections_in: CONNECTIONS_IN_MAX,
             connections_out: CONNECTIONS_OUT_MAX,
             memory_bytes_max: MEMORY_BYTES_MAX,
+            awaits_gossip: true,
             topic: gossip::topic(&network),
         }
     }

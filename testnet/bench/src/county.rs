@@ -111,6 +111,7 @@ impl County {
                 // The limit is high because both nodes, their test data and the implementation
                 // being compared share one process.
                 memory_bytes_max: 16 * 1024 * 1024 * 1024,
+                awaits_gossip: true,
                 topic: gossip::topic(&network.network()),
             },
             engine: Config::new(network.network(), Some(delegation), drawn),

@@ -153,6 +153,7 @@ fn run(
     let mut startup = Startup::new(loaded, home.clone())?;
     startup.stop = link.stop;
     startup.contacts = contacts;
+    startup.awaits_gossip = has_web;
     close_listeners(&mut startup.loaded.config, has_web);
 
     let _mark = kreisnetz_home::EmbeddedMark::set(&home)?;

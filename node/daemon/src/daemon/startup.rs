@@ -42,6 +42,7 @@ pub(super) struct Startup {
     pub(super) timing: Timing,
     /// The memory use of the process at which the node refuses guests.
     pub(super) memory_bytes_max: usize,
+    pub(super) awaits_gossip: bool,
     /// The settings as the administrator wrote them.
     configured: LoadedConfig,
     proxy: Proxy,
@@ -90,6 +91,7 @@ impl Startup {
             proxy,
             timing: Timing::DEFAULT,
             memory_bytes_max: MEMORY_BYTES_MAX,
+            awaits_gossip: true,
         })
     }
 
@@ -126,6 +128,7 @@ impl Startup {
         )?;
         settings.network.proxy = self.proxy;
         settings.network.memory_bytes_max = self.memory_bytes_max;
+        settings.network.awaits_gossip = self.awaits_gossip;
         let contacts = settings
             .contacts
             .entry(AddressSource::Settings)

@@ -164,7 +164,10 @@ impl Driver {
                 message,
             } => self.gossiped(propagation_source, message_id, message.data),
             // Gossip begins two round trips after the first greeting. A change in between is in neither.
-            gossipsub::Event::Subscribed { peer_id, .. } if self.peers.is_dialled(&peer_id) => {
+            // A peer answers only so many greetings, which commands in a row would use up.
+            gossipsub::Event::Subscribed { peer_id, .. }
+                if self.awaits_gossip && self.peers.is_dialled(&peer_id) =>
+            {
                 self.feed(Input::ReconcileNow { peer: peer_id });
             }
             _ => {}

@@ -45,6 +45,7 @@ pub(super) fn settings(county: &str, listen: &[&str]) -> NetworkSettings {
         // Other tests in this process seal keys, and each can use as much memory as the default
         // limit.
         memory_bytes_max: 16 * MEMORY_BYTES_MAX,
+        awaits_gossip: true,
         topic: topic(),
     }
 }
