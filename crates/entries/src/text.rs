@@ -111,10 +111,12 @@ pub fn shorten(text: &str, n: usize) -> String {
 /// Returns the first rule violated.
 pub fn check(text: &str, format: TextFormat) -> Result<(), TextError> {
     let is_invalid = |c: &char| is_forbidden(*c) && !(*c == '\n' && format == TextFormat::Markdown);
-    match text.chars().find(is_invalid) {
-        Some('\n') => return Err(TextError::LineBreak),
-        Some(c) => return Err(TextError::Character(c)),
-        None => {}
+    if !is_plain_latin(text) {
+        match text.chars().find(is_invalid) {
+            Some('\n') => return Err(TextError::LineBreak),
+            Some(c) => return Err(TextError::Character(c)),
+            None => {}
+        }
     }
     if text.trim() != text {
         return Err(TextError::NotTrimmed);
@@ -219,6 +221,13 @@ pub fn grapheme_count(text: &str) -> usize {
     }
 }
 
+/// Returns whether `text` has only printable ASCII and U+00C0 to U+00FF, none of which is forbidden.
+fn is_plain_latin(text: &str) -> bool {
+    // 0xC3 is their first byte in UTF-8. A fold is vectorised, unlike `all`.
+    let is_plain = |byte| matches!(byte, b' '..=b'~' | 0x80..=0xBF | 0xC3);
+    text.bytes().fold(true, |all, byte| all & is_plain(byte))
+}
+
 /// Returns whether all characters in `text` are below U+0300, the first combining mark.
 fn is_below_marks(text: &str) -> bool {
     // 0xCC is the first byte of U+0300 in UTF-8. `max` is vectorised, unlike `all`.
@@ -264,6 +273,17 @@ pub fn slugify(name: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn no_forbidden_character_counts_as_plain() {
+        for c in char::MIN..='\u{ffff}' {
+            assert!(
+                !(is_forbidden(c) && is_plain_latin(&c.to_string())),
+                "{c:?}"
+            );
+        }
+        assert!(is_plain_latin("Bürgerbüro, Straße"));
+    }
 
     #[test]
     fn latin_fast_path_agrees_with_unicode_tables() {
