@@ -12,6 +12,7 @@ use kreisnetz_blobs::FileSet;
 use kreisnetz_catalog::{Head, Position, SILENT_AFTER_SECONDS};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_home::EmbeddedMark;
 use kreisnetz_identity::Verified;
 use kreisnetz_replica::derived::visits::{self, Visit};
 use kreisnetz_replica::storage::{PublishCommand, PublishedHead};
@@ -154,8 +155,9 @@ impl<N: Announce> Authoring<N> {
         let mut changes = plan.describe(&self.sources)?;
         let mut no_room = None;
         if head.is_some() {
-            // The keepers can answer only if the head has reached somebody.
-            let limit = if held_by.is_empty() {
+            // The keepers can answer only if the head has reached somebody. The node of a command does
+            // not ask them before the command tells it to.
+            let limit = if held_by.is_empty() || EmbeddedMark::is_set(&self.sources.home) {
                 Duration::ZERO
             } else {
                 KEEPERS_TIMEOUT
