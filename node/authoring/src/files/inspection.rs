@@ -268,6 +268,8 @@ impl<'a, 's> Inspection<'a, 's> {
             let remark = match doubt {
                 Some((Secret::Name, _)) => Remark::FilesEnvironment,
                 Some(_) => Remark::FilesPassword,
+                // Compressed pixels spell out a short key by chance.
+                None if super::is_cleanable(candidate.format) => return Ok(None),
                 None if passwords::is_mentioned(candidate.start) => Remark::FilesPassword,
                 None => return Ok(None),
             };
