@@ -171,6 +171,19 @@ impl PictureCache {
         self.serves_pages.send_replace(true);
     }
 
+    /// Converts the pictures of our own entries now. An exported site needs them even if the node serves no pages.
+    pub async fn keep_own(&self) {
+        self.update(|state, view| state.scan(view, true)).await;
+        let own = self.store_view.snapshot().own_id();
+        loop {
+            let next = self.state.lock().await.take_next(own, true);
+            let Ok(source) = next else {
+                return;
+            };
+            self.keep(source, true).await;
+        }
+    }
+
     /// Returns the current error, if any. Reported by `status`.
     pub fn error(&self) -> Option<String> {
         self.error.borrow().clone()

@@ -86,6 +86,31 @@ files = [{{ path = "README.md", role = "main" }}, {{ path = "docs", role = "docu
 }
 
 #[test]
+fn site_has_our_pictures_although_no_pages_are_served() {
+    let town = Town::founded(1);
+    let node = &town.nodes[0];
+    let folder = node.home.join("drafts/kuubu");
+    fs::create_dir_all(&folder).unwrap();
+    fs::write(folder.join("start.png"), LOGO).unwrap();
+    fs::write(folder.join("main.py"), "print(1)").unwrap();
+    let draft = r#"kind = "asset"
+title = "kuubu"
+summary = "Portal für das Ehrenamt."
+type = "software"
+licence = "MIT"
+files = [{ path = "main.py", role = "main" }, { path = "start.png", role = "screenshot", label = "Start" }]"#;
+    node.write_draft("kuubu", draft);
+    node.publish();
+
+    let site = town.folder().join("site");
+    node.run(&["export", "site", site.to_str().unwrap()]).ok();
+    let entry = site.join("entries/uelzen/kuubu");
+    let page = fs::read_to_string(entry.join("index.html")).unwrap();
+    let source = page.split(" src=\"").nth(1).expect(&page);
+    assert!(entry.join(source.split('"').next().unwrap()).is_file());
+}
+
+#[test]
 fn readme_comes_and_goes_with_the_pictures() {
     let mut town = Town::founded(2);
     let (_, own_public) = enable_pages(&town.nodes[0]);

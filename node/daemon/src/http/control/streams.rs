@@ -120,7 +120,13 @@ impl Serve<Stream> for SiteRequest {
         // Fail with a status code if there is nothing to export.
         node.read(|catalogs| catalogs.export_plan(&ExportRequest::default()))
             .await?;
-        Ok(download::stream(node.begin_export()?, move |client| {
+        let permit = node.begin_export()?;
+        // A client that hangs up must not leave an entry marked as being converted.
+        let pictures = node.assets.pictures.clone();
+        let converting = tokio::spawn(async move { pictures.keep_own().await });
+        converting.await.map_err(Failure::internal)?;
+
+        Ok(download::stream(permit, move |client| {
             node.write_site(request, client).inspect_err(|failure| {
                 tracing::error!(event = "site_failed", %failure, "failed to export the site");
             })
