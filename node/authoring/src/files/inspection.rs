@@ -154,10 +154,12 @@ impl<'a, 's> Inspection<'a, 's> {
     pub(super) fn check(&mut self, candidate: &Candidate<'_>) -> Result<Vec<Problem>, Failure> {
         let name = candidate.name();
         let mut problems = Vec::new();
-        let is_archive = archives::is_archive(name, candidate.start, candidate.format);
-        let is_unpacked = is_archive && self.check_archive(candidate, &mut problems)?;
-        // Otherwise a secret in an uncompressed archive would have to be allowed twice.
-        if !is_unpacked {
+        if archives::is_archive(name, candidate.start, candidate.format) {
+            problems = self.check_archive(candidate)?;
+        }
+        // An archive has bytes outside its members too. But if it is uncompressed, the secret of a member
+        // would be found again, and could be allowed only with all others.
+        if !self.has_secret_member(name, &problems) {
             problems.extend(self.check_secrets(candidate)?);
         }
 
@@ -182,14 +184,21 @@ impl<'a, 's> Inspection<'a, 's> {
         Ok(problems)
     }
 
-    /// Checks the members of `archive` like the files of a folder. Returns whether none is left unchecked.
-    fn check_archive(
-        &mut self,
-        archive: &Candidate<'_>,
-        problems: &mut Vec<Problem>,
-    ) -> Result<bool, Failure> {
+    /// Whether a member of the archive `name` is among its `problems` for a secret, or is allowed to have one.
+    fn has_secret_member(&self, name: &str, problems: &[Problem]) -> bool {
+        let is_secret =
+            |problem: &Problem| matches!(problem.kind, Some(ProblemKind::Secret { .. }));
+        let is_member = |path: &String| {
+            path.strip_prefix(name)
+                .is_some_and(|rest| rest.starts_with('/'))
+        };
+        problems.iter().any(is_secret) || self.input.allow_secrets.iter().any(is_member)
+    }
+
+    /// Checks the members of `archive` like the files of a folder.
+    fn check_archive(&mut self, archive: &Candidate<'_>) -> Result<Vec<Problem>, Failure> {
         if self.public.contains(archive.sha256())? {
-            return Ok(true);
+            return Ok(Vec::new());
         }
         let mut results = Vec::new();
         // An archive inside another is usually somebody else's library.
@@ -204,10 +213,11 @@ impl<'a, 's> Inspection<'a, 's> {
             self.remarks.warn(Remark::FilesArchive, archive.name());
         }
 
+        let mut problems = Vec::new();
         for result in results {
             problems.extend(result?);
         }
-        Ok(is_checked)
+        Ok(problems)
     }
 
     fn check_member(

@@ -127,6 +127,15 @@ async fn secret_in_an_uncompressed_archive_is_allowed_by_its_own_path() {
 }
 
 #[tokio::test]
+async fn secret_outside_the_members_is_found() {
+    let [node] = network(["uelzen"]);
+    let launcher = b"#!/bin/sh\ntoken='glpat-abcdefghij0123456789'\n";
+    let bytes = [&launcher[..], &zip(&[PROGRAM])].concat();
+    let request = request(&node, "app.jar", &bytes);
+    assert_eq!(stops(&node, request).await, ["app.jar:2"]);
+}
+
+#[tokio::test]
 async fn only_an_archive_that_cannot_be_read_is_named() {
     let whole = gzip(&tar(&[PROGRAM]));
     for (bytes, is_named) in [(&whole[..], false), (&whole[..20], true)] {
