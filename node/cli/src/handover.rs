@@ -245,15 +245,16 @@ async fn wait(
             Ok(response) => response.data,
             Err(failure) => break Err(failure),
         };
-        // A permanent node passes the other assets on later.
-        data.assets
-            .retain(|asset| is_temporary || goal.assets.contains(&asset.slug));
-
+        // A keeper that is still copying our other files has not given up on these.
         let copied = Copied::of(data);
         if copied > best {
             best = copied;
             advanced_at = Instant::now();
         }
+        // A permanent node passes the other assets on later.
+        data.assets
+            .retain(|asset| is_temporary || goal.assets.contains(&asset.slug));
+
         let is_idle = advanced_at.elapsed() >= patience(data, goal, stall_timeout);
         if is_idle || (started.elapsed() >= DURATION_MAX && goal.assets.is_empty()) {
             break Ok(());
@@ -264,7 +265,7 @@ async fn wait(
             bar.get_or_insert_with(|| {
                 Progress::start(msg!("progress-handover"), Unit::Bytes, total)
             })
-            .update(&mut session.output, copied.sent_bytes);
+            .update(&mut session.output, Copied::of(data).sent_bytes);
         }
         tokio::time::sleep(pause).await;
         pause = PAUSE_MAX.min(2 * pause);

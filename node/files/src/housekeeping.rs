@@ -2,7 +2,7 @@
 //!
 //! A round runs after changes, but on average at most once every few seconds, and less often if it is slow. It
 //! decides what is kept (see `retention`), and what is missing. The publishers then get turns to supply
-//! their files. A turn can outlast many rounds, so small sets have turns of their own.
+//! their files. A turn can outlast many rounds, so each class of size has turns of its own.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -10,6 +10,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::StreamExt;
+use futures::future::join_all;
 use futures::stream::FuturesUnordered;
 use kreisnetz_blobs::Purpose;
 use kreisnetz_identity::PublisherId;
@@ -40,10 +41,10 @@ const IDLE_RETRIES_MAX: usize = 12;
 const IDLE_BACKOFF_MAX: u64 = 8;
 /// Maximum number of rounds between two garbage collections.
 const GC_EVERY_ROUNDS: u64 = 30;
-/// Maximum number of publishers whose large sets are fetched at the same time, and likewise for small ones.
+/// Maximum number of publishers whose sets of one class are fetched at the same time.
 const TURNS_MAX: usize = 8;
-/// Maximum size of a small set. Its author may be waiting until we have it.
-const SMALL_BYTES_MAX: u64 = 8 << 20;
+/// The largest set of each class. The author of a small one may be waiting until we have it.
+const CLASS_BYTES_MAX: [u64; 3] = [512 << 10, 8 << 20, u64::MAX];
 /// Maximum duration of one publisher's turn.
 const TURN_TIMEOUT: Duration = Duration::from_secs(120);
 /// The file sets to fetch, for each of their publishers.
@@ -134,18 +135,18 @@ impl Housekeeping {
 
     /// Runs housekeeping until `stop` is cancelled.
     pub(super) async fn run(&self, stop: CancellationToken) {
-        let (small, small_rx) = mpsc::channel(1);
-        let (large, large_rx) = mpsc::channel(1);
+        let channels = CLASS_BYTES_MAX.iter().map(|_| mpsc::channel(1));
+        let (senders, receivers): (Vec<_>, Vec<_>) = channels.unzip();
+        let turns = receivers.into_iter().map(|rounds| self.run_turns(rounds));
         tokio::select! {
             () = stop.cancelled() => {}
-            () = self.run_rounds(small, large) => {}
-            () = self.run_turns(small_rx) => {}
-            () = self.run_turns(large_rx) => {}
+            () = self.run_rounds(&senders) => {}
+            _ = join_all(turns) => {}
         }
     }
 
     /// Plans the rounds, and sends what each of them is to fetch.
-    async fn run_rounds(&self, small_turns: mpsc::Sender<Due>, large_turns: mpsc::Sender<Due>) {
+    async fn run_rounds(&self, classes: &[mpsc::Sender<Due>]) {
         let mut changes = self.store_view.changes();
         let mut fork_changes = self.store_view.fork_changes();
         let mut retries = Retries::default();
@@ -170,9 +171,11 @@ impl Housekeeping {
             let pause = throttle::pause_after(start.elapsed(), self.round_pause);
             let earliest = pauses.next_round(Instant::now(), pause);
 
-            let due = retries.due(&missing).iter().cloned();
-            let (small, large) = due.partition(|(asset, _)| asset.summary.bytes <= SMALL_BYTES_MAX);
-            for (turns, sets) in [(&small_turns, small), (&large_turns, large)] {
+            let mut due = retries.due(&missing).to_vec();
+            for (turns, limit) in classes.iter().zip(CLASS_BYTES_MAX) {
+                let sets = due
+                    .extract_if(.., |(asset, _)| asset.summary.bytes <= limit)
+                    .collect();
                 if turns.send(self.by_publisher(sets)).await.is_err() {
                     return;
                 }

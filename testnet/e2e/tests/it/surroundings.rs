@@ -80,16 +80,17 @@ fn small_files_pass_the_copies_of_large_ones() {
 
 #[test]
 #[ignore = "slow: takes five seconds or more"]
-fn small_copy_passes_a_large_one_of_the_same_publisher() {
-    const LARGE: usize = 16_000_000;
+fn small_copy_passes_larger_ones_of_the_same_publisher() {
+    const LARGE: [usize; 2] = [16_000_000, 8_000_000];
     let mut town = Town::founded(2);
     town.nodes[0].set("assets.upload_rate", "64KiB");
     start(&mut town.nodes);
     let [author, keeper] = &town.nodes[..] else {
         unreachable!()
     };
-    publish(author, "large", LARGE);
-    wait_for("the copy to begin", || have_begun(keeper, [LARGE; 2]));
+    publish(author, "large", LARGE[0]);
+    publish(author, "medium", LARGE[1]);
+    wait_for("both copies to begin", || have_begun(keeper, LARGE));
 
     write(author, "small", 50_000);
     // With the whole folder of drafts, the command would wait for the large files too.
@@ -98,7 +99,7 @@ fn small_copy_passes_a_large_one_of_the_same_publisher() {
         .run(&["publish", &draft, "--yes", "--wait", "1"])
         .ok();
     assert!(is_intact(keeper, 50_000));
-    assert!(!is_intact(keeper, LARGE));
+    assert!(!LARGE.iter().any(|bytes| is_intact(keeper, *bytes)));
 }
 
 #[test]
