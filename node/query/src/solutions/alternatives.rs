@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
@@ -26,9 +26,11 @@ const ALTERNATIVES_MAX: usize = 12;
 const LONE_MAX: usize = 3;
 
 /// The rankings of the tasks that one view has been asked about. They end with the view, so a request that
-/// shows many entries, such as an export, ranks each task once.
+/// shows many entries, such as an export, ranks each task once, and describes each alternative once.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Rankings(Arc<Mutex<BTreeMap<&'static str, Arc<Ranking>>>>);
+pub(crate) struct Rankings(Arc<Mutex<BTreeMap<TaskAndLanguage, Arc<Ranking>>>>);
+
+type TaskAndLanguage = (&'static str, &'static str);
 
 /// What there is for one task.
 #[derive(Debug)]
@@ -46,6 +48,7 @@ struct Ranked {
     users: Vec<UntrustedText>,
     /// Whether a county uses it for this task.
     is_in_use: bool,
+    described: OnceLock<Result<Option<KnownSolution>, Failure>>,
 }
 
 impl QueryView {
@@ -80,7 +83,7 @@ impl QueryView {
         let Some(task) = task::by_id(id).filter(|task| !task.is_general()) else {
             return Ok(info);
         };
-        let ranking = self.ranking(task);
+        let ranking = self.ranking(task, lang);
         let solutions = self.solutions();
         let other_row = |key: &EntryKey| {
             let row = self.derived.model.row(key)?;
@@ -101,7 +104,9 @@ impl QueryView {
                 && (!is_lone || lone.take(publisher))
         });
         for ranked in others.take(ALTERNATIVES_MAX) {
-            info.solutions.extend(self.known_solution(ranked, lang)?);
+            let describe = || self.known_solution(ranked, lang);
+            let described = ranked.described.get_or_init(describe);
+            info.solutions.extend(described.clone()?);
         }
 
         for (name, plans) in &ranking.plans {
@@ -112,10 +117,10 @@ impl QueryView {
         Ok(info)
     }
 
-    fn ranking(&self, task: &'static Task) -> Arc<Ranking> {
+    fn ranking(&self, task: &'static Task, lang: Language) -> Arc<Ranking> {
         let rankings = self.rankings.0.lock();
         let mut rankings = rankings.unwrap_or_else(PoisonError::into_inner);
-        let ranking = rankings.entry(task.id());
+        let ranking = rankings.entry((task.id(), lang.tag()));
         Arc::clone(ranking.or_insert_with(|| Arc::new(self.rank_task(task))))
     }
 
@@ -195,6 +200,7 @@ fn descriptions(solution: &Solution<'_>, is_in_use: bool) -> Vec<Ranked> {
         description: row.entry_key.clone(),
         users: users.clone(),
         is_in_use,
+        described: OnceLock::new(),
     });
     ranked.collect()
 }

@@ -35,6 +35,7 @@ const OFFICES: [&str; 7] = [
 pub struct KnownPublisher {
     /// The publisher's verified inception.
     pub identity: Arc<Identity>,
+    pub(super) stable_slug: Arc<str>,
     /// The latest signed head of the publisher's catalog, if any.
     pub head: Option<Verified<Head>>,
     /// Signing times of the most recent heads, by sequence number.
@@ -53,7 +54,9 @@ pub struct KnownPublisher {
 impl KnownPublisher {
     /// Creates a publisher without a catalog.
     pub fn new(identity: Arc<Identity>) -> Self {
+        let slug = Claim::from_identity(&identity).slug(&identity.publisher());
         Self {
+            stable_slug: slug.into(),
             identity,
             head: None,
             issued: Arc::default(),
@@ -151,7 +154,7 @@ impl KnownPublisher {
     /// Returns the publisher's slug, without the suffix that marks a disputed identity. Use this
     /// form in the index, in file names and in signed text.
     pub fn stable_slug(&self) -> String {
-        self.claim().slug(&self.identity.publisher())
+        self.stable_slug.to_string()
     }
 
     /// Returns the slug followed by part of the id, such as `uelzen-3e579776`.

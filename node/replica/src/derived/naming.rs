@@ -138,7 +138,7 @@ impl MembershipView {
 }
 
 fn has_slug(known: &KnownPublisher, slug: &str) -> bool {
-    slug.strip_prefix(&known.stable_slug())
+    slug.strip_prefix(&*known.stable_slug)
         .is_some_and(|rest| rest.is_empty() || known.has_exact_slug(slug))
 }
 

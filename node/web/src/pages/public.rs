@@ -191,6 +191,7 @@ fn by_letter(
 fn entry_links(ui: &Ui<'_>, request: SearchRequest) -> Result<(Vec<Link>, u64), Failure> {
     let mut request = SearchRequest {
         limit: Some(INDEX_PAGE_HITS),
+        no_facets: true,
         ..request
     };
     let mut links = Vec::new();
@@ -242,6 +243,7 @@ pub(crate) fn feed(
     let request = SearchRequest {
         sort: Some("fresh".to_owned()),
         limit: Some(FEED_ENTRIES_MAX),
+        no_facets: true,
         offset: 0,
         ..search
     };
