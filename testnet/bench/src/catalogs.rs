@@ -57,7 +57,9 @@ impl Sizes {
                 .filter_map(|number| mission::change(catalog, number))
                 .collect()
         } else {
-            filling(catalog, size)
+            (0..size)
+                .filter_map(|number| entries::change_among(self.count() - 1, catalog, number, 0))
+                .collect()
         }
     }
 

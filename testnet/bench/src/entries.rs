@@ -4,7 +4,7 @@
 //! each of 100 tasks. The first tasks have two assets and the last about 90, which makes 2,000.
 //! Within a task, the first asset has the most users. Names and texts are random words.
 //!
-//! A country of fewer than 400 counties lacks some of the assets that it adopts.
+//! In a country of fewer than 400 counties, the adoptions go to the counties that it has.
 
 use std::ops::Range;
 use std::sync::LazyLock;
@@ -120,27 +120,38 @@ pub(crate) fn slug(number: usize) -> String {
 
 /// Returns an encoded entry. Each `version` has a different text.
 pub(crate) fn entry(catalog: usize, number: usize, version: u64) -> Vec<u8> {
-    kreisnetz_cbor::encode(&generate(catalog, number, version))
+    kreisnetz_cbor::encode(&generate(catalog, number, version, COUNTIES))
 }
 
 /// Returns a change that writes the given version of one entry.
 pub(crate) fn change(catalog: usize, number: usize, version: u64) -> Option<Change> {
+    change_among(COUNTIES, catalog, number, version)
+}
+
+/// Like [`change`], in a country of that many `counties`.
+pub(crate) fn change_among(
+    counties: usize,
+    catalog: usize,
+    number: usize,
+    version: u64,
+) -> Option<Change> {
+    let counties = counties.clamp(2, COUNTIES);
     let slug = slug(number).parse().ok()?;
     Some(Change::Put {
         slug,
         kind: kind(number).into(),
-        entry: entry(catalog, number, version),
+        entry: kreisnetz_cbor::encode(&generate(catalog, number, version, counties)),
     })
 }
 
 /// Returns an entry as a JSON file.
 pub(crate) fn json(catalog: usize, number: usize) -> serde_json::Result<Vec<u8>> {
-    serde_json::to_vec(&generate(catalog, number, 0))
+    serde_json::to_vec(&generate(catalog, number, 0, COUNTIES))
 }
 
 /// Returns a search query that matches only this version of an asset.
 pub(crate) fn title_words(catalog: usize, number: usize, version: u64) -> String {
-    let entry = generate(catalog, number, version);
+    let entry = generate(catalog, number, version, COUNTIES);
     let title = entry.title.map(|title| title.de).unwrap_or_default();
     title.split(' ').take(3).collect::<Vec<_>>().join(" ")
 }
@@ -150,7 +161,7 @@ pub(crate) fn extreme_tasks() -> [&'static Task; 2] {
     [&task::all()[0], &task::all()[TASKS - 1]]
 }
 
-fn generate(catalog: usize, number: usize, version: u64) -> Entry {
+fn generate(catalog: usize, number: usize, version: u64, counties: usize) -> Entry {
     let mut random = Random(version << 52 | (catalog as u64) << 40 | (number as u64) << 16);
     let (body, task, title, description) = if kind(number) == "asset" {
         let body = Body::Asset {
@@ -164,7 +175,7 @@ fn generate(catalog: usize, number: usize, version: u64) -> Entry {
     } else {
         let index = number - number / ASSET_EVERY - 1;
         (
-            adoption(catalog, index, &mut random),
+            adoption(catalog, index, counties, &mut random),
             index % TASKS,
             None,
             None,
@@ -195,12 +206,12 @@ fn task_of_asset(catalog: usize, number: usize) -> usize {
 }
 
 /// Returns a county's use with the given index.
-fn adoption(catalog: usize, index: usize, random: &mut Random) -> Body {
+fn adoption(catalog: usize, index: usize, counties: usize, random: &mut Random) -> Body {
     let assets = &TASK_ASSETS[index % TASKS];
     let share = (random.next() % 1_000) as f64 / 1_000.0;
     let mut rank = (share.powi(3) * assets.len() as f64) as usize;
     // No county can adopt its own asset.
-    if (assets.start + rank) % COUNTIES + 1 == catalog {
+    if (assets.start + rank) % COUNTIES % counties + 1 == catalog {
         rank = (rank + 1) % assets.len();
     }
 
@@ -210,7 +221,7 @@ fn adoption(catalog: usize, index: usize, random: &mut Random) -> Body {
     Body::Adoption {
         about: About {
             slug: slug(asset / COUNTIES * ASSET_EVERY),
-            publisher: PUBLISHERS[asset % COUNTIES],
+            publisher: PUBLISHERS[asset % COUNTIES % counties],
         },
         costs: Costs {
             yearly: price * (5_000 + random.next() % 10_000),

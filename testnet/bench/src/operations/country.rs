@@ -3,7 +3,7 @@
 use std::net::TcpStream;
 use std::os::unix::net::UnixStream;
 use std::path::Path;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use anyhow::Context;
 use kreisnetz_testkit::process::free_port;
@@ -59,6 +59,10 @@ const WRITING: &[&str] = &[
     "export site SITE",
     "backup create BACKUPS",
 ];
+
+/// A peer answers one greeting a second. Without this pause before a change, a quick command would leave the
+/// next one less of that quota than a slow one does.
+const REST: Duration = Duration::from_secs(3);
 
 const API: &[&str] = &[
     "/v1/status",
@@ -242,6 +246,9 @@ fn commands(
         ("BACKUPS", path("backups")),
     ]);
     for line in WRITING {
+        if line.ends_with("--yes") {
+            std::thread::sleep(REST);
+        }
         own_names.with_words(line, |words| watch.write(&name(line), own, words));
     }
     for line in READING {
