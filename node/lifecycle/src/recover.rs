@@ -236,13 +236,11 @@ impl Inputs {
 
         let known = known_identity(home, &request.sheets, &local_state, file.as_ref())?;
         let mut charter = local::charter(loaded, request, file.as_ref(), known.as_ref())?;
-        let peers = Peers::new(
-            loaded,
-            &charter,
-            known.as_ref(),
-            &local_state.contacts,
-            request.offline,
-        )?;
+        let mut contacts = local_state.contacts.clone();
+        if let Some(file) = &file {
+            contacts.extend(file.contacts(known.as_ref().map(Identity::publisher))?);
+        }
+        let peers = Peers::new(loaded, &charter, known.as_ref(), &contacts, request.offline)?;
         let identity = match known {
             Some(identity) => identity,
             None => find_identity(

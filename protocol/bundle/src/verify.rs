@@ -165,7 +165,12 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    fn verify_catalog(
+    /// Reads and verifies the catalog whose `header` was the last part.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the bundle is unreadable. An invalid catalog gives the inner error.
+    pub fn verify_catalog(
         &mut self,
         header: &CatalogHeader,
     ) -> Result<Result<(Identity, VerifiedUpdate), Refusal>, ReadError> {

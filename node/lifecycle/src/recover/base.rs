@@ -83,10 +83,13 @@ impl<'a> Catalogs<'a> {
     ) -> Self {
         let ours = local_state.catalog.as_ref().or(from_file.as_ref());
         let mut merged = None;
-        if let (Some(ours), Some(theirs)) = (ours, &mut fetched.catalog)
-            && (have_forked(ours, theirs) || local_state.has_rival_of(&theirs.head))
-        {
-            merged = Some(merge(ours, theirs));
+        if let (Some(ours), Some(theirs)) = (ours, &mut fetched.catalog) {
+            let refused = local_state.signed_after_epoch(theirs.head.epoch);
+            if !refused.is_empty() {
+                merged = Some(add_refused(ours, &refused, theirs));
+            } else if have_forked(ours, theirs) || local_state.has_rival_of(&theirs.head) {
+                merged = Some(merge(ours, theirs));
+            }
         }
         Self {
             local_state,
@@ -358,6 +361,36 @@ fn merge(ours: &Catalog, theirs: &mut Catalog) -> Catalog {
     Catalog {
         head: theirs.head.clone(),
         leaves,
+        entries: theirs.entries.clone(),
+    }
+}
+
+/// Like [`merge`], for the leaves of `ours` that the network has `refused`, because their key had been replaced.
+///
+/// Revisions restart with each key, so nothing tells which of two versions of an entry is the later one.
+fn add_refused(ours: &Catalog, refused: &[&Leaf], theirs: &mut Catalog) -> Catalog {
+    let by_slug = theirs
+        .leaves
+        .drain(..)
+        .map(|leaf| (leaf.slug().clone(), leaf));
+    let mut merged: BTreeMap<_, _> = by_slug.collect();
+    let mut contested = merged.clone();
+    for &leaf in refused {
+        let other = merged.get(leaf.slug());
+        if other.is_some_and(Leaf::is_erased) {
+            continue;
+        }
+        if other.and_then(Leaf::entry).and(leaf.entry()).is_none() {
+            contested.insert(leaf.slug().clone(), leaf.clone());
+        }
+        merged.insert(leaf.slug().clone(), leaf.clone());
+    }
+
+    theirs.leaves = contested.into_values().collect();
+    theirs.entries.extend(ours.entries.clone());
+    Catalog {
+        head: theirs.head.clone(),
+        leaves: merged.into_values().collect(),
         entries: theirs.entries.clone(),
     }
 }

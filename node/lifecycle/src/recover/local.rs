@@ -9,9 +9,10 @@ use std::sync::Arc;
 use kreisnetz_address::Contact;
 use kreisnetz_api::failure::{Cause, ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_bundle::Bundle;
+use kreisnetz_bundle::{Bundle, Part};
 use kreisnetz_catalog::{Chain, Head, Leaf};
 use kreisnetz_entries::Slug;
+use kreisnetz_entries::entry::Entry;
 use kreisnetz_identity::{Identity, PublicKey, PublisherId, Verified};
 use kreisnetz_net::memory::NetworkMemory;
 use kreisnetz_replica::load_revision;
@@ -74,6 +75,22 @@ impl LocalState {
             own.position() == head.position() && own.digest() != head.digest()
         };
         self.history.iter().any(is_rival)
+    }
+
+    /// Returns the leaves that this home has signed although a key of `epoch` had already replaced its own, as
+    /// a snapshot does that is put back after a recovery. An epoch is the time at which its key was made.
+    pub(super) fn signed_after_epoch(&self, epoch: u64) -> Vec<&Leaf> {
+        let is_replaced = |ours: &&Catalog| ours.head.epoch < epoch && self.trusted.is_none();
+        let Some(ours) = self.catalog.as_ref().filter(is_replaced) else {
+            return Vec::new();
+        };
+        let late = self
+            .history
+            .iter()
+            .filter(|head| head.epoch == ours.head.epoch && head.issued.as_seconds() > epoch);
+        let first = late.map(|head| head.seq).min().unwrap_or(u64::MAX);
+        let leaves = ours.leaves.iter();
+        leaves.filter(|leaf| leaf.rev() >= first).collect()
     }
 
     /// Fills in `epoch` and `has_key`, once the identity and the catalog have been read.
@@ -204,10 +221,12 @@ fn published_contact(
         return Ok(None);
     };
     let entry = load_revision(db, &digest).map_err(read_failure)?;
-    let node = entry
-        .as_ref()
-        .and_then(|entry| entry.node()?.nodes().next());
-    Ok(node.and_then(|node| Contact::of(node.peer_id()?, node.addresses()).ok()))
+    Ok(entry.as_ref().and_then(first_contact))
+}
+
+fn first_contact(entry: &Entry) -> Option<Contact> {
+    let node = entry.node()?.nodes().next()?;
+    Contact::of(node.peer_id()?, node.addresses()).ok()
 }
 
 /// The file passed to `--from`.
@@ -267,6 +286,38 @@ impl SourceFile {
             Self::Bundle(bundle) => {
                 let reader = kreisnetz_bundle::Reader::open(bundle.rewound()?);
                 Ok(reader.ok().and_then(|reader| reader.charter()))
+            }
+        }
+    }
+
+    /// Returns the nodes that a bundle names, except that of `own`. They know what has happened since.
+    pub(super) fn contacts(&self, own: Option<PublisherId>) -> Result<Vec<Contact>, Failure> {
+        let Self::Bundle(bundle) = self else {
+            return Ok(Vec::new());
+        };
+        let failed = |error: &dyn std::fmt::Display| unreadable(&bundle.path, error);
+        let mut reader =
+            kreisnetz_bundle::Reader::open(bundle.rewound()?).map_err(|error| failed(&error))?;
+
+        let mut contacts = Vec::new();
+        loop {
+            let header = match reader.next_part().map_err(|error| failed(&error))? {
+                Part::Catalog(header) if Some(header.publisher) != own => header,
+                Part::Catalog(_) | Part::Refused(_) => continue,
+                Part::End(_) => return Ok(contacts),
+            };
+            let verified = reader.verify_catalog(&header);
+            if let Ok((_, update)) = verified.map_err(|error| failed(&error))?
+                && let Some(leaf) = update
+                    .leaves()
+                    .iter()
+                    .find(|leaf| leaf.slug().as_str() == NODE_SLUG)
+                && let Some(bytes) = leaf
+                    .entry()
+                    .and_then(|(digest, _)| update.entries().get(&digest))
+                && let Ok(entry) = Entry::parse(bytes)
+            {
+                contacts.extend(first_contact(&entry));
             }
         }
     }

@@ -223,3 +223,53 @@ fn entry_that_both_sides_of_a_fork_have_changed_has_no_default() {
         .ok();
     assert_eq!(node.title("uelzen/bus").unwrap(), "Das Amt");
 }
+
+#[test]
+fn snapshot_keeps_what_it_has_signed_with_a_replaced_key() {
+    let mut town = Town::started(2);
+    town.nodes[0].publish_service("bus", "Erika Erfunden");
+    settle(&town);
+    town.nodes[0].stop();
+    let snapshot = town.nodes[0].snapshot();
+    let epoch = town.nodes[0].recover(&[]).ok().json()["data"]["epoch"]
+        .as_u64()
+        .unwrap();
+    crate::charter::start(&mut town.nodes[..1]);
+    town.nodes[0].publish_service("kita", "Kita");
+    town.nodes[1].wait_title("uelzen/kita", "Kita");
+    for node in &mut town.nodes {
+        node.stop();
+    }
+
+    town.nodes[0].restore(&snapshot);
+    let now = || std::time::UNIX_EPOCH.elapsed().unwrap().as_secs();
+    crate::town::wait_for("the next second", || now() > epoch);
+    town.nodes[0].withdraw("bus", "personal-data");
+    town.nodes[0].publish_service("lotse", "Lotse");
+
+    crate::charter::start(&mut town.nodes[1..]);
+    let node = &town.nodes[0];
+    node.recover(&["--stolen=false", "--put-back"]).ok();
+    assert_eq!(node.title("uelzen/bus"), None);
+    assert_eq!(node.title("uelzen/kita").unwrap(), "Kita");
+    assert_eq!(node.title("uelzen/lotse").unwrap(), "Lotse");
+}
+
+#[test]
+fn nodes_that_a_bundle_names_are_asked() {
+    let mut town = Town::started(2);
+    town.nodes[1].publish_service("kita", "Kita");
+    town.nodes[0].publish_service("bus", "Erika Erfunden");
+    settle(&town);
+    let backup = back_up(&town.nodes[0]);
+    let bundle = town.folder().join("alt.bundle").display().to_string();
+    data(&town.nodes[1], &format!("export bundle -o {bundle}"));
+    town.nodes[0].withdraw("bus", "personal-data");
+    settle(&town);
+
+    restore(&mut town.nodes[0], &backup);
+    let node = &town.nodes[0];
+    data(node, "config set network.bootstrap []");
+    node.recover(&["--from", &bundle, "--stolen=false"]).ok();
+    assert_eq!(node.title("uelzen/bus"), None);
+}
