@@ -10,7 +10,10 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_identity::Digest;
 
-use crate::{FOLDER_MODE, Home, PLAIN_MODE, create_folder, io_failure, replace, sync_parent};
+use crate::{
+    AtomicFile, FOLDER_MODE, Home, PLAIN_MODE, create_folder, io_failure, open_file, replace,
+    sync_parent,
+};
 
 const FOLDER: &str = "sites";
 /// The one record of a home from version 0.14.0 or earlier. It does not name its folder.
@@ -58,6 +61,21 @@ fn remove(path: &Path) -> Result<bool, Failure> {
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(false),
         Err(error) => Err(io_failure(path, &error)),
     }
+}
+
+/// Copies the records of the `replaced` home, as far as they can be read. Its sites are still there.
+pub fn keep(replaced: &Home, home: &Home) -> Result<(), Failure> {
+    for path in list(replaced).unwrap_or_default() {
+        if let (Ok(name), Ok(mut record)) = (path.strip_prefix(replaced.root()), open_file(&path)) {
+            create_folder(&home.root().join(FOLDER), FOLDER_MODE)?;
+            let target = home.root().join(name);
+            let mut copy = AtomicFile::create(&target, PLAIN_MODE)?;
+            if std::io::copy(&mut record, copy.file()).is_ok() {
+                copy.commit(&target)?;
+            }
+        }
+    }
+    Ok(())
 }
 
 /// Returns the paths of all records. An export may delete one before it is read.

@@ -120,6 +120,7 @@ impl Restore {
         LocalReleases::complete_restored(home, replaced_home.as_ref())?;
         if let Some(replaced) = &replaced_home {
             keep_blocks(replaced, home)?;
+            kreisnetz_home::site_records::keep(replaced, home)?;
         }
 
         let mut store = store::create(home, &backup.identity)?;

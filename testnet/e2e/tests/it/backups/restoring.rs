@@ -163,3 +163,19 @@ fn blocks_from_after_the_backup_stay() {
     );
     assert_eq!(data(node, "charter")["blocked_entries"][0]["slug"], "bus");
 }
+
+#[test]
+fn exported_site_stays_recorded() {
+    let mut town = Town::started(1);
+    let site = town.folder().join("www");
+    let node = &mut town.nodes[0];
+    node.publish_service("bus", "Erika Erfunden");
+    crate::site::export(node, &site);
+    node.withdraw("bus", "personal-data");
+    let backup = back_up(node);
+
+    node.stop();
+    data(node, &format!("backup restore --replace {backup}"));
+    node.recover(&["--offline"]).ok();
+    assert!(run_line(node, "status").stdout.contains("site_outdated"));
+}
