@@ -144,6 +144,15 @@ fn add_leaves(
     let snapshot = sources.snapshot();
     for leaf in named {
         let slug = leaf.slug().clone();
+        // A clone may have published a release while its asset was being erased.
+        if leaf.is_erased() && is_erasure(reason) && slug.release_id().is_none() {
+            let mut releases = sources.release_leaves(&slug)?;
+            releases.retain(|leaf| !leaf.is_erased());
+            if !releases.is_empty() {
+                leaves.extend(releases.into_iter().map(|leaf| (leaf.slug().clone(), leaf)));
+                continue;
+            }
+        }
         // A withdrawn entry can still be erased. Otherwise an attacker with a stolen key could
         // prevent an erasure by withdrawing the entry first.
         if let Content::Withdrawn { reason: earlier } = leaf.content()

@@ -45,7 +45,10 @@ impl QueryView {
         for (id, _) in self.searched() {
             for leaf in self.db.leaves(id).map_err(read_failure)? {
                 let entry_key = EntryKey::new(*id, leaf.slug().clone());
-                if leaf.entry().is_some() && !self.membership.blocks(&entry_key) {
+                // No page shows a release that has outlived the erasure of its asset.
+                let is_orphan =
+                    leaf.slug().release_id().is_some() && is_erased(&self.db, &entry_key)?;
+                if leaf.entry().is_some() && !is_orphan && !self.membership.blocks(&entry_key) {
                     let recalls = self.active_recalls(&entry_key);
                     record += &format!("{id} {} {recalls}", leaf.slug());
                     if self.has_pictures(&leaf)? {
