@@ -133,6 +133,12 @@ pub(crate) fn render_notes(releases: &[ReleaseInfo], screen: &Screen) -> String 
         let version = marked(screen.language, name, is_recalled);
         let message = if release.notes.is_some() {
             msg!("update-release", version)
+        } else if matches!(
+            release.state,
+            ReleaseState::Unlisted | ReleaseState::Blocked
+        ) {
+            // It may have had notes.
+            continue;
         } else {
             msg!("update-release-bare", version)
         };

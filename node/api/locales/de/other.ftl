@@ -596,6 +596,7 @@ update-files = Dateien: { $added } neu, { $changed } geändert, { $removed } ent
 update-files-unknown = Die Dateien lassen sich nicht vergleichen, weil eine der beiden Listen nicht erreichbar ist.
 update-forget = Aus dieser Liste streichen: <cmd>{ $kreisnetz } aktualisieren { QUOTE($folder) } --forget</cmd>
 update-forgotten = { $folder } wird nicht mehr aufgeführt. Vor einem Rückruf von { $ref }, { $version }, werden Sie weiterhin gewarnt
+update-from-dry-run = Es wurde nichts geschrieben. Ohne --dry-run wird der Ordner vermerkt und dann auf die angebotene oder die mit --version genannte Version gebracht.
 update-from-go-on = Enthält { $folder } die Version { $release }? [j/n]
 update-go-on = Den Ordner aktualisieren? [j/n]
 update-holds = { $folder } enthält noch { $version }

@@ -571,6 +571,7 @@ update-files = Files: { $added } added, { $changed } changed, { $removed } remov
 update-files-unknown = The files cannot be compared, because nobody reachable has both lists.
 update-forget = Drop it from this list: <cmd>{ $kreisnetz } update { QUOTE($folder) } --forget</cmd>
 update-forgotten = { $folder } is no longer listed. You are still warned of a recall of { $ref }, { $version }
+update-from-dry-run = Nothing was written. Without --dry-run, the folder is recorded and then updated to the version on offer, or to the one that --version names.
 update-from-go-on = Does { $folder } hold { $release }? [y/n]
 update-go-on = Update the folder? [y/n]
 update-holds = { $folder } still holds { $version }

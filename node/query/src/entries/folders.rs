@@ -39,7 +39,14 @@ impl Query for FoldersRequest {
         for (key, held) in records.iter() {
             if held.warning.is_some() && held.folders.is_empty() && !adopted.contains(&(key, held))
             {
-                items.push(view.folder_item(key, held, None)?);
+                let mut item = view.folder_item(key, held, None)?;
+                if view
+                    .current_offer(key)?
+                    .is_some_and(|offer| !offer.is_same(held))
+                {
+                    item.state = FolderState::Outdated;
+                }
+                items.push(item);
             }
         }
 

@@ -6,7 +6,7 @@ use std::io::{ErrorKind, Read};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use kreisnetz_api::failure::{Failure, failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
     FetchData, FetchRequest, FolderEvent, FolderItem, FolderManifestRequest, FolderRequest,
@@ -178,7 +178,7 @@ impl<'c> Updater<'c> {
         }
         session.show(&text);
         if session.global.dry_run {
-            session.explain(msg!("nothing-written"));
+            session.explain(msg!("update-from-dry-run"));
             return Ok(None);
         }
         if session.needs_confirmation() {
@@ -272,7 +272,10 @@ impl<'c> Updater<'c> {
                 let (folder, version) = (&self.disk.named, item.release.name());
                 let hint = msg!("hint-not_found-update_offer", folder, version, ref = reference);
                 let listed = self.list_files(session, reference, None, false).await;
-                listed.map_err(|failure| failure.hint(hint))?;
+                listed.map_err(|failure| match failure.code() {
+                    ErrorCode::Withdrawn => failure,
+                    _ => failure.hint(hint),
+                })?;
                 None
             }
             (None, None) => None,
