@@ -5,13 +5,13 @@ use std::sync::Arc;
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, AssetDrafts, DraftRequest, DraftText};
-use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::EntryName;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::schema::{self, Field, SetBy, Shape};
 use kreisnetz_entries::tree::{Tree, TreeMap};
+use kreisnetz_entries::{EntryKey, Slug};
 use kreisnetz_replica::derived::KnownPublisher;
 use kreisnetz_replica::{Resolved, Scope, Snapshot};
 use kreisnetz_store::StoreReader;
@@ -51,6 +51,7 @@ impl<N: Announce> Authoring<N> {
             own.map(|entry| {
                 Ok(DraftText {
                     commit: entry.commit().map(str::to_owned),
+                    has_later_erasure: has_later_erasure(&sources, entry.slug())?,
                     ..load(
                         &sources,
                         &snapshot,
@@ -64,6 +65,21 @@ impl<N: Announce> Authoring<N> {
             items: items.await?,
         }))
     }
+}
+
+/// Whether a release of `asset` has been erased since the one that its draft shows was signed.
+fn has_later_erasure(sources: &PlanSources, asset: &Slug) -> Result<bool, Failure> {
+    let leaves = sources.release_leaves(asset)?;
+    let erasures = leaves.iter().filter(|leaf| leaf.is_erased());
+    let Some(erased_at) = erasures.map(|leaf| leaf.rev()).max() else {
+        return Ok(false);
+    };
+    let shown = sources
+        .history(asset, &[])?
+        .shown()
+        .map(|release| release.id());
+    let shown = leaves.iter().find(|leaf| leaf.slug().release_id() == shown);
+    Ok(shown.is_none_or(|leaf| leaf.rev() <= erased_at))
 }
 
 /// Returns the draft of the published entry `slug`, or else of its [`initial`] version.

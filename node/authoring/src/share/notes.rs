@@ -124,7 +124,7 @@ impl Share {
     }
 
     /// Lists the subjects of the commits since the release `earlier`. Empty if there are none. The problem says
-    /// that the list is shortened.
+    /// that the list is shortened or left out.
     ///
     /// # Errors
     ///
@@ -150,6 +150,12 @@ impl Share {
             let fields = AssetFields::of(earlier);
             let notes = fields.text(FieldName::ReleaseNotes);
             return Ok((notes.unwrap_or_default().to_owned(), None));
+        }
+        // They may be the notes of the erased release.
+        if earlier.is_some_and(|entry| entry.has_later_erasure) {
+            let message = msg!("problem-notes_after_erasure");
+            let problem = Problem::new(ProblemLevel::Note, &self.label, message);
+            return Ok((String::new(), Some(problem)));
         }
         let subjects = checkout.subjects_since(commit)?.into_iter();
         let items = subjects

@@ -4,9 +4,11 @@ use std::collections::BTreeMap;
 use std::io::{self, Read};
 use std::time::Duration;
 
-use kreisnetz_api::{DraftText, FetchData, FetchProgress, FetchRequest, FileRequest};
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{DraftText, FetchData, FetchProgress, FetchRequest, FileRequest, ShowRequest};
 use kreisnetz_authoring::share::{Published, Share};
 use kreisnetz_entries::encoding::decode_lossy;
+use kreisnetz_entries::schema::FieldName;
 use kreisnetz_home::blocking::spawn_blocking;
 use tokio::sync::watch;
 
@@ -29,6 +31,24 @@ async fn published_files(client: &Client, earlier: &DraftText) -> Option<FetchDa
 pub(super) async fn is_published(client: &Client, share: &Share, entry: &DraftText) -> bool {
     let published = published_files(client, entry).await;
     published.is_some_and(|release| share.is_among(&release.files))
+}
+
+/// Returns the notes of the release `version` of `entry` in each language, or `None` if it has no such release.
+pub(super) async fn published_notes(
+    client: &Client,
+    entry: &DraftText,
+    version: &str,
+) -> Option<Vec<(Language, String)>> {
+    let request = ShowRequest {
+        reference: format!("self/{}@{version}", entry.slug.as_ref()?),
+        ..ShowRequest::default()
+    };
+    let body = client.call(&request).await.ok()?.data.body;
+    let translations = Language::ALL.into_iter().filter_map(|language| {
+        let notes = body.get(FieldName::ReleaseNotes.as_str())?;
+        Some((language, notes.get(language.tag())?.as_str()?.to_owned()))
+    });
+    Some(translations.collect())
 }
 
 /// Like [`published_files`], with the texts of the licence files and the `publiccode.yml`, as far as this

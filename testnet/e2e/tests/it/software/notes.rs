@@ -112,3 +112,36 @@ fn section_that_is_read_only_in_part_gives_no_notes() {
     assert_says(&published, &["first 512 KiB"]);
     assert!(!published.stdout.contains("eins"), "{published:?}");
 }
+
+#[test]
+fn earlier_version_keeps_its_corrected_notes() {
+    let project = Project::new("echo Berichtigt. >../neu.txt");
+    project.sh("git tag -m 'Gemeldet von Frau Erfunden' v1.0");
+    project.run(&format!("{FIRST} --notes ../neu.txt")).ok();
+    project.commit("touch a");
+    project.sh("git tag v2.0");
+    project.run(NEXT).ok();
+
+    project.sh("git checkout -q v1.0");
+    project.run(NEXT).ok();
+    let versions = project.run("show deichwart --versions").ok();
+    assert_says(&versions, &["Berichtigt."]);
+    assert!(!versions.stdout.contains("Erfunden"), "{versions:?}");
+}
+
+#[test]
+fn subjects_of_an_erased_release_do_not_return() {
+    let project = with_history();
+    let from_commits = format!("{NEXT} --notes-from-commits");
+    project.run(&from_commits).ok();
+    project
+        .run("withdraw deichwart@2.0 --reason personal-data --yes")
+        .ok();
+
+    for (version, expected) in [("2.1", ""), ("2.2", "- neu")] {
+        project.commit(&format!("touch {version}"));
+        project.sh(&format!("git tag v{version}"));
+        project.run(&from_commits).ok();
+        assert_eq!(notes(&project).trim(), expected);
+    }
+}

@@ -13,7 +13,7 @@ use kreisnetz_entries::text::unescape_markup;
 use super::line::{NO_TEXT, ask_line, choose_text};
 use super::{Sheet, Subject};
 use crate::client::Client;
-use crate::commands::publish::latest::is_published;
+use crate::commands::publish::latest::{is_published, published_notes};
 use crate::session::Session;
 
 pub(super) fn settle_version(
@@ -87,6 +87,20 @@ pub(super) async fn settle_notes(
         && !is_last_release(client, subject).await
     {
         sheet.fields.remove(FieldName::ReleaseNotes);
+    }
+
+    // The author may have corrected the notes of an earlier version that is published again.
+    if let Some(earlier) = subject.earlier
+        && let Some(version) = sheet.fields.text(FieldName::Version)
+        && AssetFields::of(earlier).text(FieldName::Version) != Some(version)
+        && let Some(notes) = published_notes(client, earlier, version).await
+    {
+        sheet.fields.remove(FieldName::ReleaseNotes);
+        for (language, text) in notes {
+            sheet
+                .fields
+                .set_in(FieldName::ReleaseNotes, language, &text);
+        }
     }
 
     let notes = if let Some(path) = &subject.answers.notes {
