@@ -15,7 +15,7 @@ use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_entries::path::{SafePath, WHOLE_FOLDER};
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::text::slugify;
-use kreisnetz_entries::{LocalNode, Slug, schema};
+use kreisnetz_entries::{EntryKey, LocalNode, Slug, schema};
 use kreisnetz_replica::Snapshot;
 use kreisnetz_replica::derived::KnownPublisher;
 use toml::Table;
@@ -547,11 +547,20 @@ impl<'a> Planner<'a> {
                 && !self.accepted.contains_key(&slug)
                 && self.previous(&slug).is_none()
                 && !self.is_retired(&slug)?
+                && !self.has_legacy(&slug)
             {
                 return Ok(slug);
             }
         }
         Err(ErrorCode::Exists.into())
+    }
+
+    /// Whether a new entry would inherit the users, reports or recalls of one that was withdrawn.
+    fn has_legacy(&self, slug: &Slug) -> bool {
+        let snapshot = &self.snapshot;
+        let key = EntryKey::new(snapshot.own_id(), slug.clone());
+        let mut recalls = snapshot.derived.recalls_of(&key, &snapshot.membership);
+        recalls.next().is_some() || !snapshot.solutions().of_entry(&key).referrers().is_empty()
     }
 
     /// Whether the entry was blocked, or withdrawn for a reason other than a mistake.

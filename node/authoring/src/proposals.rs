@@ -115,6 +115,10 @@ impl<N: Announce> ProposalService for UserProposals<'_, N> {
         }
         record.summary.changed = self.authoring.sources.now();
         if let Some(target) = &target {
+            let stored = self.proposals.uploads(&record.summary.id)?;
+            let has_uploads =
+                !uploads.is_empty() || stored.iter().any(|file| record.names_file(&file.path));
+            target.note_untouched(&mut record, has_uploads);
             record.summary.title = target.title(&record);
             sweep::note_entry_keys(self.context.catalogs, &mut record, target)?;
         }
@@ -233,6 +237,7 @@ impl<N: Announce> UserProposals<'_, N> {
             revision: token(),
             base: target.base(),
             fields: BTreeSet::new(),
+            untouched: BTreeSet::new(),
             values: Values::new(),
             suggested: Suggestions::new(),
             slug: None,

@@ -36,6 +36,9 @@ pub(super) struct Record {
     pub(super) base: String,
     /// The top-level fields that the author has posted. A short form has only some.
     pub(super) fields: BTreeSet<String>,
+    /// Those of them that the author has left as they were. They follow later changes of the entry.
+    #[serde(default)]
+    pub(super) untouched: BTreeSet<String>,
     pub(super) values: Values,
     #[serde(default)]
     pub(super) suggested: Suggestions,
@@ -88,10 +91,14 @@ pub(super) struct Signing {
 impl Record {
     /// Whether the proposal refers to the uploaded file `name`.
     pub(super) fn names_file(&self, name: &str) -> bool {
-        let is_file_input = |input: &str| field_of(input) == "files" && input.ends_with(".path");
-        self.values
-            .iter()
-            .any(|(input, value)| is_file_input(input) && value == name)
+        self.file_names().any(|listed| listed == name)
+    }
+
+    pub(super) fn file_names(&self) -> impl Iterator<Item = &String> {
+        let inputs = self.values.iter();
+        let paths =
+            inputs.filter(|(input, _)| field_of(input) == "files" && input.ends_with(".path"));
+        paths.map(|(_, path)| path)
     }
 
     /// Returns the findings that the author has allowed. The box of a file covers all that it has.

@@ -24,6 +24,8 @@ use crate::PlanSources;
 
 /// Maximum length of a proposal's title in characters.
 const TITLE_CHARS_MAX: usize = 120;
+/// The fields of a form that describe one set of files.
+const RELEASE_FIELDS: [&str; 4] = ["files", "version", "released", "release_notes"];
 
 #[derive(Debug, Default)]
 pub(super) struct Target {
@@ -106,9 +108,36 @@ impl Target {
         }
     }
 
-    /// Gives the fields that the author has not posted their published or initial values.
+    /// Notes which of the posted fields the author has not changed.
+    pub(super) fn note_untouched(&self, record: &mut Record, has_uploads: bool) {
+        let Some(published) = &self.values else {
+            record.untouched.clear();
+            return;
+        };
+        let is_same = |field: &&String| {
+            let [typed, before] = [&record.values, published]
+                .map(|values| values.iter().filter(|(name, _)| field_of(name) == *field));
+            typed.eq(before)
+        };
+        record.untouched = record.fields.iter().filter(is_same).cloned().collect();
+
+        let is_published = |path: &String| published.values().any(|value| value == path);
+        if has_uploads {
+            let is_of_release = |field: &String| RELEASE_FIELDS.contains(&field.as_str());
+            record.untouched.retain(|field| !is_of_release(field));
+        } else if record.base != self.base() && !record.file_names().all(is_published) {
+            // The form was open while a new release replaced its files.
+            record.untouched.extend(RELEASE_FIELDS.map(str::to_owned));
+            self.complete(record);
+        }
+    }
+
+    /// Gives the fields that the author has not changed their published or initial values.
     pub(super) fn complete(&self, record: &mut Record) {
-        let is_posted = |name: &str| record.fields.contains(field_of(name));
+        let is_posted = |name: &str| {
+            let follows = self.values.is_some() && record.untouched.contains(field_of(name));
+            record.fields.contains(field_of(name)) && !follows
+        };
         let mut others = self.values.as_ref().unwrap_or(&self.defaults).clone();
         others.retain(|name, _| !is_posted(name));
         record.values.retain(|name, _| is_posted(name));

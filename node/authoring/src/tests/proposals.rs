@@ -336,7 +336,7 @@ fn entry_lifecycle_can_be_managed_through_proposals() {
     });
     assert_eq!(
         office.publish_guide().changes[0].planned.reference,
-        "uelzen/termine"
+        "uelzen/termine-2"
     );
 }
 
@@ -516,6 +516,50 @@ fn changed_entry_needs_the_author_again() {
         service.approve(&id, &preview.digest.unwrap()).unwrap();
     });
     assert_eq!(office.values("termine")["title.de"], "A");
+}
+
+#[test]
+fn text_change_follows_a_new_release() {
+    for is_saved_first in [true, false] {
+        let [office] = offices(["uelzen"]);
+        office.publish_guide();
+        let blank = office.by("chef", |service| service.start(&change("termine")));
+        let edit = typed(&blank.unwrap(), &[("title.de", "A")]);
+        let save = |edit: &Edit| office.by("chef", |service| service.save(edit)).unwrap();
+        if is_saved_first {
+            save(&edit);
+        }
+        let release = [("files[0].path", "neu.pdf"), ("version", "2.0")];
+        office.publish(&change("termine"), &release, &[("neu.pdf", "%PDF 22")]);
+
+        let outdated = if is_saved_first {
+            office.by("chef", |service| service.load(&edit.id)).unwrap()
+        } else {
+            save(&edit)
+        };
+        assert!(outdated.is_outdated);
+        save(&typed(&outdated, &[]));
+        office.by("chef", |service| {
+            let digest = service.preview(&edit.id).unwrap().digest.unwrap();
+            service.approve(&edit.id, &digest).unwrap();
+        });
+        let values = office.values("termine");
+        assert_eq!([&values["title.de"], &values["version"]], ["A", "2.0"]);
+        assert_eq!(office.files("termine"), ["neu.pdf 7"]);
+    }
+}
+
+#[test]
+fn new_entry_does_not_inherit_the_recall_of_a_withdrawn_one() {
+    let [office] = offices(["uelzen"]);
+    office.publish_guide();
+    office.runtime.block_on(async {
+        super::releases::recall(&office.node, "termine@1.0").await;
+        withdraw(&office.node, "termine", "mistake").await;
+    });
+    let preview = office.publish(&new("asset"), GUIDE, &[("leitfaden.pdf", "%PDF 22")]);
+    let reference = preview.changes[0].planned.reference.to_string();
+    assert_eq!(reference, "uelzen/termine-2");
 }
 
 #[test]

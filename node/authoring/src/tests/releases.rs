@@ -94,7 +94,7 @@ async fn try_withdraw(node: &TestNode, name: &str, reason: &str) -> Result<Vec<S
         .collect())
 }
 
-async fn recall(node: &TestNode, name: &str) {
+pub(super) async fn recall(node: &TestNode, name: &str) {
     let request = RecallRequest {
         slugs: vec![name.into()],
         reason: Some("Unsicher".into()),

@@ -22,6 +22,8 @@ use crate::town::{CommandOutput, Node, Town, free_port, wait_for};
 
 pub(crate) const GUIDE: &str = "uelzen/leitfaden";
 pub(crate) const RECALLED_FILES: &[&str] = &["files of the recalled version"];
+pub(crate) const RECALLED_ELSEWHERE: &[&str] =
+    &["recalled exactly these files in the entry leitfaden"];
 const USED: &[&str] = &["already been published with other files"];
 
 /// Publishes a guide whose only file contains `text`.
@@ -597,7 +599,7 @@ fn recalled_files_do_not_return_under_a_later_version() {
     share(node, "anders", "--version 1.0.1 --latest").ok();
     assert_eq!(saved_text(node, GUIDE), "anders");
     node.withdraw("leitfaden", "mistake");
-    assert_refused(&share(node, "falsch", "--version 1.2"), RECALLED_FILES);
+    assert_refused(&share(node, "falsch", "--version 1.2"), RECALLED_ELSEWHERE);
 
     data(node, "recall leitfaden --all-clear Fehlalarm");
     share(node, "falsch", "--version 1.2").ok();
