@@ -6,3 +6,4 @@ mod telephone;
 pub use self::mailbox::{find_emails, is_email};
 pub use self::telephone::find_phone_numbers;
 pub(crate) use self::telephone::is_phone;
+pub(crate) use self::telephone::with_plain_separators;

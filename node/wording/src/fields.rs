@@ -188,7 +188,7 @@ pub(super) fn value(language: Language, name: &str, shape: &Shape, raw: &Value) 
 fn line_of(name: &str, shape: &Shape, text: &str) -> String {
     terminal::line(&match shape {
         _ if name == FieldName::ReleaseNotes.as_str() => markdown::as_one_line(text),
-        Shape::LangText { .. } => markdown::typed::as_text(text),
+        Shape::LangText { .. } => markdown::typed::as_line(text),
         _ => text.to_owned(),
     })
 }

@@ -2,7 +2,7 @@
 
 use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{UntrustedText, terminal};
-use kreisnetz_entries::markdown::typed::as_text;
+use kreisnetz_entries::markdown::typed::as_line;
 
 /// Sanitises untrusted text into a single line.
 pub fn line(text: &UntrustedText) -> String {
@@ -11,7 +11,7 @@ pub fn line(text: &UntrustedText) -> String {
 
 /// Like [`line()`], for a text that may be Markdown.
 pub fn long_line(text: &UntrustedText) -> String {
-    terminal::line(&as_text(text.as_untrusted()))
+    terminal::line(&as_line(text.as_untrusted()))
 }
 
 /// Joins the parts that are present and not empty.

@@ -19,6 +19,16 @@ pub(crate) fn is_phone(text: &str) -> bool {
     })
 }
 
+/// Replaces the typographic spaces and dashes of a word processor, which a signed number cannot have.
+pub(crate) fn with_plain_separators(number: &str) -> String {
+    let plain = number.chars().map(|c| match c {
+        _ if c.is_ascii() || !SEPARATORS.contains(c) => c,
+        _ if c.is_whitespace() => ' ',
+        _ => '-',
+    });
+    plain.collect()
+}
+
 /// Returns the phone numbers with an area code in `text`, as they are written.
 ///
 /// Numbers with only a space, a dash or a slash between them are returned as one.

@@ -6,6 +6,7 @@
 
 use super::context::RefError;
 use super::source::{RawValue, Source};
+use crate::contact;
 use crate::entry::EntryRef;
 use crate::reference::Reference;
 use crate::schema::value::type_name;
@@ -360,7 +361,7 @@ fn lenient_text(shape: &Shape, text: &str) -> Option<Converted> {
         Shape::Term(vocabulary) => text_value(value_of(vocabulary, text)),
         Shape::Spdx => text_value(licence::canonical(text.trim()).as_deref().unwrap_or(text)),
         Shape::FilePath => text_value(trim_file_path(text)),
-        Shape::Phone => text_value(text.trim()),
+        Shape::Phone => text_value(&contact::with_plain_separators(text.trim())),
         Shape::Email => text_value(&text.to_lowercase()),
         Shape::Url => text_value(&lenient::url(text)),
         Shape::Ags if text.contains(char::is_alphabetic) => match county::find(text) {

@@ -254,6 +254,25 @@ pub fn as_text(source: &str) -> String {
     unescape(&text.lines().map(line).collect::<Vec<_>>().join("\n"))
 }
 
+/// Like [`as_text`], on one line. A slash marks the end of a list and of a table's row, so that the
+/// figures of two rows do not run together.
+pub fn as_line(source: &str) -> String {
+    let text = as_text(source);
+    let mut joined = String::new();
+    let mut last = "";
+    for next in text.lines().filter(|line| !line.trim().is_empty()) {
+        let is_row = |line: &str| line.contains(" | ");
+        let ends_list = is_item(last) && !is_item(next) && !next.starts_with(' ');
+        if !joined.is_empty() {
+            let is_break = ends_list || is_row(last) || is_row(next);
+            joined += if is_break { " / " } else { " " };
+        }
+        joined += next.trim();
+        last = next;
+    }
+    joined
+}
+
 /// Returns `source` with tabs between the cells of its tables.
 fn with_tabs(source: &str) -> String {
     let mut edits = Vec::new();
@@ -300,6 +319,15 @@ mod tests {
             let words = |text: &str| text.replace(|c: char| !c.is_alphanumeric() && !"<=&".contains(c), "");
             prop_assert_eq!(words(&from_markdown(&markdown)), words(&typed));
         }
+    }
+
+    #[test]
+    fn rows_stay_apart_on_one_line() {
+        let typed = "Nötig:\n•\tVertrag\nPreise\nBetrieb\t\nWartung\t4.800\nEnde";
+        assert_eq!(
+            as_line(&to_markdown(typed)),
+            "Nötig: - Vertrag / Preise Betrieb / Wartung | 4.800 / Ende"
+        );
     }
 
     #[test]

@@ -2,6 +2,7 @@
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::msg;
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::markdown::typed::{clean, first_foreign_symbol};
 use kreisnetz_entries::reference::from_page_url;
 use kreisnetz_entries::schema::Presence;
@@ -87,6 +88,13 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
     mistakes.extend(foreign_symbols(ui, &edit.values));
     let is_split = button.verb == "split";
     let is_prefilled = uploads::attach(editor, form, &mut edit, is_split, &mut mistakes);
+    if let Some(stored) = &stored
+        && is_short
+        && button.verb == "preview"
+        && edit.kind == Kind::Asset.name()
+    {
+        uploads::replace_removed_main(stored, &mut edit.values);
+    }
     let was_closed = if is_saved {
         stored.is_none()
     } else {

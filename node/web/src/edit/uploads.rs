@@ -14,6 +14,7 @@ use super::wording;
 use crate::ui::Ui;
 
 const MAIN: &str = "main";
+const DOCUMENTATION: &str = "documentation";
 
 /// Returns a message for each upload that was refused or renamed.
 pub(super) fn mistakes(ui: &Ui<'_>, form: &Submission) -> Vec<Mistake> {
@@ -127,6 +128,23 @@ pub(super) fn keep_stored(stored: &Proposal, edit: &mut Edit) {
     edit.values.extend(rows);
 }
 
+/// Makes the first uploaded document the main file, if the author has removed the one before it. The short
+/// form has no way to say that.
+pub(super) fn replace_removed_main(stored: &Proposal, values: &mut Values) {
+    let is_upload = |path: &String| {
+        let mut files = stored.files.iter();
+        files.any(|file| file.is_upload && file.path == *path)
+    };
+    let document = rows(values, "files").into_iter().find(|row| {
+        let input = |name| values.get(&format!("files[{row}].{name}"));
+        input("role").is_some_and(|role| role == DOCUMENTATION)
+            && input("path").is_some_and(is_upload)
+    });
+    if let Some(row) = document.filter(|_| main_rows(values).is_empty()) {
+        values.insert(format!("files[{row}].role"), MAIN.to_owned());
+    }
+}
+
 /// Unlists the main file if one of `names` takes its place. Of several main files, nothing
 /// tells which one is outdated.
 fn remove_replaced_file(edit: &mut Edit, names: &[&str]) {
@@ -196,7 +214,7 @@ fn guess_role(name: &str, has_main: bool) -> &'static str {
         (true, _) if name.contains("logo") => "logo",
         (true, _) => "screenshot",
         (false, true) => "licence",
-        (false, false) if has_main => "documentation",
+        (false, false) if has_main => DOCUMENTATION,
         (false, false) => MAIN,
     }
 }

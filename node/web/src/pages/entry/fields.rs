@@ -3,9 +3,9 @@
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Entry, ShowData};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::schema::FieldName;
+use kreisnetz_entries::schema::{self, FieldName, Shape};
 use kreisnetz_wording::{Fact, costs, fields, labels, solution};
-use serde_json::Value;
+use serde_json::{Map, Value};
 
 use crate::links::external_host;
 use crate::rich_text::{self, Span, Token};
@@ -21,6 +21,8 @@ pub(super) struct Fields {
     /// The entry's features, as `(language tag, text)` pairs.
     pub(super) features: Vec<(String, String)>,
     pub(super) requirements: Option<(String, Vec<Token>)>,
+    /// The other texts of several lines, each with its heading and its language tag.
+    pub(super) texts: Vec<(String, String, Vec<Token>)>,
     pub(super) commit: Option<Fact>,
     /// The fields that are shown below the description.
     pub(super) main: Vec<Detail>,
@@ -66,6 +68,7 @@ impl Fields {
             .remove(name)
             .and_then(|raw| fields::field_fact(language, &entry.kind, name, &raw));
 
+        let texts = take_long_texts(ui, entry, &mut body);
         let body_facts = fields::all(language, &entry.kind, &body);
         let (aside_facts, mut main_facts) = if entry.is_adoptable() {
             (body_facts, Vec::new())
@@ -103,11 +106,37 @@ impl Fields {
                 .collect(),
             requirements: fields::best_translation(language, &requirements)
                 .map(|(lang, text)| (lang.to_owned(), rich_text::field(text))),
+            texts,
             commit,
             main,
             aside,
         }
     }
+}
+
+/// Removes the texts of several lines from `body`, and renders them with their lists and tables.
+fn take_long_texts(
+    ui: &Ui<'_>,
+    entry: &Entry,
+    body: &mut Map<String, Value>,
+) -> Vec<(String, String, Vec<Token>)> {
+    let Some(schema) = entry.kind.known().map(schema::of) else {
+        return Vec::new();
+    };
+    let mut texts = Vec::new();
+    for field in schema.body {
+        if matches!(field.shape, Shape::LangText { .. })
+            && !schema.shown_elsewhere.contains(&field.name)
+            && let Some(raw) = body.get(field.name)
+            && let Some((tag, text)) = fields::best_translation(ui.language, raw)
+            && text.trim().contains('\n')
+            && let Some(fact) = fields::field_fact(ui.language, &entry.kind, field.name, raw)
+        {
+            texts.push((fact.name, tag.to_owned(), rich_text::field(text)));
+            body.remove(field.name);
+        }
+    }
+    texts
 }
 
 /// Adds what the licence permits to `details`, or that an asset states no licence.

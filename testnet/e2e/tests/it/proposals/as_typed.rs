@@ -237,3 +237,58 @@ fn done_covers_only_the_questions_that_were_shown() {
         "{news}"
     );
 }
+
+#[test]
+fn terms_keep_their_table_and_a_number_its_dash() {
+    let town = town();
+    let node = &town.nodes[0];
+    let terms = "Einwohner\tPreis\r\nbis 100.000\t3.000 €\r\nüber 100.000\t5.000 €";
+    let form = service_form()
+        .with("joinable", "true")
+        .with("conditions.de", terms)
+        .with("contact.role.de", "Fachdienst Verkehr")
+        .with("contact.email", "bus@uelzen.example")
+        .with("contact.phone", "05141 916–0");
+    save(node, &form, 303);
+    approve(node, PROPOSAL);
+
+    let page = get(node, "/entries/uelzen/rufbus");
+    assert!(page.contains("<td>über 100.000</td>"), "{page}");
+    let shown = crate::charter::data(node, "show rufbus");
+    assert_eq!(shown["contact"]["phone"], "05141 916-0");
+}
+
+#[test]
+fn upload_takes_the_place_of_a_removed_main_file() {
+    let town = town();
+    let node = &town.nodes[0];
+    propose_guide(node);
+    approve_guide(node);
+    save_release(node, "leitfaden.pdf", Some("falsch.txt"));
+
+    let blank = get(node, "/edit/entries/termine/release");
+    let form = |listed, role| {
+        Form::default()
+            .with("_action", RELEASE)
+            .with("_kind", "asset")
+            .with("_saved", "true")
+            .with("_base", after(&blank, "name=\"_base\" value=\""))
+            .with("_op", "preview")
+            .with("version", "2")
+            .with("files[0].path", listed)
+            .with("files[0].role", role)
+    };
+    let path = format!("{DISCARDED}/form?view=short");
+    let both = form("falsch.txt", "main")
+        .with_file("richtig.txt", "richtig")
+        .with_file("anhang.txt", "anhang");
+    expect(node, EDITOR, &path, Some(&both), 303);
+    let corrected = form("anhang.txt", "documentation");
+    expect(node, EDITOR, &path, Some(&corrected), 303);
+    approve(node, DISCARDED);
+    let text = node.text_of("termine");
+    assert!(
+        text.contains("anhang.txt") && text.contains("role = \"main\""),
+        "{text}"
+    );
+}
