@@ -60,7 +60,7 @@ pub struct ListedUse {
 }
 
 /// The data source for the public page. It returns no private data.
-pub trait PublicSource: PageSource {
+pub trait PublicSource: PageSource + Sync {
     /// Returns the references of a member's listed entries.
     fn references(&self, publisher: &str) -> Result<Vec<String>, Failure>;
     /// Returns the adoptions that need no page of their own in an exported site, by their references.

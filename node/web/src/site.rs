@@ -5,10 +5,11 @@
 //!
 //! Following the links saves a second list of pages. A page that nothing links to is not exported.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_query::page_source::PublicSource;
+use rayon::prelude::*;
 
 use crate::assets;
 use crate::exchange::Settings;
@@ -19,6 +20,9 @@ use crate::ui::{Site, Ui};
 
 /// Where a site has the signed catalogs.
 pub const BUNDLE_PATH: &str = "/catalogs.bin";
+
+/// Number of pages that are rendered in parallel, and held in memory together.
+const BATCH_PATHS: usize = 64;
 
 /// Returns the path of an entry's page within a site.
 pub fn page_of(reference: &str) -> String {
@@ -55,26 +59,20 @@ pub fn export(
 ) -> Result<(), Failure> {
     let site = Site::new(source, settings)?;
     let mut waiting = starting_paths(source, &site)?;
-    let mut written = BTreeSet::new();
-    while let Some(path) = waiting.pop() {
-        let file = file_of(&path);
-        if !written.insert(file.clone()) {
-            continue;
-        }
-
-        let content = match stored(&path) {
-            Some(content) => content,
-            None => {
-                let page = render(&Ui::in_site(source, settings, &site, &path), source)?;
-                let unwritten = page
-                    .links
-                    .into_iter()
-                    .filter(|to| !written.contains(&file_of(to)));
-                waiting.extend(unwritten);
-                Content::Bytes(page.body)
-            }
+    let mut files = BTreeSet::new();
+    while !waiting.is_empty() {
+        let mut batch = waiting.split_off(waiting.len().saturating_sub(BATCH_PATHS));
+        batch.retain(|path| files.insert(file_of(path)));
+        let produce = |path: &String| match stored(path) {
+            Some(content) => Ok((content, BTreeSet::new())),
+            None => render(&Ui::in_site(source, settings, &site, path), source, &files),
         };
-        add(&file, content)?;
+        let produced: Result<Vec<_>, Failure> = batch.par_iter().map(produce).collect();
+
+        for (path, (content, links)) in batch.iter().zip(produced?) {
+            waiting.extend(links);
+            add(&file_of(path), content)?;
+        }
     }
     Ok(())
 }
@@ -93,20 +91,20 @@ fn starting_paths(source: &dyn PublicSource, site: &Site) -> Result<Vec<String>,
     Ok(paths)
 }
 
-struct RenderedPage {
-    body: Vec<u8>,
-    /// The paths that the page links to.
-    links: BTreeSet<String>,
-}
-
-fn render(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<RenderedPage, Failure> {
+/// Returns a page, and the paths that it links to, except those of the `known` files.
+fn render(
+    ui: &Ui<'_>,
+    source: &dyn PublicSource,
+    known: &BTreeSet<String>,
+) -> Result<(Content, BTreeSet<String>), Failure> {
     let body = public_response(ui, source)?.body;
 
-    // A page builds some links that it does not show.
-    let shown: BTreeSet<_> = body.split(|byte| b"\"#".contains(byte)).collect();
     let mut links = ui.linked.take();
+    links.retain(|to| !known.contains(&file_of(to)));
+    // A page builds some links that it does not show.
+    let shown: HashSet<_> = body.split(|byte| b"\"#".contains(byte)).collect();
     links.retain(|to| shown.contains(relative_link(&ui.path, to).as_bytes()));
-    Ok(RenderedPage { body, links })
+    Ok((Content::Bytes(body), links))
 }
 
 /// Returns the content at `path`, unless it is a page that has to be rendered.
