@@ -894,3 +894,8 @@ fn document_is_shared_reused_and_replaced_in_the_browser() {
     reader.wait_hits("Zwergotter", &["uelzen/satzung"]);
     assert!(reader.line("inbox --json").stdout.contains("new_version"));
 }
+
+/// Downloads a text file as a clerk does.
+pub(crate) fn download_in_browser(node: &Node, path: &str) -> String {
+    expect(node, EDITOR, path, None, 200)
+}

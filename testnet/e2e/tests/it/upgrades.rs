@@ -13,12 +13,12 @@ use std::path::PathBuf;
 
 use self::fixtures::{
     ADOPTED, COUNTY_LIST_DATE, ENTRIES, Fixture, HIDDEN, IGNORED, OWN_ASSET, RECALLED, REMOVED,
-    SYNONYM, UNREACHABLE_RELAY, USE,
+    SAVED, SYNONYM, UNREACHABLE_RELAY, USE,
 };
 use crate::charter::data;
 use crate::proposals::{approve_guide, assert_proposals_stay_closed};
 use crate::recall::warnings::messages;
-use crate::releases::{RECALLED_FILES, recall, share, shown};
+use crate::releases::{RECALLED_ELSEWHERE, recall, share, shown};
 use crate::software::{self, assert_refused, assert_says, sh};
 use crate::town::{Node, Town, wait_for};
 
@@ -138,7 +138,7 @@ fn ids_of_each_release_still_identify_recalled_files() {
         // Without the asset, only the recalls can identify the files.
         node.withdraw("leitfaden", "mistake");
         for text in ["1.0", "1.1", "1.2"] {
-            assert_refused(&share(&node, text, "--version 2.0"), RECALLED_FILES);
+            assert_refused(&share(&node, text, "--version 2.0"), RECALLED_ELSEWHERE);
         }
         share(&node, "2.0", "--version 2.0").ok();
     }
@@ -245,6 +245,13 @@ fn site_of_each_release_is_read_and_replaced() {
         });
         node.run(&["export", "site", &site]).ok();
         assert!(!page.exists());
+        // From 0.15.0 on, the record names the folder in which the site was first written.
+        for folder in recorded_sites(&node)
+            .iter()
+            .filter(|folder| **folder != site)
+        {
+            node.run(&["export", "site", folder, "--forget"]).ok();
+        }
         assert!(!node.failing_checks().contains(&"site_outdated".to_owned()));
     }
 }
@@ -260,6 +267,26 @@ fn settings_of_each_release_are_accepted() {
         fs::copy(fixture.path("counties.csv"), node.home.join("counties.csv")).unwrap();
         assert_eq!(data(&node, "version")["counties"], COUNTY_LIST_DATE);
     }
+}
+
+#[test]
+fn saved_folders_of_each_release_stay_recorded() {
+    let mut versions = Vec::new();
+    for fixture in Fixture::all() {
+        let listed = fixture.home().line("update --json").json();
+        let items = listed["data"]["items"].as_array().unwrap().iter();
+        let folders = items.filter(|item| item["ref"] == SAVED && item["folder"].is_string());
+        versions.extend(folders.map(|item| item["version"].clone()));
+    }
+    assert!(!versions.is_empty() && versions.iter().all(|version| version == "2.0.0"));
+}
+
+fn recorded_sites(node: &Node) -> Vec<String> {
+    let records = kreisnetz_home::site_records::list(&kreisnetz_home::Home::new(&node.home));
+    let texts = records.unwrap().into_iter().flat_map(fs::read_to_string);
+    texts
+        .filter_map(|text| kreisnetz_home::site_records::folder_in(text.lines().next()?))
+        .collect()
 }
 
 fn assert_has_entries(node: &Node) {

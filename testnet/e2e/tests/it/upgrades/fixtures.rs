@@ -12,7 +12,9 @@ use crate::compromised_keys::{publish_asset, wait_version};
 use crate::erasure::wait_error;
 use crate::kinds::publish_every_kind;
 use crate::pictures::LOGO;
-use crate::proposals::{close_proposals, enable_editors_and_approvers, propose_guide};
+use crate::proposals::{
+    close_proposals, download_in_browser, enable_editors_and_approvers, propose_guide,
+};
 use crate::releases;
 use crate::software::{FIRST_RELEASE, checkout, run, sh};
 use crate::town::{Node, Town, wait_for};
@@ -24,6 +26,8 @@ const PORTS: [u16; 2] = [14_480, 14_490];
 pub(super) const UNREACHABLE_RELAY: &str = "127.0.0.1:1";
 pub(super) const ADOPTED: &str = "luechow-dannenberg/karte";
 pub(super) const RECALLED: &str = "luechow-dannenberg/pegel";
+/// Uelzen has this in a folder, from 0.15.0 on.
+pub(super) const SAVED: &str = "luechow-dannenberg/wetter";
 pub(super) const OWN_ASSET: &str = "uelzen/daten";
 pub(super) const USE: &str = "nutzung-deichbuch";
 /// An entry that Uelzen's local policy hides.
@@ -143,6 +147,7 @@ fn write_fixture_of_this_release() {
     share_picture(&town.nodes[0]);
     release_guide(&town.nodes[0]);
     hold_recalled_releases(&town.nodes[0], &town.nodes[1]);
+    save_in_each_way(&town.nodes[0], &town.nodes[1]);
     close_proposals(&town.nodes[0]);
     // This comes last, because the tests expect `undo` to revert its last change.
     work(&town.nodes[0], &town.nodes[1]);
@@ -342,6 +347,21 @@ fn hold_recalled_releases(uelzen: &Node, luechow: &Node) {
         uelzen.failing_checks().contains(&"recalled".to_owned())
     });
     data(uelzen, &format!("resolve {RECALLED}@4.0.0 --keep"));
+}
+
+/// Leaves Uelzen with a folder that was updated in place, and with a download in the browser.
+fn save_in_each_way(uelzen: &Node, luechow: &Node) {
+    let publish = |version| {
+        publish_asset(luechow, "wetter", version);
+        wait_version(uelzen, SAVED, version);
+    };
+    publish("1.0.0");
+    data(uelzen, &format!("download {SAVED} --to wetter"));
+    publish("2.0.0");
+    data(uelzen, "update wetter");
+    publish("3.0.0");
+    let path = format!("/entries/{SAVED}/files/data.txt");
+    assert!(download_in_browser(uelzen, &path).ends_with("3.0.0"));
 }
 
 /// Gives Uelzen entries of every kind, a pinned version, a proposal and a bought product.
