@@ -177,6 +177,18 @@ impl StoreReader {
             .collect()
     }
 
+    /// Returns when `leaf` of the catalog `newest` was signed. If that head is no longer stored, returns
+    /// the time of the next one that is.
+    pub fn signed_at(&self, newest: &Head, leaf: &Leaf) -> Result<Timestamp, ReadError> {
+        let history = self.begin()?.open_table(HEAD_HISTORY)?;
+        let key = |seq| (newest.publisher.as_bytes(), newest.epoch, seq);
+        let Some(row) = history.range(key(leaf.rev())..=key(newest.seq))?.next() else {
+            return Ok(newest.issued);
+        };
+        let head = parse_head(row?.1.value()).map_err(|_| StorageError::corrupt("invalid head"))?;
+        Ok(head.claims().issued)
+    }
+
     /// Returns the sequence number of the last head that is at least `age` seconds old.
     ///
     /// Only heads in `from..=newest.seq` with the same epoch as `newest` are considered. The scan

@@ -15,10 +15,9 @@ use kreisnetz_entries::EntryKey;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::{Home, io_failure, open_file, site_records};
-use kreisnetz_identity::{Digest, PublisherId, Timestamp};
+use kreisnetz_identity::Digest;
 use kreisnetz_replica::derived::erasure::is_erased;
 use kreisnetz_replica::load_revision;
-use kreisnetz_store::StoreReader;
 
 use crate::QueryView;
 
@@ -28,8 +27,6 @@ const NAMES_MAX: usize = 5;
 /// How long a site may still show an entry that was withdrawn without an erasure. A nightly export
 /// removes it sooner, so that nobody is warned of a routine.
 const WITHDRAWAL_GRACE_SECONDS: u64 = 2 * 24 * 60 * 60;
-/// As many heads as the store keeps of another publisher.
-const HEADS_MAX: usize = 64;
 
 /// What the exported sites must no longer hold.
 #[derive(Default)]
@@ -133,13 +130,21 @@ impl QueryView {
     /// Whether `entry_key` was withdrawn, unlisted, blocked or recalled after a site recorded it with `recalls`.
     fn is_outdated_in_site(&self, entry_key: &EntryKey, recalls: &str) -> Result<bool, Failure> {
         let EntryKey { publisher, slug } = entry_key;
+        let known = self.derived.publisher(publisher);
+        // A restored node knows nothing of a catalog until it has fetched it again.
+        let Some(head) = known.and_then(|known| known.head.as_ref()) else {
+            let membership = &self.membership;
+            return Ok(!membership.is_member_or_own(publisher) || membership.blocks(entry_key));
+        };
         // An entry with a row is live. Most entries have one, so the store is rarely read.
         let is_gone = self.derived.model.row(entry_key).is_none()
             && match self.db.leaf(publisher, slug).map_err(read_failure)? {
                 _ if is_erased(&self.db, entry_key)? => true,
                 Some(leaf) if leaf.entry().is_some() => false,
-                Some(leaf) => withdrawn_at(&self.db, publisher, &leaf)?
-                    .is_none_or(|time| self.now.since(time) >= WITHDRAWAL_GRACE_SECONDS),
+                Some(leaf) => {
+                    let withdrawn = self.db.signed_at(head, &leaf).map_err(read_failure)?;
+                    self.now.since(withdrawn) >= WITHDRAWAL_GRACE_SECONDS
+                }
                 None => true,
             };
         let active = self.active_recalls(entry_key);
@@ -158,22 +163,6 @@ impl QueryView {
         }
         Digest::of(format!("{active:?}").as_bytes()).to_string()
     }
-}
-
-/// Returns when the first of the stored heads that have `tombstone` was signed.
-fn withdrawn_at(
-    db: &StoreReader,
-    publisher: &PublisherId,
-    tombstone: &Leaf,
-) -> Result<Option<Timestamp>, Failure> {
-    let Some(identity) = db.identity(publisher).map_err(read_failure)? else {
-        return Ok(None);
-    };
-    let heads = db
-        .verified_history(&identity, HEADS_MAX)
-        .map_err(read_failure)?;
-    let since = heads.iter().take_while(|head| head.seq >= tombstone.rev());
-    Ok(since.map(|head| head.issued).min())
 }
 
 fn parse(line: &str) -> Option<(EntryKey, &str)> {

@@ -166,7 +166,10 @@ fn blocks_from_after_the_backup_stay() {
 
 #[test]
 fn exported_site_stays_recorded() {
-    let mut town = Town::started(1);
+    let mut town = Town::started(2);
+    town.nodes[1].publish_service("kita", "Kita");
+    town.nodes[0].wait_title("luechow-dannenberg/kita", "Kita");
+    town.nodes[1].stop();
     let site = town.folder().join("www");
     let node = &mut town.nodes[0];
     node.publish_service("bus", "Erika Erfunden");
@@ -177,5 +180,10 @@ fn exported_site_stays_recorded() {
     node.stop();
     data(node, &format!("backup restore --replace {backup}"));
     node.recover(&["--offline"]).ok();
-    assert!(run_line(node, "status").stdout.contains("site_outdated"));
+    let status = run_line(node, "status").stdout;
+    assert!(status.contains("site_outdated"), "{status}");
+    assert!(
+        status.contains("/bus") && !status.contains("/kita"),
+        "{status}"
+    );
 }
