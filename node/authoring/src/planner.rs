@@ -560,7 +560,8 @@ impl<'a> Planner<'a> {
         let snapshot = &self.snapshot;
         let key = EntryKey::new(snapshot.own_id(), slug.clone());
         let mut recalls = snapshot.derived.recalls_of(&key, &snapshot.membership);
-        recalls.next().is_some() || !snapshot.solutions().of_entry(&key).referrers().is_empty()
+        let solution = snapshot.solutions().of_entry(&key);
+        recalls.next().is_some() || !solution.uses().is_empty() || !solution.referrers().is_empty()
     }
 
     /// Whether the entry was blocked, or withdrawn for a reason other than a mistake.

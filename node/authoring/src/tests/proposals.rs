@@ -563,6 +563,20 @@ fn new_entry_does_not_inherit_the_recall_of_a_withdrawn_one() {
 }
 
 #[test]
+fn new_entry_does_not_inherit_the_users_of_a_withdrawn_one() {
+    let [maker, user] = offices(["uelzen", "luechow-dannenberg"]);
+    maker.publish_guide();
+    maker.send_to(&user);
+    let reference = "uelzen/termine".into();
+    user.publish(&Action::Use { reference }, &[("stage", "operation")], &[]);
+    user.send_to(&maker);
+    let withdrawal = withdraw(&maker.node, "termine", "mistake");
+    maker.runtime.block_on(withdrawal);
+    let planned = &maker.publish_guide().changes[0].planned;
+    assert_eq!(planned.reference, "uelzen/termine-2");
+}
+
+#[test]
 fn short_form_leaves_other_fields_as_published() {
     let [office] = offices(["uelzen"]);
     office.publish_guide();
