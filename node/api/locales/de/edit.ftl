@@ -233,7 +233,7 @@ edit-others = Weitere Funktionen
 edit-ours = Unsere Einträge ändern oder zurückziehen
 edit-outdated = Der veröffentlichte Eintrag wurde geändert, seit dieses Formular ausgefüllt wurde.
 edit-outdated-row = { $value }. Der Eintrag wurde inzwischen geändert. Wer den Vorschlag erstellt hat, muss ihn erneut öffnen und speichern.
-edit-outdated-text = Ihre Angaben sind erhalten, enthalten diese Änderung aber nicht. Gehen Sie weiter zur Vorschau: Dort sehen Sie alles, was Sie überschreiben würden. Sie können den Vorschlag auch verwerfen und mit dem aktuellen Eintrag neu beginnen.
+edit-outdated-text = Ihre Änderungen sind erhalten; die übrigen Felder folgen dem veröffentlichten Eintrag. Gehen Sie weiter zur Vorschau: Dort sehen Sie alles, was Sie überschreiben würden. Sie können den Vorschlag auch verwerfen und mit dem aktuellen Eintrag neu beginnen.
 edit-owner = Administration
 
 edit-pointer-all_clear = Für diesen Eintrag gilt bereits ein Rückruf.

@@ -233,7 +233,7 @@ edit-others = More functions
 edit-ours = Change or withdraw our entries
 edit-outdated = The published entry has changed since this form was filled in.
 edit-outdated-row = { $value }. The entry has changed since, so its author has to open and save this again.
-edit-outdated-text = Your input has been kept, but it does not include that change. Continue to the preview: it shows everything that you would overwrite. You can also discard this proposal and start again from the current entry.
+edit-outdated-text = What you have changed is kept, and the other fields follow the published entry. Continue to the preview: it shows everything that you would overwrite. You can also discard this proposal and start again from the current entry.
 edit-owner = Administrator
 
 edit-pointer-all_clear = A recall of this solution is already in force.
