@@ -539,8 +539,8 @@ pub struct DraftText {
     pub links: BTreeSet<String>,
     /// The git commit that the files come from.
     pub commit: Option<String>,
-    /// Only in a response: whether a release has been erased since that of `commit` was signed.
-    pub has_later_erasure: bool,
+    /// Only in a response: when a release of the entry was last erased.
+    pub erased_at: Option<crate::Moment>,
     /// What only the folder that the files were copied from shows: its dot files and ignored files.
     pub findings: BTreeSet<crate::Finding>,
     /// What the licence file reads like. Another licence in `text` is a finding.

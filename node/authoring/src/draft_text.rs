@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{ApiResponse, AssetDrafts, DraftRequest, DraftText};
+use kreisnetz_api::{ApiResponse, AssetDrafts, DraftRequest, DraftText, Moment, moment_of};
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::EntryName;
@@ -12,6 +12,7 @@ use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::schema::{self, Field, SetBy, Shape};
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::{EntryKey, Slug};
+use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::KnownPublisher;
 use kreisnetz_replica::{Resolved, Scope, Snapshot};
 use kreisnetz_store::StoreReader;
@@ -51,7 +52,7 @@ impl<N: Announce> Authoring<N> {
             own.map(|entry| {
                 Ok(DraftText {
                     commit: entry.commit().map(str::to_owned),
-                    has_later_erasure: has_later_erasure(&sources, entry.slug())?,
+                    erased_at: last_erasure(&sources, &snapshot, entry.slug())?,
                     ..load(
                         &sources,
                         &snapshot,
@@ -67,19 +68,21 @@ impl<N: Announce> Authoring<N> {
     }
 }
 
-/// Whether a release of `asset` has been erased since the one that its draft shows was signed.
-fn has_later_erasure(sources: &PlanSources, asset: &Slug) -> Result<bool, Failure> {
+/// Returns when a release of `asset` was last erased.
+fn last_erasure(
+    sources: &PlanSources,
+    snapshot: &Snapshot,
+    asset: &Slug,
+) -> Result<Option<Moment>, Failure> {
     let leaves = sources.release_leaves(asset)?;
     let erasures = leaves.iter().filter(|leaf| leaf.is_erased());
-    let Some(erased_at) = erasures.map(|leaf| leaf.rev()).max() else {
-        return Ok(false);
+    let own = snapshot.derived.publisher(&snapshot.own_id());
+    let head = own.and_then(|own| own.head.as_ref());
+    let Some((head, last)) = head.zip(erasures.max_by_key(|leaf| leaf.rev())) else {
+        return Ok(None);
     };
-    let shown = sources
-        .history(asset, &[])?
-        .shown()
-        .map(|release| release.id());
-    let shown = leaves.iter().find(|leaf| leaf.slug().release_id() == shown);
-    Ok(shown.is_none_or(|leaf| leaf.rev() <= erased_at))
+    let signed = snapshot.db.signed_at(head, last).map_err(read_failure)?;
+    Ok(Some(moment_of(signed)))
 }
 
 /// Returns the draft of the published entry `slug`, or else of its [`initial`] version.

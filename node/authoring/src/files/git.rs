@@ -15,6 +15,7 @@ use std::process::{Child, Command, Stdio};
 use jiff::Timestamp;
 use jiff::civil::Date;
 use jiff::fmt::strtime;
+use kreisnetz_api::Moment;
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_entries::encoding::decode_lossy;
@@ -345,22 +346,26 @@ impl Checkout {
     }
 
     /// Returns the subjects of the commits after `earlier` that change the folder, without merges. The
-    /// newest comes first.
-    pub(crate) fn subjects_since(&self, earlier: &str) -> Result<Vec<String>, Failure> {
+    /// newest comes first. Each has the time when it was written, which a rebase keeps.
+    pub(crate) fn subjects_since(&self, earlier: &str) -> Result<Vec<(Moment, String)>, Failure> {
         let range = format!("^{earlier}");
         let listing = self.text(&[
             "rev-list",
             "--no-merges",
             "--full-history",
             "--encoding=UTF-8",
-            "--format=>%s",
+            "--format=>%at %s",
             &self.commit,
             &range,
             "--",
             ".",
         ])?;
-        let subjects = listing.lines().filter_map(|line| line.strip_prefix('>'));
-        Ok(subjects.map(str::to_owned).collect())
+        let subjects = listing.lines().filter_map(|line| {
+            let (seconds, subject) = line.strip_prefix('>')?.split_once(' ')?;
+            let written = Timestamp::from_second(seconds.parse().ok()?).ok()?;
+            Some((Moment::from_timestamp(written), subject.to_owned()))
+        });
+        Ok(subjects.collect())
     }
 
     /// Returns the day of the commit, in its committer's time zone.

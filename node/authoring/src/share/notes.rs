@@ -151,16 +151,22 @@ impl Share {
             let notes = fields.text(FieldName::ReleaseNotes);
             return Ok((notes.unwrap_or_default().to_owned(), None));
         }
-        // They may be the notes of the erased release.
-        if earlier.is_some_and(|entry| entry.has_later_erasure) {
-            let message = msg!("problem-notes_after_erasure");
-            let problem = Problem::new(ProblemLevel::Note, &self.label, message);
-            return Ok((String::new(), Some(problem)));
+        let mut subjects = checkout.subjects_since(commit)?;
+        let count = subjects.len();
+        // What was written before an erasure may have been the notes of the erased release.
+        if let Some(erased) = earlier.and_then(|entry| entry.erased_at) {
+            subjects.retain(|(written, _)| *written > erased);
         }
-        let subjects = checkout.subjects_since(commit)?.into_iter();
+        let left_out = (subjects.len() < count).then(|| {
+            let message = msg!("problem-notes_after_erasure");
+            Problem::new(ProblemLevel::Note, &self.label, message)
+        });
+
         let items = subjects
-            .filter(|subject| !subject.contains(char::REPLACEMENT_CHARACTER))
-            .map(|subject| format!("- {subject}\n"));
-        Ok(fit_notes(&self.label, &items.collect::<String>()))
+            .into_iter()
+            .filter(|(_, subject)| !subject.contains(char::REPLACEMENT_CHARACTER))
+            .map(|(_, subject)| format!("- {subject}\n"));
+        let (notes, shortened) = fit_notes(&self.label, &items.collect::<String>());
+        Ok((notes, left_out.or(shortened)))
     }
 }

@@ -131,17 +131,19 @@ fn earlier_version_keeps_its_corrected_notes() {
 
 #[test]
 fn subjects_of_an_erased_release_do_not_return() {
-    let project = with_history();
+    let project = Project::new("");
+    project.run(&format!("{FIRST} --version 1.0")).ok();
+    project.commit("touch a");
+    project.sh("git tag v2.0");
     let from_commits = format!("{NEXT} --notes-from-commits");
     project.run(&from_commits).ok();
     project
         .run("withdraw deichwart@2.0 --reason personal-data --yes")
         .ok();
 
-    for (version, expected) in [("2.1", ""), ("2.2", "- neu")] {
-        project.commit(&format!("touch {version}"));
-        project.sh(&format!("git tag v{version}"));
-        project.run(&from_commits).ok();
-        assert_eq!(notes(&project).trim(), expected);
-    }
+    project.run("edit deichwart@1.0 --latest --yes").ok();
+
+    project.sh("touch c; git add -A; git commit -qm Danach --date 2090-01-01T00:00; git tag v2.1");
+    project.run(&from_commits).ok();
+    assert_eq!(notes(&project).trim(), "- Danach");
 }
