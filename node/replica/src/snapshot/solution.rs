@@ -257,19 +257,16 @@ impl<'a> Solution<'a> {
     }
 
     /// Whether this is among [`Solutions::referred_to_by`]. A list asks that for every use in the country.
-    fn is_referred_to_by(&self, row: &Row) -> bool {
-        let redirected = self.all.snapshot.derived.model.redirected_targets(row);
-        let mut references = row.about.iter().enumerate();
-        references.any(
-            |(place, named)| match (&self.id, named.product(), redirected) {
-                (SolutionId::Product(key), product, _) => product == Some(key),
-                (SolutionId::Entry(_), Some(_), _) => false,
-                (SolutionId::Entry(key), None, Some(targets)) => targets.get(place) == Some(key),
-                (SolutionId::Entry(key), None, None) => {
-                    named.publisher() == key.publisher && *named.slug() == key.slug
-                }
-            },
-        )
+    fn is_referred_to_by(&self, row: &'a Row) -> bool {
+        let mut products = row.about.iter().map(|named| named.product());
+        match self.id {
+            SolutionId::Product(key) => products.any(|product| product == Some(key)),
+            // The row is in an entry's list because of a reference, which only a product can divert.
+            SolutionId::Entry(_) => {
+                products.all(|product| product.is_none())
+                    || self.all.referred_to_by(row).any(|one| one.id == self.id)
+            }
+        }
     }
 
     /// Returns the reports, offers, assets and services that refer to the solution.
