@@ -69,7 +69,7 @@ enum Command {
     Search(search::Search),
     /// Times the commands, API requests and pages, at one size and at ten times that size.
     ///
-    /// Needs git and openssl.
+    /// Needs git, openssl and pdftotext.
     Operations(operations::Operations),
     /// Measures the time from an invitation to the first search result. Compares with `git clone`
     /// and SQLite FTS5.

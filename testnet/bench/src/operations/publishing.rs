@@ -79,6 +79,15 @@ pub(super) fn drafts(watch: &mut Stopwatch, folder: &Path, count: usize) -> anyh
     let publish = ["publish", &text(&drafts), "--yes"];
     watch.write("publish", own, &publish);
     watch.write("publish unchanged", own, &publish);
+    let commit = [
+        &["init", "-q"][..],
+        &["add", "-A"],
+        &["commit", "-qm", "all"],
+    ];
+    let commit = commit.map(|words| git_in(&drafts, words));
+    watch.baseline("publish", "git commit", commit)?;
+    let status = git_in(&drafts, &["status", "--short"]);
+    watch.baseline("publish unchanged", "git status", [status])?;
     watch.read("status", own, &["status"]);
     let mut erase = vec!["withdraw", "--reason", "personal-data", "--yes"];
     erase.extend(slugs.iter().map(String::as_str));
@@ -97,6 +106,12 @@ pub(super) fn pdfs(watch: &mut Stopwatch, folder: &Path, count: usize) -> anyhow
         let mut words = vec!["publish", "--licence", "CC0-1.0", "--yes"];
         words.extend(paths.iter().map(String::as_str));
         watch.write(name, own, &words);
+        let extractions = paths.iter().map(|path| {
+            let mut command = Command::new("pdftotext");
+            command.args([path, "/dev/null"]);
+            command
+        });
+        watch.baseline(name, "pdftotext", extractions)?;
     }
     Ok(())
 }
