@@ -19,7 +19,7 @@ INSTALLATION = ["The first ten minutes", "Users, files and settings", "Joining a
 def follow(section):
     BY_HEADING.get(section.heading, manual.Section.run)(section)
     assert not section.commands, f"not run: {section.commands}"
-    foreign = sh(f"if [ -d {HOME} ]; then find {HOME} /run/kreisnetz /run/kreisnetz-web /var/backups/kreisnetz ! -user kreisnetz; fi")
+    foreign = sh(f"if [ -d {HOME} ]; then find {HOME} /run/kreisnetz /run/kreisnetz-web /var/backups/kreisnetz -ignore_readdir_race ! -user kreisnetz; fi")
     assert not foreign, f"not the service user's: {foreign}"
 
 
