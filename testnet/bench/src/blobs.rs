@@ -10,8 +10,6 @@ pub(crate) mod content;
 pub(crate) mod iroh_blobs;
 pub(crate) mod nodes;
 
-use std::fs::File;
-use std::io::Write;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
@@ -85,24 +83,6 @@ pub(crate) struct Workspace {
     bytes: u64,
 }
 
-impl Workspace {
-    /// Writes and deletes a large file to warm up memory. In virtual machines, the first access to
-    /// a memory page is slow.
-    fn warm(&self) -> anyhow::Result<()> {
-        let path = self.folder.join("warm");
-        let mut file = File::create(&path)?;
-        let zeros = vec![0; 1 << 20];
-        let mut left = self.bytes;
-        while left > 0 {
-            let size = left.min(zeros.len() as u64) as usize;
-            file.write_all(&zeros[..size])?;
-            left -= size as u64;
-        }
-        drop(file);
-        Ok(std::fs::remove_file(&path)?)
-    }
-}
-
 /// The implementation being measured.
 #[derive(Clone, Copy, Debug)]
 enum Side {
@@ -118,7 +98,7 @@ pub(crate) fn watched<T>(
     work: impl FnOnce() -> anyhow::Result<T>,
 ) -> anyhow::Result<(Carried, T)> {
     std::thread::sleep(REST);
-    workspace.warm()?;
+    content::warm(&workspace.folder, workspace.bytes)?;
     let idle = [
         memory::resident(processes[0])?,
         memory::resident(processes[1])?,

@@ -2,7 +2,7 @@
 //! repeat.
 
 use std::fs;
-use std::io::Write;
+use std::io::{self, Read, Write};
 use std::path::Path;
 
 /// Size of the write buffer, in bytes.
@@ -24,6 +24,16 @@ pub(crate) fn write(folder: &Path, bytes: u64, files: usize) -> anyhow::Result<(
         write_file(&below.join(format!("{number:05}.bin")), number as u64, size)?;
     }
     Ok(())
+}
+
+/// Writes and deletes `bytes` in `folder`, so that the next program gets memory that is in use.
+///
+/// A virtual machine hands its free pages back to the host, and writing to such a page takes four times as
+/// long. Without this, only a large input would need them.
+pub(crate) fn warm(folder: &Path, bytes: u64) -> io::Result<()> {
+    let mut file = io::BufWriter::with_capacity(RESERVE_STEP, tempfile::tempfile_in(folder)?);
+    io::copy(&mut io::repeat(0).take(bytes), &mut file)?;
+    file.flush()
 }
 
 fn write_file(path: &Path, number: u64, bytes: u64) -> anyhow::Result<()> {

@@ -249,7 +249,10 @@ fn commands(
         if line.ends_with("--yes") {
             std::thread::sleep(REST);
         }
-        own_names.with_words(line, |words| watch.write(&name(line), own, words));
+        own_names.with_words(line, |words| match words {
+            ["export", "site", ..] => watch.write_much(&name(line), own, words),
+            _ => watch.write(&name(line), own, words),
+        });
     }
     for line in READING {
         names.with_words(line, |words| watch.read(&name(line), own, words));

@@ -131,16 +131,12 @@ pub(super) fn releases(watch: &mut Stopwatch, folder: &Path, files: usize) -> an
     let publish = [&["publish", &source, "--yes"], &described[..]].concat();
     let release = |watch: &mut Stopwatch, name, version: u64| {
         material::checkout(&checkout, files, version)?;
-        // The commands sync the file system, and must not pay for what the preparation has written.
-        rustix::fs::sync();
         watch.write(name, own, &publish);
         let archive = git_in(&checkout, &["archive", "-o", "../release.tar", "HEAD"]);
         watch.baseline(name, "git archive", [archive])?;
         peer.poll_until(&["show", "uelzen/programm"], |data| {
             data["version"] == format!("{version}.0.0") && is_held(data)
-        })?;
-        rustix::fs::sync();
-        anyhow::Ok(())
+        })
     };
 
     release(watch, "publish the first release", 1)?;
@@ -175,20 +171,19 @@ pub(super) fn backup(watch: &mut Stopwatch, folder: &Path, megabytes: usize) -> 
         command.arg("sha256").arg(data.join("teil-000/00000.bin"));
         [command]
     };
-    rustix::fs::sync();
 
-    watch.write("publish", own, &["publish", &text(&drafts), "--yes"]);
+    watch.write_much("publish", own, &["publish", &text(&drafts), "--yes"]);
     peer.poll_until(&["show", "uelzen/daten"], is_held)?;
     let backups = folder.join("backups");
     fs::create_dir(&backups)?;
     own.call(&["config", "set", "backup.dir", &text(&backups)])?;
     let saved = text(&folder.join("saved"));
-    watch.write(
+    watch.write_much(
         "download",
         peer,
         &["download", "uelzen/daten", "--to", &saved],
     );
-    watch.write("backup create", own, &["backup", "create"]);
+    watch.write_much("backup create", own, &["backup", "create"]);
     watch.read("backup verify", own, &["backup", "verify"]);
     for name in ["publish", "download", "backup create", "backup verify"] {
         watch.baseline(name, "one SHA-256", checksum())?;

@@ -7,11 +7,14 @@ use std::time::Instant;
 use anyhow::ensure;
 use serde::{Deserialize, Serialize};
 
+use crate::blobs::content;
 use crate::memory::{self, Watch};
 use crate::node::Node;
 
 /// The exit code of a command that has done its work, and has a warning.
 const DEGRADED: i32 = 3;
+/// Enough for two nodes that each store the largest file.
+const MUCH_BYTES: u64 = 2 << 30;
 
 /// What an operation costs the command and the node together.
 #[derive(Clone, Copy, Debug, Deserialize, Serialize)]
@@ -50,7 +53,18 @@ impl Stopwatch {
 
     /// Times a command once.
     pub(super) fn write(&mut self, name: &str, node: &Node, words: &[&str]) {
+        // Some commands sync the file system, and must not pay for what others have written.
+        rustix::fs::sync();
         self.lap(name, node, 1, || run(node.command(words)));
+    }
+
+    /// Like [`Self::write`], for a command that writes up to [`MUCH_BYTES`].
+    pub(super) fn write_much(&mut self, name: &str, node: &Node, words: &[&str]) {
+        rustix::fs::sync();
+        if let Err(error) = content::warm(&node.home, MUCH_BYTES) {
+            eprintln!("{name}: {error}");
+        }
+        self.write(name, node, words);
     }
 
     /// Times `GET path` on a new connection.
