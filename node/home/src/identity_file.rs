@@ -6,7 +6,7 @@ use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_identity::{INCEPTION_BYTES_MAX, Identity};
 
-use crate::{io_failure, read_prefix};
+use crate::{Home, PLAIN_MODE, io_failure, read_prefix, replace};
 
 /// Reads and verifies an identity, regardless of its network.
 ///
@@ -20,4 +20,14 @@ pub fn read(path: &Path) -> Result<Identity, Failure> {
         failure!("error-import_invalid-identity", file = path.display(), why = %error)
             .hint(msg!("hint-import_invalid-identity"))
     })
+}
+
+/// Writes the home's file again if it cannot be read. The node itself does not need it, so a failure is only logged.
+pub fn repair(home: &Home, identity: &Identity) {
+    let path = home.identity();
+    if read(&path).is_err()
+        && let Err(failure) = replace(&path, PLAIN_MODE, identity.bytes())
+    {
+        tracing::warn!(%failure, "failed to write the identity file again");
+    }
 }

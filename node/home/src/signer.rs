@@ -8,7 +8,9 @@ use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::msg;
 use kreisnetz_identity::{DELEGATION_BYTES_MAX, Delegation, Identity, KeyRole, Signed, Signer};
 
-use super::{Home, SECRET_MODE, io_failure, read_prefix, replace, sync_parent, write_key};
+use super::{
+    Home, SECRET_MODE, io_failure, read_key, read_prefix, replace, sync_parent, write_key,
+};
 
 impl Home {
     /// Reads the signing key, and verifies that `identity` has authorised it.
@@ -16,7 +18,7 @@ impl Home {
     /// # Errors
     ///
     /// `key_missing` if the key or its certificate is missing or wrong. Otherwise the same as
-    /// [`read_key`](super::read_key).
+    /// [`read_key`].
     pub fn read_signer(&self, identity: Arc<Identity>) -> Result<Signer, Failure> {
         let key = self.read_signing_key()?;
         let path = self.delegation();
@@ -38,6 +40,16 @@ impl Home {
             }
             failure
         })
+    }
+
+    /// Reads the keys as a starting node does. Only the service can read a credential, so that is left out.
+    pub fn check_keys(&self, identity: Arc<Identity>) -> Result<(), Failure> {
+        if !self.uses_credential() {
+            self.read_signer(identity)?;
+        } else if self.read_delegation()?.is_none() {
+            return Err(failure!("error-key_missing-path", path = self.delegation()));
+        }
+        read_key(&self.transport_key(), KeyRole::Transport).map(drop)
     }
 
     /// Returns the path of a key that the node needs to start, and that does not exist.

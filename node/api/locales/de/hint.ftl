@@ -123,7 +123,7 @@ hint-import_invalid-download = die Datei mit dem Browser laden, dann: <cmd>{ $kr
 hint-import_invalid-empty = nennen Sie eine Datei oder einen Ordner mit Inhalt
 hint-import_invalid-export_ignored = falls sie öffentlich sein dürfen, entfernen Sie die Regel aus .gitattributes und checken Sie das ein, oder veröffentlichen Sie eine Kopie des Ordners
 hint-import_invalid-git = git muss installiert sein; das Verzeichnis muss Ihnen gehören und alle eingecheckten Dateien enthalten
-hint-import_invalid-identity = init legt identity.cbor im Datenordner ab; ist Ihre eigene Datei beschädigt, schreibt recover sie neu
+hint-import_invalid-identity = init legt identity.cbor im Datenordner ab; ist Ihre eigene Datei beschädigt, schreibt der Knoten sie beim nächsten Start neu
 hint-import_invalid-invitation_download =
     die Startseite des öffentlichen Katalogs im Browser öffnen und die Einladung von dort kopieren
     hinter einem Proxy zuerst: <cmd>{ $kreisnetz } config set proxy.url http://proxy.intern:3128</cmd>

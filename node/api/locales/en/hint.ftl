@@ -123,7 +123,7 @@ hint-import_invalid-download = fetch the file with a browser, then: <cmd>{ $krei
 hint-import_invalid-empty = name a file or a folder with content
 hint-import_invalid-export_ignored = if they may be public, remove the rule from .gitattributes and commit that, or publish a copy of the folder
 hint-import_invalid-git = git must be installed, the checkout must belong to you, and a partial clone must have all files of its commit
-hint-import_invalid-identity = init writes identity.cbor into the home; if your own is damaged, recover writes it again
+hint-import_invalid-identity = init writes identity.cbor into the home; if your own is damaged, the node writes it again when it starts
 hint-import_invalid-invitation_download =
     open the start page of the public catalog in a browser, and copy the invitation from there
     behind a proxy, first run: <cmd>{ $kreisnetz } config set proxy.url http://proxy.intern:3128</cmd>

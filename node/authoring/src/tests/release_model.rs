@@ -329,6 +329,7 @@ impl Backup {
         let loaded = load_config(&maker.folder);
         backup::create(
             &loaded,
+            sources.own(),
             "uelzen",
             bundle,
             &Default::default(),

@@ -210,7 +210,8 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
 
     let now = session.output.now;
     let files = backend.call(&StatusRequest::default()).await?.data.files;
-    let mut data = backup::create(session.loaded, slug, catalog, &files, &target, now)?;
+    let id = own.id.parse().map_err(Failure::internal)?;
+    let mut data = backup::create(session.loaded, id, slug, catalog, &files, &target, now)?;
 
     // Query the status last, in case an alarm was raised during the export.
     let status = backend.call(&StatusRequest::default()).await?.data;

@@ -10,7 +10,6 @@ use kreisnetz_api::endpoint::VERSION;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{BackupCreateData, KeptFiles, Moment};
 use kreisnetz_home::Home;
-use kreisnetz_home::identity_file;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_replica::files::{AssetFiles, Demand};
 
@@ -35,6 +34,7 @@ const FIXED_MEMBERS: usize = 3;
 /// `disk_full`, read errors, and the errors of [`super::verify`] if the written file is corrupt.
 pub fn create(
     loaded: &LoadedConfig,
+    own: PublisherId,
     slug: &str,
     mut catalog: File,
     kept: &KeptFiles,
@@ -44,7 +44,6 @@ pub fn create(
     let members = list_members(loaded)?;
 
     let home = Home::new(loaded.home());
-    let own = identity_file::read(&home.identity())?.publisher();
     // The caller has just written the bundle, so the file may be positioned at its end.
     catalog
         .rewind()

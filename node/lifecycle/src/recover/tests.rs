@@ -178,6 +178,7 @@ impl County {
         let now = moment_of(clock().now());
         crate::backup::create(
             &self.loaded(),
+            self.signer().publisher(),
             "uelzen",
             catalog,
             &Default::default(),
@@ -336,6 +337,7 @@ fn incomplete_backup_needs_confirmation_to_restore() {
     let now = moment_of(clock().now());
     crate::backup::create(
         &county.loaded(),
+        identity.publisher(),
         "uelzen",
         catalog,
         &Default::default(),

@@ -2,9 +2,10 @@
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::time::Duration;
 
+use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::{CheckId, Checks, Component, no_peers_remedy};
 use kreisnetz_api::i18n::{Language, Message, Value, ago, instant, msg};
 use kreisnetz_api::{InboxItem, KeysStatus, RecallInfo, ReleaseLabel, UnreachablePeer, moment_of};
@@ -46,12 +47,7 @@ impl QueryView {
         home: &Home,
         damaged_proposals: &[PathBuf],
     ) -> Checks {
-        let missing_key = match context.node {
-            _ if keys.epoch.is_none() => Some(home.delegation()),
-            // A running node has read its keys, and reports their loss as `files_lost`.
-            Some(_) => None,
-            None => home.missing_key(),
-        };
+        let key_failure = own.and_then(|own| home.check_keys(own.identity.clone()).err());
 
         let mut checks = Checks::default();
         match context.node {
@@ -64,7 +60,7 @@ impl QueryView {
             // A reader needs no running node, and neither does a publisher without a server.
             None if own.is_none() || !home.expects_service() => {}
             // The node cannot start, and `key_missing` says why.
-            None if missing_key.is_some() => {}
+            None if key_failure.is_some() => {}
             None => checks.report(
                 CheckId::Stopped,
                 msg!("check-stopped"),
@@ -75,8 +71,8 @@ impl QueryView {
         check_clock(&mut checks, context.node, self.now);
 
         if let Some(own) = own {
-            if let Some(path) = &missing_key {
-                report_missing_key(&mut checks, own, path);
+            if let Some(failure) = &key_failure {
+                report_unusable_key(&mut checks, own, failure);
             }
             check_own_catalog(&mut checks, own, keys, self.now);
             self.check_membership(&mut checks, own, context.node.is_some());
@@ -497,13 +493,15 @@ fn report_no_peers(checks: &mut Checks, network: &Connectivity) {
     checks.report(CheckId::NoPeers, message, hint);
 }
 
-fn report_missing_key(checks: &mut Checks, own: &KnownPublisher, path: &Path) {
+fn report_unusable_key(checks: &mut Checks, own: &KnownPublisher, failure: &Failure) {
     let message = if own.has_left {
         msg!("check-key_missing-left")
     } else {
-        msg!("check-key_missing", file = path.display())
+        msg!("check-key_missing", why = failure.message())
     };
-    checks.report(CheckId::KeyMissing, message, msg!("check-key_missing-hint"));
+    let hint = failure.hints().first().cloned();
+    let hint = hint.unwrap_or_else(|| msg!("hint-key_missing"));
+    checks.report(CheckId::KeyMissing, message, hint);
 }
 
 fn check_own_catalog(checks: &mut Checks, own: &KnownPublisher, keys: &KeysStatus, now: Timestamp) {

@@ -26,7 +26,7 @@ use kreisnetz_home::clock::Clock;
 use kreisnetz_home::disk_space::{DiskSpace, is_full};
 use kreisnetz_home::failpoint::Failpoint;
 use kreisnetz_home::store::{self};
-use kreisnetz_home::{Home, charter_file};
+use kreisnetz_home::{Home, charter_file, identity_file};
 
 /// Maximum number of changes indexed synchronously at startup. A larger backlog is indexed in the
 /// background.
@@ -140,6 +140,7 @@ fn read_signer(home: &Home, db: &StoreReader) -> Result<Option<Signer>, Failure>
         return Ok(None);
     }
     let identity = store::read_own_identity(db)?;
+    identity_file::repair(home, &identity);
     Ok(Some(home.read_signer(Arc::new(identity))?))
 }
 

@@ -1,6 +1,8 @@
 //! Tests the preconditions for signing and the confirmation prompts.
 
+use std::fs::{self, Permissions};
 use std::io::Write;
+use std::os::unix::fs::PermissionsExt;
 use std::process::Stdio;
 
 use crate::town::{Node, Town, service, wait_for, wrap_command};
@@ -183,4 +185,49 @@ fn node_stops_signing_when_its_store_is_deleted() {
     node.publish_with(&["--yes", "--no-input", "--json"])
         .fails(41, "store_damaged");
     assert!(node.failing_checks().contains(&"files_lost".to_owned()));
+}
+
+#[test]
+fn status_names_a_key_that_the_next_start_would_refuse() {
+    let mut town = Town::started(1);
+    let node = &mut town.nodes[0];
+    for is_running in [true, false] {
+        if !is_running {
+            node.stop();
+        }
+        for name in ["signing.key", "transport.key"] {
+            let path = node.home.join("keys").join(name);
+            let key = fs::read(&path).unwrap();
+            let assert_advises = |remedy: &str| {
+                assert!(node.failing_checks().contains(&"key_missing".to_owned()));
+                let status = node.line("status").stdout;
+                assert!(status.contains(name) && status.contains(remedy), "{status}");
+            };
+
+            fs::write(&path, &key[..key.len() / 2]).unwrap();
+            assert_advises("recover");
+            fs::write(&path, &key).unwrap();
+
+            fs::set_permissions(&path, Permissions::from_mode(0o644)).unwrap();
+            assert_advises("chmod 600");
+            fs::set_permissions(&path, Permissions::from_mode(0o600)).unwrap();
+        }
+        assert!(!node.failing_checks().contains(&"key_missing".to_owned()));
+    }
+}
+
+#[test]
+fn damaged_identity_file_stops_no_backup_and_is_written_again() {
+    let mut town = Town::started(1);
+    let backups = town.folder().display().to_string();
+    let node = &mut town.nodes[0];
+    node.publish_service("rufbus", "Rufbus");
+    let path = node.home.join("identity.cbor");
+    let identity = fs::read(&path).unwrap();
+    fs::write(&path, b"").unwrap();
+
+    node.run(&["backup", "create", &backups]).ok();
+    node.stop();
+    node.start();
+    assert_eq!(fs::read(&path).unwrap(), identity);
 }
