@@ -7,7 +7,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kreisnetz_catalog::{Head, Leaf, Rank, Ranked};
+use kreisnetz_catalog::{Head, Leaf, Rank, Ranked, VerifiedUpdate};
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Digest, Identity, PublisherId, Signed, Timestamp, Verified};
 use redb::{ReadTransaction, ReadableTable, WriteTransaction};
@@ -200,6 +200,31 @@ fn save_for_recovery(
     superseded::insert(transaction, LAST_OWN, key, (stored.bytes(), leaves))
 }
 
+/// Clears the alarm, before `update` replaces our catalog with one that a later key has signed.
+///
+/// A snapshot that was put back may have signed `replaced` after that key was made. Its catalog is then kept for
+/// `recover`, without what `update` has erased. An epoch is the time at which its key was made.
+pub(crate) fn before_new_key(
+    transaction: &WriteTransaction,
+    replaced: Option<&Verified<Head>>,
+    update: &VerifiedUpdate,
+) -> Result<(), StorageError> {
+    let own = update.head().publisher;
+    let is_alarmed = read(&transaction.open_table(META)?)?.heads.count > 0;
+    if is_alarmed {
+        clear(transaction, None)?;
+    } else if let Some(head) = replaced
+        && head.issued.as_seconds() > update.head().epoch
+    {
+        let leaves = read_leaves(&transaction.open_table(LEAVES)?, &own)?;
+        let key = (own, head.digest());
+        superseded::insert(transaction, LAST_OWN, key, (head.bytes(), leaves))?;
+    }
+    let erased = update.leaves().iter().filter(|leaf| leaf.is_erased());
+    let erased = erased.map(Leaf::slug).cloned().collect();
+    superseded::omit(transaction, LAST_OWN, &own, &erased)
+}
+
 /// Applies published changes to the recovery copy of the catalog, if there is one.
 pub(crate) fn apply_published(
     transaction: &WriteTransaction,
@@ -369,6 +394,21 @@ impl StoreReader {
     /// Returns the own catalog as it was when the alarm was raised, or `None` if there is no alarm. It
     /// includes entries that were erased since, so it must never be sent to a peer.
     pub fn last_own(&self, identity: &Identity) -> Result<Option<DeltaStream>, ReadError> {
+        if self.foreign_heads()?.count == 0 {
+            return Ok(None);
+        }
+        self.saved_own(identity)
+    }
+
+    /// Returns the own catalog that a later key has replaced, if this machine had signed it after that key was made.
+    pub fn replaced_own(&self, identity: &Identity) -> Result<Option<DeltaStream>, ReadError> {
+        if self.foreign_heads()?.count > 0 {
+            return Ok(None);
+        }
+        self.saved_own(identity)
+    }
+
+    fn saved_own(&self, identity: &Identity) -> Result<Option<DeltaStream>, ReadError> {
         let table = self.begin()?.open_table(LAST_OWN)?;
         let found = superseded::list(&table, Some(&identity.publisher()))?.pop();
         found.map_or(Ok(None), |((_, head), _)| {

@@ -107,7 +107,8 @@ pub fn repair(
         Err(error) => return Ok(RepairOutcome::Invalid(error)),
     };
     if is_new_delegation {
-        return adopt_new_delegation(store, foreign, stored.base());
+        let replaced = own.filter(|own| own.has_delegation(signer.delegation()));
+        return adopt_new_delegation(store, foreign, stored.base(), replaced.as_ref());
     }
 
     let own = own.filter(|own| own.has_delegation(signer.delegation()));
@@ -211,16 +212,18 @@ fn delegation_changed(stored: Option<&Verified<Head>>, signer: &Signer) -> bool 
 
 /// Stores a version of this node's catalog that is signed with a new key, and clears the alarm.
 ///
-/// Clearing the alarm is safe, because only the owner of the root keys can authorise a new key.
+/// Clearing the alarm is safe, because only the owner of the root keys can authorise a new key. `replaced`
+/// is the stored head if this node's key has signed it.
 fn adopt_new_delegation(
     store: &mut Store,
     update: VerifiedUpdate,
     base: Base,
+    replaced: Option<&Verified<Head>>,
 ) -> Result<RepairOutcome, PublishError> {
     let mut batch = store.batch()?;
+    alarm::before_new_key(batch.transaction(), replaced, &update)?;
     match batch.put(&update, base)? {
         Ok(ApplyOutcome::Stored { .. }) => {
-            alarm::clear(batch.transaction(), None)?;
             batch.commit()?;
             Ok(RepairOutcome::Adopted(update))
         }

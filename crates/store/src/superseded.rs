@@ -1,5 +1,5 @@
 //! Superseded catalogs that are retained temporarily: those that lost a fork, and the own one
-//! during an alarm.
+//! during an alarm or until a recovery.
 
 use std::collections::{BTreeMap, BTreeSet};
 

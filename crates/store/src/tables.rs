@@ -49,6 +49,8 @@ pub(crate) const OWN_BLOCKED: TableDefinition<'_, &str, &[u8]> =
     TableDefinition::new("own_blocked_1");
 
 /// The own catalog as it was when the alarm was raised, by (publisher, head digest). Backups use it.
+///
+/// Without an alarm, it is the catalog that a later key has replaced, which `recover` uses.
 pub(crate) const LAST_OWN: TableDefinition<'_, (Id, Id), SupersededRow<'_>> =
     TableDefinition::new("last_own_1");
 

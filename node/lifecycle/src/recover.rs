@@ -100,7 +100,7 @@ pub trait Operator {
     fn confirm(&mut self, preview: &ApiResponse<RecoverData>) -> Result<(), Failure>;
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 struct Catalog {
     /// The catalog's signed head. It may cover changes that are missing from `leaves`.
     head: Verified<Head>,
@@ -362,6 +362,9 @@ impl Recovery<'_> {
             response = response.warn(msg!("warning-recover_no_copy"));
         } else if fetched.responded == 0 {
             response = response.warn(msg!("warning-recover_offline"));
+            if let Some(address) = fetched.private_address {
+                response = response.warn(msg!("warning-recover_private", %address));
+            }
         }
         if self.catalogs.from_file.is_some() && self.base.source != CatalogSource::File {
             response = response.warn(msg!("warning-recover_file_older"));

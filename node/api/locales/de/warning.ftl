@@ -89,6 +89,7 @@ warning-recover_files = Die Wiederherstellung ist abgeschlossen, aber die Dateie
 warning-recover_no_charter = Es wurde keine Satzung mit Treuhändern gefunden. Fordern Sie charter.cbor bei einem Mitglied an, dann: <cmd>{ $kreisnetz } satzung übernehmen DATEI</cmd>
 warning-recover_no_copy = Es liegt keine Kopie Ihres Katalogs von einem anderen Mitglied vor. Alles, was Sie nach dem vorliegenden Stand getan haben, geht verloren: Gelöschte Einträge werden wieder öffentlich, neue fehlen, und Kreise, für die Sie seither gebürgt haben, können die Mitgliedschaft verlieren. Hat Ihr Netz weitere Mitglieder, bitten Sie eines um die Datei aus `export bundle -o DATEI` und geben Sie sie hier mit `--from DATEI` an.
 warning-recover_offline = Kein anderer Knoten hat geantwortet; im Netz kann es einen neueren Katalog geben
+warning-recover_private = Private Adressen wie { $address } wurden nicht angewählt, weil network.private_ranges sie nicht erlaubt
 warning-recover_store = Die Datenbank war beschädigt und wurde ersetzt; die alte liegt unter { $where }
 warning-recover_trustee = Die Satzung nennt die alte Peer-ID dieses Treuhänders. Mitglieder erfahren die neue automatisch. Schlagen Sie sie für neue Mitglieder vor; nach einem Umzug passen Sie dabei die Adresse an: <cmd>{ $kreisnetz } satzung vorschlagen -o satzung-neu.cbor { $where }</cmd>
 warning-refuses_changes = Der Datenträger ist für neue Kataloge zu voll; ein Rückruf von { $where } käme hier nicht an

@@ -89,6 +89,7 @@ warning-recover_files = the recovery is complete, but the files were not taken f
 warning-recover_no_charter = no charter with trustees was found; get charter.cbor from a member and run: <cmd>{ $kreisnetz } charter take FILE</cmd>
 warning-recover_no_copy = No other member's copy of your catalog was found. Whatever you did after the copy at hand is undone: erased entries become public again, new entries are lost, and members for whom you have vouched since may lapse. If your network has other members, ask one to run `export bundle -o FILE`, and add `--from FILE` here.
 warning-recover_offline = no other node answered, so the network may have a newer catalog than this one
+warning-recover_private = private addresses such as { $address } were not dialled, because network.private_ranges does not allow them
 warning-recover_store = the store was damaged and has been replaced; the old one is { $where }
 warning-recover_trustee = the charter names the old peer id of this trustee. Members learn the new one by themselves. For new members, propose it, and correct the host if the node has moved: <cmd>{ $kreisnetz } charter propose -o next.cbor { $where }</cmd>
 warning-refuses_changes = the disk is too full for new catalogs, so this node would not learn of a recall of { $where }

@@ -51,7 +51,7 @@ impl<'a> Catalogs<'a> {
             && !from_file.as_ref().is_some_and(is_outdated);
 
         let mut fetched = inputs.peers.fetch(&inputs.identity);
-        let mut members_copies = vec![fetched.catalog];
+        let mut members_copies = vec![fetched.catalog, inputs.local_state.successor.clone()];
         if home.is_reader() && !inputs.local_state.is_damaged {
             let copy = local::readers_copy(home, &inputs.identity)?;
             // A reader that knows no address has its catalogs from a bundle or a site.

@@ -36,6 +36,8 @@ pub(super) struct LocalState {
     /// Our catalog without the changes that another machine signed. `None` if no such changes were
     /// detected.
     pub(super) trusted: Option<Catalog>,
+    /// The stored catalog of a later key, if `catalog` is the one that it has replaced.
+    pub(super) successor: Option<Catalog>,
     /// The last heads that have led to `catalog`.
     pub(super) history: Vec<Verified<Head>>,
     /// Generation number of the home's signing key, if there is a key.
@@ -84,6 +86,9 @@ impl LocalState {
         let Some(ours) = self.catalog.as_ref().filter(is_replaced) else {
             return Vec::new();
         };
+        let epochs = self.history.iter().map(|head| head.epoch);
+        let later = epochs.filter(|other| *other > ours.head.epoch);
+        let epoch = later.fold(epoch, u64::min);
         let late = self
             .history
             .iter()
@@ -125,7 +130,8 @@ impl LocalState {
             return Ok(());
         }
 
-        let identity = self.identity.insert(read_own_identity(&db)?);
+        let identity = &read_own_identity(&db)?;
+        self.identity = Some(identity.clone());
         if let Some(head) = db.head_with_identity(identity).map_err(read_failure)? {
             if let Some(leaves) = db.trusted_leaves().map_err(read_failure)? {
                 self.trusted = Some(load_catalog(&db, head.clone(), leaves)?);
@@ -134,7 +140,16 @@ impl LocalState {
                 .verified_history(identity, usize::MAX)
                 .map_err(read_failure)?;
             let leaves = db.leaves(&head.publisher).map_err(read_failure)?;
-            self.catalog = Some(load_catalog(&db, head, leaves)?);
+            let epoch = head.epoch;
+            let stored = Some(load_catalog(&db, head, leaves)?);
+
+            self.catalog = replaced_catalog(&db, identity)?;
+            let late = self.signed_after_epoch(epoch);
+            if late.iter().any(|leaf| leaf.slug().as_str() != NODE_SLUG) {
+                self.successor = stored;
+            } else {
+                self.catalog = stored;
+            }
         }
         Ok(())
     }
@@ -157,6 +172,21 @@ pub(super) fn readers_copy(home: &Home, identity: &Identity) -> Result<Option<Ca
         let leaves = db.leaves(&head.publisher).map_err(read_failure)?;
         load_catalog(&db, head, leaves).map(Some)
     })
+}
+
+/// Returns the catalog that a later key has replaced, without the entries that were erased since.
+fn replaced_catalog(db: &StoreReader, identity: &Identity) -> Result<Option<Catalog>, Failure> {
+    let Some(replaced) = db.replaced_own(identity).map_err(read_failure)? else {
+        return Ok(None);
+    };
+    let mut leaves = Vec::new();
+    for leaf in replaced.leaves() {
+        match leaf.entry() {
+            Some((digest, _)) if db.entry(&digest).map_err(read_failure)?.is_none() => {}
+            _ => leaves.push(leaf.clone()),
+        }
+    }
+    load_catalog(db, replaced.head().clone(), leaves).map(Some)
 }
 
 fn load_catalog(

@@ -354,16 +354,14 @@ pub(super) fn unreachable(
     private_address: Option<IpAddr>,
     has_catalog: bool,
 ) -> Failure {
-    if let Some(address) = private_address
-        && !has_catalog
-    {
-        return failure!("error-timeout-private", %address).hint(msg!("hint-timeout-private"));
-    }
-
     let hint = if has_catalog {
         msg!("hint-timeout-held_catalog")
     } else {
         msg!("hint-timeout-unreachable")
     };
-    failure!("error-timeout-unreachable", asked = queried).hint(hint)
+    match private_address {
+        Some(address) => failure!("error-timeout-private", %address)
+            .with_hints([msg!("hint-timeout-private"), hint]),
+        None => failure!("error-timeout-unreachable", asked = queried).hint(hint),
+    }
 }

@@ -518,7 +518,6 @@ fn recovery_ignores_settings_from_a_backup() {
 #[test]
 fn error_for_private_address_suggests_config_option() {
     let county = County::new();
-    fs::remove_dir_all(county.home.root()).unwrap();
     let refusal = |ranges: Option<&str>| {
         let bootstrap = format!("/ip4/127.0.0.1/tcp/1024/p2p/{}", peer_id(&key(7)));
         let mut variables = BTreeMap::from([("KREISNETZ_NETWORK__BOOTSTRAP".into(), bootstrap)]);
@@ -542,9 +541,14 @@ fn error_for_private_address_suggests_config_option() {
         .unwrap_err()
         .to_string()
     };
-    let (without, with) = (refusal(None), refusal(Some("127.0.0.0/8")));
-    assert!(without.contains("network.private_ranges"), "{without}");
-    assert!(with.contains("(1 tried)"), "{with}");
+    for has_catalog in [true, false] {
+        if !has_catalog {
+            fs::remove_dir_all(county.home.root()).unwrap();
+        }
+        let (without, with) = (refusal(None), refusal(Some("127.0.0.0/8")));
+        assert!(without.contains("network.private_ranges"), "{without}");
+        assert!(with.contains("(1 tried)"), "{with}");
+    }
 }
 
 #[test]

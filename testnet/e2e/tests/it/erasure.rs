@@ -2,7 +2,7 @@
 
 mod following;
 mod marked_word;
-mod traces;
+pub(crate) mod traces;
 
 use std::fs;
 

@@ -79,14 +79,6 @@ fn random_step(random: &mut ChaCha8Rng, catalog: &Catalog) -> Vec<Change> {
     }
 }
 
-fn copy(catalog: &Catalog) -> Catalog {
-    Catalog {
-        head: catalog.head.clone(),
-        leaves: catalog.leaves.clone(),
-        entries: catalog.entries.clone(),
-    }
-}
-
 /// Appends `steps` signed versions to `history`.
 fn play(history: &mut Vec<Catalog>, steps: usize, signer: &Signer, random: &mut ChaCha8Rng) {
     for _ in 0..steps {
@@ -151,11 +143,11 @@ fn recover(
     mut witness: Witness<'_>,
 ) -> Option<Contents> {
     let local_state = LocalState {
-        catalog: Some(copy(ours)),
+        catalog: Some(ours.clone()),
         has_key,
         ..LocalState::default()
     };
-    let catalogs = Catalogs::new(&local_state, None, answered(copy(network)));
+    let catalogs = Catalogs::new(&local_state, None, answered(network.clone()));
     let request = RecoverRequest::default();
     let selection = catalogs
         .choose_base(&request, &mut witness)
@@ -208,7 +200,7 @@ fn for_each_history(mut check: impl FnMut(&[Catalog], usize, bool, &Signer, u64)
     let first = county.local_state().catalog.unwrap();
     for seed in 0..HISTORIES {
         let mut random = ChaCha8Rng::seed_from_u64(seed);
-        let mut history = vec![copy(&first)];
+        let mut history = vec![first.clone()];
         play(&mut history, 10, &signer, &mut random);
         let copied = below(history.len(), &mut random);
         for has_key in [false, true] {
@@ -252,7 +244,7 @@ fn no_default_undoes_a_decision() {
 fn true_answers_leave_nothing_of_a_thief_but_recalls() {
     for_each_history(|history, copied, has_key, signer, seed| {
         let genuine = history.last().unwrap();
-        let mut stolen = vec![copy(genuine)];
+        let mut stolen = vec![genuine.clone()];
         play(
             &mut stolen,
             4,

@@ -29,7 +29,7 @@ pub(super) fn contains(bytes: &[u8], word: &str) -> bool {
 }
 
 /// Returns the paths in the node's home whose name or content contains `word`.
-pub(super) fn find_on_disk(node: &Node, word: &str) -> Vec<PathBuf> {
+pub(crate) fn find_on_disk(node: &Node, word: &str) -> Vec<PathBuf> {
     let mut found = Vec::new();
     walk(&node.home, word, &mut found);
     // These are the user's own files.

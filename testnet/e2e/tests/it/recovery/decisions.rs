@@ -4,6 +4,7 @@ use serde_json::Value;
 
 use crate::charter::{data, run_line};
 use crate::compromised_keys::publish_asset;
+use crate::erasure::traces::find_on_disk;
 use crate::recall::warnings::settle;
 use crate::releases::{back_up, restore};
 use crate::software::assert_says;
@@ -224,10 +225,11 @@ fn entry_that_both_sides_of_a_fork_have_changed_has_no_default() {
     assert_eq!(node.title("uelzen/bus").unwrap(), "Das Amt");
 }
 
-#[test]
-fn snapshot_keeps_what_it_has_signed_with_a_replaced_key() {
+/// Returns a town whose first node is a stopped snapshot, which has signed with a key that was replaced.
+fn with_late_snapshot() -> Town {
     let mut town = Town::started(2);
     town.nodes[0].publish_service("bus", "Erika Erfunden");
+    town.nodes[0].publish_service("amt", "Quirlbeck");
     settle(&town);
     town.nodes[0].stop();
     let snapshot = town.nodes[0].snapshot();
@@ -235,6 +237,7 @@ fn snapshot_keeps_what_it_has_signed_with_a_replaced_key() {
         .as_u64()
         .unwrap();
     crate::charter::start(&mut town.nodes[..1]);
+    town.nodes[0].withdraw("amt", "personal-data");
     town.nodes[0].publish_service("kita", "Kita");
     town.nodes[1].wait_title("uelzen/kita", "Kita");
     for node in &mut town.nodes {
@@ -248,11 +251,35 @@ fn snapshot_keeps_what_it_has_signed_with_a_replaced_key() {
     town.nodes[0].publish_service("lotse", "Lotse");
 
     crate::charter::start(&mut town.nodes[1..]);
-    let node = &town.nodes[0];
-    node.recover(&["--stolen=false", "--put-back"]).ok();
+    town
+}
+
+#[track_caller]
+fn assert_recovers_both_sides(node: &Node, flags: &[&str]) {
+    node.recover(&[&["--stolen=false", "--put-back"], flags].concat())
+        .ok();
     assert_eq!(node.title("uelzen/bus"), None);
+    assert_eq!(node.title("uelzen/amt"), None);
     assert_eq!(node.title("uelzen/kita").unwrap(), "Kita");
     assert_eq!(node.title("uelzen/lotse").unwrap(), "Lotse");
+}
+
+#[test]
+fn snapshot_keeps_what_it_has_signed_with_a_replaced_key() {
+    assert_recovers_both_sides(&with_late_snapshot().nodes[0], &[]);
+}
+
+#[test]
+fn snapshot_keeps_it_after_it_has_learnt_of_the_new_key() {
+    for flags in [&[][..], &["--offline"]] {
+        let mut town = with_late_snapshot();
+        let node = &mut town.nodes[0];
+        node.start();
+        node.wait_title("uelzen/kita", "Kita");
+        crate::town::wait_for("the erasure", || find_on_disk(node, "Quirlbeck").is_empty());
+        node.stop();
+        assert_recovers_both_sides(node, flags);
+    }
 }
 
 #[test]
