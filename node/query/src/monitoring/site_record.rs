@@ -16,7 +16,6 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::{Home, io_failure, open_file, site_records};
 use kreisnetz_identity::Digest;
-use kreisnetz_replica::derived::erasure::is_erased;
 use kreisnetz_replica::load_revision;
 
 use crate::QueryView;
@@ -42,10 +41,7 @@ impl QueryView {
         for (id, _) in self.searched() {
             for leaf in self.db.leaves(id).map_err(read_failure)? {
                 let entry_key = EntryKey::new(*id, leaf.slug().clone());
-                // No page shows a release that has outlived the erasure of its asset.
-                let is_orphan =
-                    leaf.slug().release_id().is_some() && is_erased(&self.db, &entry_key)?;
-                if leaf.entry().is_some() && !is_orphan && !self.membership.blocks(&entry_key) {
+                if leaf.entry().is_some() && !self.membership.blocks(&entry_key) {
                     let recalls = self.active_recalls(&entry_key);
                     record += &format!("{id} {} {recalls}", leaf.slug());
                     if self.has_pictures(&leaf)? {
@@ -131,15 +127,15 @@ impl QueryView {
     fn is_outdated_in_site(&self, entry_key: &EntryKey, recalls: &str) -> Result<bool, Failure> {
         let EntryKey { publisher, slug } = entry_key;
         let known = self.derived.publisher(publisher);
-        // A restored node knows nothing of a catalog until it has fetched it again.
         let Some(head) = known.and_then(|known| known.head.as_ref()) else {
             let membership = &self.membership;
-            return Ok(!membership.is_member_or_own(publisher) || membership.blocks(entry_key));
+            let has_lapsed = !membership.is_member_or_own(publisher) && !self.awaits_catalogs();
+            return Ok(has_lapsed || membership.blocks(entry_key));
         };
         // An entry with a row is live. Most entries have one, so the store is rarely read.
         let is_gone = self.derived.model.row(entry_key).is_none()
             && match self.db.leaf(publisher, slug).map_err(read_failure)? {
-                _ if is_erased(&self.db, entry_key)? => true,
+                Some(leaf) if leaf.is_erased() => true,
                 Some(leaf) if leaf.entry().is_some() => false,
                 Some(leaf) => {
                     let withdrawn = self.db.signed_at(head, &leaf).map_err(read_failure)?;
@@ -150,6 +146,16 @@ impl QueryView {
         let active = self.active_recalls(entry_key);
         let has_new_recalls = !active.is_empty() && active != recalls;
         Ok(is_gone || self.membership.blocks(entry_key) || has_new_recalls)
+    }
+
+    /// Whether the node has none of the other members' catalogs yet, as after a restore. Who is a member is
+    /// then unknown.
+    fn awaits_catalogs(&self) -> bool {
+        let own = self.own_id();
+        let mut publishers = self.derived.publishers.iter();
+        let has_vouched = self.derived.vouches.by_author(&own).next().is_some();
+        !publishers.any(|(id, known)| *id != own && known.head.is_some())
+            && (has_vouched || self.membership.has_other_members())
     }
 
     fn active_recalls(&self, entry_key: &EntryKey) -> String {

@@ -187,3 +187,20 @@ fn exported_site_stays_recorded() {
         "{status}"
     );
 }
+
+#[test]
+fn restored_node_accuses_no_entry_of_a_member_that_it_has_vouched_for() {
+    let mut town = Town::unfounded(0);
+    crate::bad_days::found(&mut town, &["uelzen", "celle"]);
+    town.nodes[1].publish_service("kita", "Kita");
+    town.nodes[0].wait_title("celle/kita", "Kita");
+    town.nodes[1].stop();
+    let site = town.folder().join("www");
+    let node = &mut town.nodes[0];
+    crate::site::export(node, &site);
+    let backup = back_up(node);
+
+    node.stop();
+    data(node, &format!("backup restore --replace {backup}"));
+    assert!(!node.failing_checks().contains(&"site_outdated".to_owned()));
+}

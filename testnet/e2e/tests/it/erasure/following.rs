@@ -192,3 +192,28 @@ fn pictures_are_removed_on_request_and_leave_the_disk() {
     wait_for("the erasure", || find_on_disk(node, logo.1).is_empty());
     assert_ne!(run_line(node, "undo").code, 0);
 }
+
+#[test]
+fn site_with_a_release_that_outlived_its_asset_is_outdated_once_that_is_erased_too() {
+    let mut town = Town::started(1);
+    publish(&town.nodes[0], "plan", 1, &[]);
+    town.nodes[0].stop();
+    let clone = town.clone_node(0);
+    let [bundle, site] = ["klon.bundle", "www"].map(|name| town.folder().join(name));
+    let node = &town.nodes[0];
+    let erase = || node.line("withdraw plan --reason personal-data --yes").ok();
+    erase();
+    publish(&clone, "plan", 2, &[]);
+    let bundle = bundle.display();
+    clone.line(&format!("export bundle -o {bundle}")).ok();
+    node.line(&format!("import {bundle} --yes"));
+    node.line("acknowledge --yes").ok();
+
+    let is_outdated = || node.failing_checks().contains(&"site_outdated".to_owned());
+    crate::site::export(node, &site);
+    assert!(!is_outdated());
+    erase();
+    assert!(is_outdated());
+    crate::site::export(node, &site);
+    assert!(!is_outdated());
+}
