@@ -7,7 +7,7 @@ use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{Difference, DraftText, Finding, Problem, ProblemKind, ProblemLevel};
-use kreisnetz_catalog::{Content, Position};
+use kreisnetz_catalog::{Content, Leaf, Position};
 use kreisnetz_entries::draft::{self, Context, Draft, order};
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
 use kreisnetz_entries::kind::Kind;
@@ -407,6 +407,15 @@ impl<'a> Planner<'a> {
                 &input.path,
                 msg!("problem-draft_withdrawn", %slug),
             );
+            return Ok(());
+        }
+        if let Some(before) = leaf.as_ref().map(Leaf::kind)
+            && is_withdrawn
+            && draft.kind().is_some_and(|kind| kind.name() != before)
+            && self.has_legacy(slug)
+        {
+            let message = msg!("problem-kind_changed", before);
+            self.report(ProblemLevel::Error, &input.path, message);
             return Ok(());
         }
         // The entry would replace the tombstone, which is the only record of the erasure.

@@ -1020,3 +1020,17 @@ fn vouch_cannot_be_withdrawn_in_the_browser() {
     let form = founder.by("chef", |service| service.start(&Action::Withdraw { slug }));
     assert_fails(form, &msg!("error-usage-not_editable"));
 }
+
+#[test]
+fn draft_of_another_kind_does_not_inherit_the_recall_of_a_withdrawn_entry() {
+    let [office] = offices(["uelzen"]);
+    office.publish_guide();
+    let node = &office.node;
+    let refused = office.runtime.block_on(async {
+        super::releases::recall(node, "termine@1.0").await;
+        withdraw(node, "termine", "mistake").await;
+        node.write("termine", SERVICE);
+        node.authoring.publish(node.stage("termine").0).await
+    });
+    assert_eq!(refused.unwrap_err().problems()[0].slug, "kind_changed");
+}

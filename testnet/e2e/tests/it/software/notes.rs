@@ -147,3 +147,18 @@ fn subjects_of_an_erased_release_do_not_return() {
     project.run(&from_commits).ok();
     assert_eq!(notes(&project).trim(), "- Danach");
 }
+
+#[test]
+fn removed_notes_of_a_release_that_is_set_aside_stay_removed() {
+    let project = Project::new("touch ../leer.txt");
+    project.run(&format!("{FIRST} --version 1.0")).ok();
+    project.sh("touch a; git add -A; git commit -qm 'Fall Erfunden'; git tag v2.0-rc1");
+    let from_commits = format!("{NEXT} --notes-from-commits");
+    let versions = || project.run("show deichwart --versions").ok().stdout;
+    project.run(&from_commits).ok();
+    assert!(versions().contains("Erfunden"));
+
+    project.run(&format!("{NEXT} --notes ../leer.txt")).ok();
+    project.run(&from_commits).ok();
+    assert!(!versions().contains("Erfunden"));
+}

@@ -89,7 +89,7 @@ pub(super) async fn settle_notes(
         sheet.fields.remove(FieldName::ReleaseNotes);
     }
 
-    // The author may have corrected the notes of an earlier version that is published again.
+    // The author may have corrected or removed the notes of another version that is published again.
     if let Some(earlier) = subject.earlier
         && let Some(version) = sheet.fields.text(FieldName::Version)
         && AssetFields::of(earlier).text(FieldName::Version) != Some(version)
@@ -100,6 +100,9 @@ pub(super) async fn settle_notes(
             sheet
                 .fields
                 .set_in(FieldName::ReleaseNotes, language, &text);
+        }
+        if subject.answers.notes.is_none() {
+            return Ok(());
         }
     }
 
