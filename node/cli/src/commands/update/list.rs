@@ -86,6 +86,10 @@ fn row(item: &FolderItem, needs_action: bool, screen: &Screen) -> Row {
     let (state, step) = match item.state {
         FolderState::Current if has_offer => (msg!("update-state-current"), None),
         FolderState::Current => (msg!("update-state-no-offer"), None),
+        // It may be a mere download, and the inbox has the steps.
+        FolderState::Outdated if item.folder.is_none() && item.has_warning => {
+            (msg!("update-state-outdated"), None)
+        }
         FolderState::Outdated if item.folder.is_none() => (
             msg!("update-state-outdated"),
             Some(msg!("download-next-update", ref = reference)),
@@ -159,4 +163,23 @@ fn record(item: &FolderItem) -> Vec<String> {
         if item.has_warning { "warning" } else { "" },
     ];
     columns.map(str::to_owned).into()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::commands::tests::screen;
+
+    #[test]
+    fn warned_download_is_not_advised_to_report_an_adoption() {
+        let steps = |has_warning: bool| {
+            let item = serde_json::json!({
+                "ref": "uelzen/akte", "state": "outdated", "has_warning": has_warning, "is_stored": false,
+            });
+            let item = serde_json::from_value(item).unwrap();
+            row(&item, true, &screen(Language::English)).steps
+        };
+        assert!(steps(false).contains("adopt uelzen/akte --update"));
+        assert!(!steps(true).contains("--update"));
+    }
 }
