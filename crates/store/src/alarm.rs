@@ -200,29 +200,40 @@ fn save_for_recovery(
     superseded::insert(transaction, LAST_OWN, key, (stored.bytes(), leaves))
 }
 
+/// Returns the first number under which the key of `head` has signed although a key of `epoch` had already
+/// replaced it, as a snapshot does that is put back after a recovery. An epoch is the time at which its key was made.
+pub fn first_late_seq(history: &[Verified<Head>], head: &Head, epoch: u64) -> Option<u64> {
+    let epochs = history.iter().map(|other| other.epoch).chain([epoch]);
+    let replaced_at = epochs.filter(|other| *other > head.epoch).min()?;
+    let late = history
+        .iter()
+        .filter(|own| own.epoch == head.epoch && own.issued.as_seconds() > replaced_at);
+    late.map(|own| own.seq).min()
+}
+
 /// Clears the alarm, before `update` replaces our catalog with one that a later key has signed.
 ///
-/// A snapshot that was put back may have signed `replaced` after that key was made. Its catalog is then kept for
-/// `recover`, without what `update` has erased. An epoch is the time at which its key was made.
+/// `late` is our head with its [`first_late_seq`]. That catalog is kept for `recover`, but only with the entries
+/// from that number on, because the earlier ones may quote what has been erased since.
 pub(crate) fn before_new_key(
     transaction: &WriteTransaction,
-    replaced: Option<&Verified<Head>>,
+    late: Option<(&Verified<Head>, u64)>,
     update: &VerifiedUpdate,
 ) -> Result<(), StorageError> {
     let own = update.head().publisher;
+    let erased = update.leaves().iter().filter(|leaf| leaf.is_erased());
+    let mut omitted: BTreeSet<Slug> = erased.map(Leaf::slug).cloned().collect();
     let is_alarmed = read(&transaction.open_table(META)?)?.heads.count > 0;
     if is_alarmed {
         clear(transaction, None)?;
-    } else if let Some(head) = replaced
-        && head.issued.as_seconds() > update.head().epoch
-    {
+    } else if let Some((head, first)) = late {
         let leaves = read_leaves(&transaction.open_table(LEAVES)?, &own)?;
+        let earlier = leaves.iter().filter(|leaf| leaf.rev() < first);
+        omitted.extend(earlier.map(Leaf::slug).cloned());
         let key = (own, head.digest());
         superseded::insert(transaction, LAST_OWN, key, (head.bytes(), leaves))?;
     }
-    let erased = update.leaves().iter().filter(|leaf| leaf.is_erased());
-    let erased = erased.map(Leaf::slug).cloned().collect();
-    superseded::omit(transaction, LAST_OWN, &own, &erased)
+    superseded::omit(transaction, LAST_OWN, &own, &omitted)
 }
 
 /// Applies published changes to the recovery copy of the catalog, if there is one.

@@ -54,7 +54,7 @@ mod stream;
 mod superseded;
 mod tables;
 
-pub use alarm::{ForeignHead, ForeignHeads};
+pub use alarm::{ForeignHead, ForeignHeads, first_late_seq};
 pub use apply::{ApplyOutcome, Rejection};
 pub use base::{Base, StoredCatalog};
 pub use batch::WriteBatch;

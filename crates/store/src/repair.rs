@@ -107,8 +107,15 @@ pub fn repair(
         Err(error) => return Ok(RepairOutcome::Invalid(error)),
     };
     if is_new_delegation {
-        let replaced = own.filter(|own| own.has_delegation(signer.delegation()));
-        return adopt_new_delegation(store, foreign, stored.base(), replaced.as_ref());
+        let mut late = None;
+        if let Some(own) = &own
+            && own.has_delegation(signer.delegation())
+        {
+            let history = reader.verified_history(signer.identity(), usize::MAX)?;
+            let first = alarm::first_late_seq(&history, own, foreign.head().epoch);
+            late = first.map(|first| (own, first));
+        }
+        return adopt_new_delegation(store, foreign, stored.base(), late);
     }
 
     let own = own.filter(|own| own.has_delegation(signer.delegation()));
@@ -212,16 +219,15 @@ fn delegation_changed(stored: Option<&Verified<Head>>, signer: &Signer) -> bool 
 
 /// Stores a version of this node's catalog that is signed with a new key, and clears the alarm.
 ///
-/// Clearing the alarm is safe, because only the owner of the root keys can authorise a new key. `replaced`
-/// is the stored head if this node's key has signed it.
+/// Clearing the alarm is safe, because only the owner of the root keys can authorise a new key.
 fn adopt_new_delegation(
     store: &mut Store,
     update: VerifiedUpdate,
     base: Base,
-    replaced: Option<&Verified<Head>>,
+    late: Option<(&Verified<Head>, u64)>,
 ) -> Result<RepairOutcome, PublishError> {
     let mut batch = store.batch()?;
-    alarm::before_new_key(batch.transaction(), replaced, &update)?;
+    alarm::before_new_key(batch.transaction(), late, &update)?;
     match batch.put(&update, base)? {
         Ok(ApplyOutcome::Stored { .. }) => {
             batch.commit()?;

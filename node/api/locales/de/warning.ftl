@@ -8,6 +8,7 @@ warning-application = Die Identität wurde angelegt, die E-Mail an die Mitgliede
 warning-awaits_admission = Auf diesem Rechner gespeichert. Andere Knoten übernehmen Ihren Katalog erst nach Ihrer Aufnahme. Was dafür noch fehlt, zeigt: <cmd>{ $kreisnetz } pending</cmd>
 warning-backup_advised = Bitte erstellen Sie anschließend eine Sicherung, damit sich dies nicht mit einem entwendeten Schlüssel rückgängig machen lässt: <cmd>{ $kreisnetz } backup create ORDNER</cmd>
     .form = Bitten Sie anschließend Ihre IT, eine Sicherung zu erstellen.
+warning-backup_after_move = Der Kreis ist umgezogen. Diese Sicherung enthält deshalb den Katalog des anderen Rechners; ältere Sicherungen wurden nicht gelöscht. Haben Sie seit dem Umzug hier etwas geändert, halten Sie den Knoten an, dann: <cmd>{ $kreisnetz } recover</cmd>
 warning-backup_during_alarm = Anderswo signierte Stände sind noch nicht bestätigt. Diese Sicherung enthält deshalb den Katalog aus der Zeit davor; ältere Sicherungen wurden nicht gelöscht. Siehe: <cmd>{ $kreisnetz } status</cmd>
 warning-backup_invalid_settings = Ältere Sicherungen wurden nicht gelöscht, weil die Einstellungen Fehler enthalten. Siehe: <cmd>{ $kreisnetz } config check</cmd>
 warning-base_gone = Dieser Dienst läuft mit einer Software, die zurückgezogen oder gesperrt wurde. Davon wird keine Version angeboten.

@@ -8,6 +8,7 @@ warning-application = the identity was created, but the e-mail to the members co
 warning-awaits_admission = Saved on this machine. Other nodes accept your catalog once you are admitted. To see what your admission still needs: <cmd>{ $kreisnetz } pending</cmd>
 warning-backup_advised = take a backup afterwards, so that this cannot be undone with a stolen key: <cmd>{ $kreisnetz } backup create DIR</cmd>
     .form = Please ask IT to take a backup afterwards.
+warning-backup_after_move = the county has moved, so this backup holds the other machine's catalog; no older backup was removed. If you have changed anything here since the move, stop the node and run: <cmd>{ $kreisnetz } recover</cmd>
 warning-backup_during_alarm = heads that were signed elsewhere are not acknowledged, so this backup holds the catalog as it was before them; no older backup was removed. See: <cmd>{ $kreisnetz } status</cmd>
 warning-backup_invalid_settings = no older backup was removed, because the settings have errors. See: <cmd>{ $kreisnetz } config check</cmd>
 warning-base_gone = This service runs on software that was withdrawn or blocked, so no version of it is on offer.

@@ -217,6 +217,8 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
     let status = backend.call(&StatusRequest::default()).await?.data;
     let reason_to_keep_all = if status.keys.foreign_heads.count > 0 {
         Some(msg!("warning-backup_during_alarm"))
+    } else if status.keys.moved {
+        Some(msg!("warning-backup_after_move"))
     } else if session.loaded.require_valid().is_err() {
         // The faulty setting may be a misspelled `backup.keep`.
         Some(msg!("warning-backup_invalid_settings"))

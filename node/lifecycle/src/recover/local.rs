@@ -16,7 +16,7 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_identity::{Identity, PublicKey, PublisherId, Verified};
 use kreisnetz_net::memory::NetworkMemory;
 use kreisnetz_replica::load_revision;
-use kreisnetz_store::{OpenError, StoreReader};
+use kreisnetz_store::{OpenError, StoreReader, first_late_seq};
 
 use super::selection::NODE_SLUG;
 use super::{Catalog, RecoverRequest};
@@ -79,21 +79,13 @@ impl LocalState {
         self.history.iter().any(is_rival)
     }
 
-    /// Returns the leaves that this home has signed although a key of `epoch` had already replaced its own, as
-    /// a snapshot does that is put back after a recovery. An epoch is the time at which its key was made.
+    /// Returns the leaves that this home has signed although a key of `epoch` had already replaced its own.
     pub(super) fn signed_after_epoch(&self, epoch: u64) -> Vec<&Leaf> {
         let is_replaced = |ours: &&Catalog| ours.head.epoch < epoch && self.trusted.is_none();
         let Some(ours) = self.catalog.as_ref().filter(is_replaced) else {
             return Vec::new();
         };
-        let epochs = self.history.iter().map(|head| head.epoch);
-        let later = epochs.filter(|other| *other > ours.head.epoch);
-        let epoch = later.fold(epoch, u64::min);
-        let late = self
-            .history
-            .iter()
-            .filter(|head| head.epoch == ours.head.epoch && head.issued.as_seconds() > epoch);
-        let first = late.map(|head| head.seq).min().unwrap_or(u64::MAX);
+        let first = first_late_seq(&self.history, &ours.head, epoch).unwrap_or(u64::MAX);
         let leaves = ours.leaves.iter();
         leaves.filter(|leaf| leaf.rev() >= first).collect()
     }
@@ -174,7 +166,7 @@ pub(super) fn readers_copy(home: &Home, identity: &Identity) -> Result<Option<Ca
     })
 }
 
-/// Returns the catalog that a later key has replaced, without the entries that were erased since.
+/// Returns the catalog that a later key has replaced, as far as the store still has its entries.
 fn replaced_catalog(db: &StoreReader, identity: &Identity) -> Result<Option<Catalog>, Failure> {
     let Some(replaced) = db.replaced_own(identity).map_err(read_failure)? else {
         return Ok(None);

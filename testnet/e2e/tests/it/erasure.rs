@@ -1,6 +1,6 @@
 //! A name published by mistake disappears from all output immediately, and then from all disks.
 
-mod following;
+pub(crate) mod following;
 mod marked_word;
 pub(crate) mod traces;
 

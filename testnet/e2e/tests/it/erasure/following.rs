@@ -13,7 +13,7 @@ const NOTE: (&str, &str) = ("krankmeldung.txt", "Quirlbeck ist krank");
 const ERASE: &str = "withdraw plan@2 --reason personal-data";
 
 /// Publishes a release of the guide `slug`, with a main file of its own and the `attachments`.
-pub(super) fn publish(node: &Node, slug: &str, version: u8, attachments: &[(&str, &str)]) {
+pub(crate) fn publish(node: &Node, slug: &str, version: u8, attachments: &[(&str, &str)]) {
     let folder = tempfile::tempdir().unwrap();
     fs::write(folder.path().join("text.txt"), format!("{slug} {version}")).unwrap();
     let mut files = r#"{ path = "text.txt", role = "main" }"#.to_owned();

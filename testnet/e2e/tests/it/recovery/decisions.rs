@@ -230,6 +230,14 @@ fn with_late_snapshot() -> Town {
     let mut town = Town::started(2);
     town.nodes[0].publish_service("bus", "Erika Erfunden");
     town.nodes[0].publish_service("amt", "Quirlbeck");
+    crate::erasure::following::publish(&town.nodes[0], "plan", 1, &[]);
+    let text = town.folder().join("plan.txt");
+    std::fs::write(&text, "Quirlbeck wohnt hier").unwrap();
+    let flags = "--replace plan --version 2 --licence CC0-1.0";
+    data(
+        &town.nodes[0],
+        &format!("publish {} {flags}", text.display()),
+    );
     settle(&town);
     town.nodes[0].stop();
     let snapshot = town.nodes[0].snapshot();
@@ -238,6 +246,7 @@ fn with_late_snapshot() -> Town {
         .unwrap();
     crate::charter::start(&mut town.nodes[..1]);
     town.nodes[0].withdraw("amt", "personal-data");
+    data(&town.nodes[0], "withdraw plan@2 --reason personal-data");
     town.nodes[0].publish_service("kita", "Kita");
     town.nodes[1].wait_title("uelzen/kita", "Kita");
     for node in &mut town.nodes {
@@ -277,6 +286,12 @@ fn snapshot_keeps_it_after_it_has_learnt_of_the_new_key() {
         node.start();
         node.wait_title("uelzen/kita", "Kita");
         crate::town::wait_for("the erasure", || find_on_disk(node, "Quirlbeck").is_empty());
+        let backups = tempfile::tempdir().unwrap();
+        let backup = run_line(
+            node,
+            &format!("backup create {} --json", backups.path().display()),
+        );
+        assert_says(&backup, &["backup_after_move"]);
         node.stop();
         assert_recovers_both_sides(node, flags);
     }
