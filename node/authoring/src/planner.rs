@@ -7,7 +7,7 @@ use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{Difference, DraftText, Finding, Problem, ProblemKind, ProblemLevel};
-use kreisnetz_catalog::{Content, Leaf, Position};
+use kreisnetz_catalog::{Content, Position};
 use kreisnetz_entries::draft::{self, Context, Draft, order};
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
 use kreisnetz_entries::kind::Kind;
@@ -409,22 +409,21 @@ impl<'a> Planner<'a> {
             );
             return Ok(());
         }
-        if let Some(before) = leaf.as_ref().map(Leaf::kind)
-            && is_withdrawn
-            && draft.kind().is_some_and(|kind| kind.name() != before)
-            && self.has_legacy(slug)
-        {
-            let message = msg!("problem-kind_changed", before);
-            self.report(ProblemLevel::Error, &input.path, message);
-            return Ok(());
-        }
-        // The entry would replace the tombstone, which is the only record of the erasure.
-        if leaf.is_some_and(|leaf| leaf.is_erased()) {
-            self.set.problems.push(Problem {
-                file: input.path.clone(),
-                ..releases::repeat(msg!("problem-draft_erased", %slug), input)
-            });
-        }
+        let objection = match leaf.filter(|leaf| leaf.entry().is_none()) {
+            // The entry would replace the tombstone, which is the only record of the erasure.
+            Some(leaf) if leaf.is_erased() => Some(msg!("problem-draft_erased", %slug)),
+            Some(leaf)
+                if draft.kind().is_some_and(|kind| kind.name() != leaf.kind())
+                    && self.has_legacy(slug) =>
+            {
+                Some(msg!("problem-draft_inherits", %slug))
+            }
+            _ => None,
+        };
+        self.set.problems.extend(objection.map(|message| Problem {
+            file: input.path.clone(),
+            ..releases::repeat(message, input)
+        }));
 
         let folder = input
             .files

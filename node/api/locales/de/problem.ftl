@@ -96,6 +96,7 @@ problem-document_slides = In { $names } gibt es ausgeblendete Folien. Falls dies
 problem-document_unchanged = Der Inhalt von { $names } wird unverändert veröffentlicht. Falls Text ausgeblendet oder nur schwarz überdeckt ist, bleibt er lesbar. Bitte prüfen Sie selbst, ob es solche Stellen gibt
 problem-draft_differs = veröffentlicht ist { $published }; in der Datei steht { $ours }
 problem-draft_erased = { $slug } wurde aus Rechts- oder Datenschutzgründen zurückgezogen. Wenn Sie erneut unter diesem Namen veröffentlichen, werden Kreise, die davon noch nicht erfahren haben, nicht mehr zum Löschen ihrer Kopien aufgefordert. Geben Sie einem berichtigten Entwurf besser einen anderen Dateinamen
+problem-draft_inherits = { $slug } war ein Eintrag anderer Art. Dessen Nachnutzungen, Berichte und Rückrufe würden bei diesem Eintrag erscheinen. Geben Sie dem Entwurf besser einen anderen Dateinamen
 problem-draft_outdated = { $slug } wurde inzwischen an anderer Stelle geändert. Holen Sie den aktuellen Text mit `<cmd>{ $kreisnetz } bearbeiten { QUOTE($slug) } > DATEI</cmd>` und wiederholen Sie Ihre Änderung dort
     .form = { $slug } wurde inzwischen an anderer Stelle geändert.
 problem-draft_too_large = Die Datei hat { $actual } Bytes; erlaubt sind höchstens { $limit }

@@ -91,6 +91,7 @@ problem-document_slides = there are hidden slides in { $names }. If they should 
 problem-document_unchanged = { $names } will be published unchanged. If any text is hidden, or only covered with a black rectangle, others can still read it. Please check for such text yourself
 problem-draft_differs = published is { $published }; this file has { $ours }
 problem-draft_erased = { $slug } was withdrawn for legal or data protection reasons. If you publish under this name again, counties that have not yet heard of the withdrawal are never asked to delete their copies. Give a corrected draft another file name instead
+problem-draft_inherits = { $slug } was an entry of another kind. Its users, reports and recalls would be shown with this one; give the draft another file name instead
 problem-draft_outdated = { $slug } has changed since this text was based on it. Get the current text with `<cmd>{ $kreisnetz } edit { QUOTE($slug) } > FILE</cmd>`, and repeat your change there
     .form = { $slug } has changed since this text was based on it.
 problem-draft_too_large = the file has { $actual } bytes; the limit is { $limit }

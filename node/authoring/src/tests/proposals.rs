@@ -1032,5 +1032,5 @@ fn draft_of_another_kind_does_not_inherit_the_recall_of_a_withdrawn_entry() {
         node.write("termine", SERVICE);
         node.authoring.publish(node.stage("termine").0).await
     });
-    assert_eq!(refused.unwrap_err().problems()[0].slug, "kind_changed");
+    assert_eq!(refused.unwrap_err().problems()[0].slug, "draft_inherits");
 }

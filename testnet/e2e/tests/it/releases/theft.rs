@@ -14,7 +14,7 @@ fn publish_attachment(node: &Node, slug: &str, text: &str) {
     let files = "files = [{ path = 'anlage.txt', role = 'documentation' }]";
     node.write_draft(slug, &format!("{files}\n{}", service("Leitfaden")));
     fs::write(format!("{}/anlage.txt", node.drafts()), text).unwrap();
-    node.publish_draft(slug, &["--yes"]).ok();
+    node.publish_draft(slug, &["--yes", "--allow-repeat"]).ok();
 }
 
 /// Returns a town whose stopped first county has seen a thief erase its guide and its service.
