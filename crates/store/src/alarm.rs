@@ -213,23 +213,27 @@ pub fn first_late_seq(history: &[Verified<Head>], head: &Head, epoch: u64) -> Op
 
 /// Clears the alarm, before `update` replaces our catalog with one that a later key has signed.
 ///
-/// `late` is our head with its [`first_late_seq`]. That catalog is kept for `recover`, but only with the entries
-/// from that number on, because the earlier ones may quote what has been erased since.
+/// `late` is our head if it has a [`first_late_seq`]. That catalog is kept for `recover`, without the entries that
+/// the later key erases. An asset goes with its release, because it may have its words.
 pub(crate) fn before_new_key(
     transaction: &WriteTransaction,
-    late: Option<(&Verified<Head>, u64)>,
+    late: Option<&Verified<Head>>,
     update: &VerifiedUpdate,
 ) -> Result<(), StorageError> {
     let own = update.head().publisher;
-    let erased = update.leaves().iter().filter(|leaf| leaf.is_erased());
-    let mut omitted: BTreeSet<Slug> = erased.map(Leaf::slug).cloned().collect();
+    let leaves = read_leaves(&transaction.open_table(LEAVES)?, &own)?;
+    let erased = |leaves: &[Leaf]| -> BTreeSet<Slug> {
+        let erased = leaves.iter().filter(|leaf| leaf.is_erased());
+        erased.map(Leaf::slug).cloned().collect()
+    };
+    let newly_erased = &erased(update.leaves()) - &erased(&leaves);
+    let mut omitted: BTreeSet<Slug> = newly_erased.iter().map(Slug::asset).collect();
+    omitted.extend(newly_erased);
+
     let is_alarmed = read(&transaction.open_table(META)?)?.heads.count > 0;
     if is_alarmed {
         clear(transaction, None)?;
-    } else if let Some((head, first)) = late {
-        let leaves = read_leaves(&transaction.open_table(LEAVES)?, &own)?;
-        let earlier = leaves.iter().filter(|leaf| leaf.rev() < first);
-        omitted.extend(earlier.map(Leaf::slug).cloned());
+    } else if let Some(head) = late {
         let key = (own, head.digest());
         superseded::insert(transaction, LAST_OWN, key, (head.bytes(), leaves))?;
     }

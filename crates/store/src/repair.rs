@@ -113,7 +113,7 @@ pub fn repair(
         {
             let history = reader.verified_history(signer.identity(), usize::MAX)?;
             let first = alarm::first_late_seq(&history, own, foreign.head().epoch);
-            late = first.map(|first| (own, first));
+            late = first.and(Some(own));
         }
         return adopt_new_delegation(store, foreign, stored.base(), late);
     }
@@ -224,7 +224,7 @@ fn adopt_new_delegation(
     store: &mut Store,
     update: VerifiedUpdate,
     base: Base,
-    late: Option<(&Verified<Head>, u64)>,
+    late: Option<&Verified<Head>>,
 ) -> Result<RepairOutcome, PublishError> {
     let mut batch = store.batch()?;
     alarm::before_new_key(batch.transaction(), late, &update)?;

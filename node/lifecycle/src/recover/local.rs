@@ -166,7 +166,8 @@ pub(super) fn readers_copy(home: &Home, identity: &Identity) -> Result<Option<Ca
     })
 }
 
-/// Returns the catalog that a later key has replaced, as far as the store still has its entries.
+/// Returns the catalog that a later key has replaced. Where an erasure has taken an entry from it, the later
+/// key's version stands in, under a number that does not count as late.
 fn replaced_catalog(db: &StoreReader, identity: &Identity) -> Result<Option<Catalog>, Failure> {
     let Some(replaced) = db.replaced_own(identity).map_err(read_failure)? else {
         return Ok(None);
@@ -174,7 +175,10 @@ fn replaced_catalog(db: &StoreReader, identity: &Identity) -> Result<Option<Cata
     let mut leaves = Vec::new();
     for leaf in replaced.leaves() {
         match leaf.entry() {
-            Some((digest, _)) if db.entry(&digest).map_err(read_failure)?.is_none() => {}
+            Some((digest, _)) if db.entry(&digest).map_err(read_failure)?.is_none() => {
+                let later = db.leaf(&identity.publisher(), leaf.slug());
+                leaves.extend(later.map_err(read_failure)?.map(|leaf| leaf.with_rev(1)));
+            }
             _ => leaves.push(leaf.clone()),
         }
     }

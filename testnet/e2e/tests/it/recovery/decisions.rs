@@ -226,8 +226,9 @@ fn entry_that_both_sides_of_a_fork_have_changed_has_no_default() {
 }
 
 /// Returns a town whose first node is a stopped snapshot, which has signed with a key that was replaced.
-fn with_late_snapshot() -> Town {
+fn with_late_snapshot(is_edited: bool) -> Town {
     let mut town = Town::started(2);
+    town.nodes[0].publish_service("raum", "Räume");
     town.nodes[0].publish_service("bus", "Erika Erfunden");
     town.nodes[0].publish_service("amt", "Quirlbeck");
     crate::erasure::following::publish(&town.nodes[0], "plan", 1, &[]);
@@ -247,6 +248,9 @@ fn with_late_snapshot() -> Town {
     crate::charter::start(&mut town.nodes[..1]);
     town.nodes[0].withdraw("amt", "personal-data");
     data(&town.nodes[0], "withdraw plan@2 --reason personal-data");
+    if is_edited {
+        town.nodes[0].publish_service("raum", "Säle");
+    }
     town.nodes[0].publish_service("kita", "Kita");
     town.nodes[1].wait_title("uelzen/kita", "Kita");
     for node in &mut town.nodes {
@@ -275,13 +279,13 @@ fn assert_recovers_both_sides(node: &Node, flags: &[&str]) {
 
 #[test]
 fn snapshot_keeps_what_it_has_signed_with_a_replaced_key() {
-    assert_recovers_both_sides(&with_late_snapshot().nodes[0], &[]);
+    assert_recovers_both_sides(&with_late_snapshot(false).nodes[0], &[]);
 }
 
 #[test]
 fn snapshot_keeps_it_after_it_has_learnt_of_the_new_key() {
     for flags in [&[][..], &["--offline"]] {
-        let mut town = with_late_snapshot();
+        let mut town = with_late_snapshot(false);
         let node = &mut town.nodes[0];
         node.start();
         node.wait_title("uelzen/kita", "Kita");
@@ -294,6 +298,23 @@ fn snapshot_keeps_it_after_it_has_learnt_of_the_new_key() {
         assert_says(&backup, &["backup_after_move"]);
         node.stop();
         assert_recovers_both_sides(node, flags);
+    }
+}
+
+#[test]
+fn snapshot_that_has_learnt_of_a_stolen_key_reverts_to_its_own_entries() {
+    let mut town = with_late_snapshot(true);
+    let node = &mut town.nodes[0];
+    node.start();
+    node.wait_title("uelzen/kita", "Kita");
+    node.stop();
+
+    node.recover(&["--stolen", "--revert=*"]).ok();
+    assert_eq!(node.title("uelzen/raum").unwrap(), "Räume");
+    assert_eq!(node.title("uelzen/lotse").unwrap(), "Lotse");
+    assert!(node.title("uelzen/plan").is_some());
+    for gone in ["uelzen/kita", "uelzen/bus", "uelzen/amt"] {
+        assert_eq!(node.title(gone), None, "{gone}");
     }
 }
 
