@@ -105,12 +105,22 @@ pub fn nearest<W: AsRef<str>>(text: &str, words: impl Iterator<Item = W>) -> Opt
 pub fn typos(text: &str, word: &str) -> Option<usize> {
     let (typed, meant) = (text.chars().count(), word.chars().count());
     let allowed = typed.max(meant) / 3;
-    // Edit distance has quadratic cost, and is at least the difference in length.
-    if typed > TYPED_CHARS_MAX || typed.abs_diff(meant) > allowed {
+    // Edit distance has quadratic cost, so two lower bounds come first.
+    if typed > TYPED_CHARS_MAX
+        || typed.abs_diff(meant) > allowed
+        || count_absent(word, text).max(count_absent(text, word)) > allowed
+    {
         return None;
     }
     let edits = strsim::osa_distance(text, word);
     (edits <= allowed).then_some(edits)
+}
+
+/// Counts the characters of `word` that `other` certainly lacks. Each of them takes an edit.
+fn count_absent(word: &str, other: &str) -> usize {
+    let bit = |c: char| 1_u128 << (u32::from(c) % u128::BITS);
+    let present = other.chars().fold(0, |bits, c| bits | bit(c));
+    word.chars().filter(|c| present & bit(*c) == 0).count()
 }
 
 #[cfg(test)]
@@ -134,6 +144,24 @@ mod tests {
                 "{}",
                 vocabulary.name
             );
+        }
+    }
+
+    #[test]
+    fn bounds_never_hide_a_typing_error() {
+        let mut words = vec![String::new()];
+        for index in 0..341 {
+            // `ä` and `d` share a bit.
+            let longer = ['a', 'd', 'ä', '-'].map(|c| format!("{}{c}", words[index]));
+            words.extend(longer);
+        }
+        for text in words.iter().step_by(23) {
+            for word in &words {
+                let allowed = text.chars().count().max(word.chars().count()) / 3;
+                let edits = strsim::osa_distance(text, word);
+                let expected = (edits <= allowed).then_some(edits);
+                assert_eq!(typos(text, word), expected, "{text} {word}");
+            }
         }
     }
 
