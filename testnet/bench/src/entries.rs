@@ -301,7 +301,7 @@ mod tests {
         let mut users = BTreeMap::<_, usize>::new();
         for catalog in 1..=COUNTIES {
             for number in 0..105 {
-                let entry = generate(catalog, number, 0);
+                let entry = generate(catalog, number, 0, COUNTIES);
                 if let Body::Adoption { about, .. } = entry.body {
                     assert_ne!(about.publisher, PUBLISHERS[catalog - 1]);
                     *users
@@ -313,7 +313,7 @@ mod tests {
         for (publisher, adopted, tasks) in users.keys() {
             let catalog = 1 + PUBLISHERS.iter().position(|id| id == publisher).unwrap();
             let number = (0..105).find(|number| slug(*number) == *adopted).unwrap();
-            assert_eq!(generate(catalog, number, 0).tasks, *tasks);
+            assert_eq!(generate(catalog, number, 0, COUNTIES).tasks, *tasks);
         }
 
         let mut users: Vec<_> = users.into_values().collect();

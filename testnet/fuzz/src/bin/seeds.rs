@@ -210,7 +210,6 @@ fn sheet(county: &County) -> Result<String> {
 fn backup(county: &County, bundle: &[u8]) -> Result<Vec<u8>> {
     let folder = tempfile::tempdir()?;
     let home = Home::new(folder.path());
-    fs::write(home.identity(), county.identity().bytes())?;
     fs::write(home.charter(), charter(county)?.encode())?;
     fs::write(folder.path().join("config.toml"), "[backup]\nkeep = 7\n")?;
 
@@ -230,6 +229,7 @@ fn backup(county: &County, bundle: &[u8]) -> Result<Vec<u8>> {
     let now = Moment::from_unix(START.as_seconds())?;
     create(
         &loaded,
+        county.identity().publisher(),
         "uelzen",
         File::open(&catalog)?,
         &Default::default(),
