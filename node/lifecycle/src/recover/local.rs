@@ -167,7 +167,7 @@ pub(super) fn readers_copy(home: &Home, identity: &Identity) -> Result<Option<Ca
 }
 
 /// Returns the catalog that a later key has replaced. Where an erasure has taken an entry from it, the later
-/// key's version stands in, under a number that does not count as late.
+/// key's version stands in. It gets revision 1, which is below any [`first_late_seq`], so it is not signed again.
 fn replaced_catalog(db: &StoreReader, identity: &Identity) -> Result<Option<Catalog>, Failure> {
     let Some(replaced) = db.replaced_own(identity).map_err(read_failure)? else {
         return Ok(None);

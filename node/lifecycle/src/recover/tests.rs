@@ -545,7 +545,8 @@ fn error_for_private_address_suggests_config_option() {
         if !has_catalog {
             fs::remove_dir_all(county.home.root()).unwrap();
         }
-        let (without, with) = (refusal(None), refusal(Some("127.0.0.0/8")));
+        let without = refusal(None);
+        let with = refusal(Some("127.0.0.0/8"));
         assert!(without.contains("network.private_ranges"), "{without}");
         assert!(with.contains("(1 tried)"), "{with}");
     }

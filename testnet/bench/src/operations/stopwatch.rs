@@ -53,7 +53,7 @@ impl Stopwatch {
 
     /// Times a command once.
     pub(super) fn write(&mut self, name: &str, node: &Node, words: &[&str]) {
-        // Some commands sync the file system, and must not pay for what others have written.
+        // Some commands call `syncfs`, and must not pay for what others have written.
         rustix::fs::sync();
         self.lap(name, node, 1, || run(node.command(words)));
     }
