@@ -16,7 +16,7 @@ use crate::endpoint::{
 use crate::failure::{ErrorCode, Failure};
 use crate::request::visit_endpoints;
 use crate::schema::SLUG_PATTERN;
-use crate::{ApiResponse, Document, FetchLine};
+use crate::{ApiResponse, Document, FetchLine, ListLine};
 
 const DESCRIPTION: &str = "\
 The control API of a kreisnetz node, served on Unix sockets. `read.sock` serves the GET requests, \
@@ -324,12 +324,22 @@ impl<T: Document + JsonSchema> Success for ApiResponse<T> {
 
 impl Success for FetchLine {
     fn responses(generator: &mut SchemaGenerator) -> Value {
-        let schema = json!({ "type": "array", "items": generator.subschema_for::<Self>() });
-        json!({ "200": {
-            "description": "One JSON object per line.",
-            "content": { "application/jsonl": { "schema": schema } },
-        } })
+        json_lines::<Self>(generator)
     }
+}
+
+impl Success for ListLine {
+    fn responses(generator: &mut SchemaGenerator) -> Value {
+        json_lines::<Self>(generator)
+    }
+}
+
+fn json_lines<Line: JsonSchema>(generator: &mut SchemaGenerator) -> Value {
+    let schema = json!({ "type": "array", "items": generator.subschema_for::<Line>() });
+    json!({ "200": {
+        "description": "One JSON object per line.",
+        "content": { "application/jsonl": { "schema": schema } },
+    } })
 }
 
 impl Success for Json {

@@ -7,11 +7,12 @@
 //! `usage` or `not_found` if they are invalid. `#[schemars]` attributes only describe these rules in
 //! the OpenAPI document.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::vocabulary;
-use schemars::JsonSchema;
+use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Deserialize, Serialize};
 
 use crate::endpoint::{Body, Bundle, Cbor, Concatenated, Download, Json, Route, Tar, endpoints};
@@ -152,6 +153,9 @@ endpoints! {
         EditRequest => ApiResponse<crate::WebData>, Route::post("/v1/edit").body(Body::None);
     }
     Stream {
+        /// Lists all entries that a search finds, in JSON Lines. It ranks them once, whereas a search does
+        /// that for each page.
+        ListRequest => crate::ListLine, Route::get("/v1/list").long();
         /// Downloads one file of an asset. Fails with status 409 if the node has not fetched the
         /// file yet.
         FileRequest => Download, Route::get("/v1/entries/{county}/{slug}/files/{*path}").long();
@@ -239,7 +243,7 @@ pub struct SearchRequest {
     /// Sort order: `relevance`, `fresh`, `adopters` or `similar`.
     #[schemars(transform = one_of(["relevance", "fresh", "adopters", "similar"]))]
     pub sort: Option<String>,
-    /// Maximum number of hits. Defaults to 20.
+    /// Maximum number of hits. By default, a search has 20 and a list has all.
     #[schemars(range(max = 1000))]
     pub limit: Option<u64>,
     /// Number of hits to skip.
@@ -255,6 +259,22 @@ pub struct SearchRequest {
     /// The facets to count, for a page that does not show all of them.
     #[serde(skip)]
     pub counted_facets: Option<&'static [&'static str]>,
+}
+
+/// A list takes the same parameters as a search.
+#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+#[serde(transparent)]
+pub struct ListRequest(pub SearchRequest);
+
+// The derived schema would take the name of the search too, and the name identifies the operation.
+impl JsonSchema for ListRequest {
+    fn schema_name() -> Cow<'static, str> {
+        "ListRequest".into()
+    }
+
+    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+        SearchRequest::json_schema(generator)
+    }
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]

@@ -6,12 +6,14 @@ use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::msg;
-use kreisnetz_api::{ApiResult, ExportRequest, SyncData, SyncProgressRequest, SyncRequest};
+use kreisnetz_api::{
+    ApiResult, Entry, ExportRequest, ListRequest, SyncData, SyncProgressRequest, SyncRequest,
+};
 use kreisnetz_daemon::daemon::Contact;
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{Home, HomeLock};
-use kreisnetz_query::{Query, StoppedNode};
+use kreisnetz_query::{List, Query, StoppedNode};
 use kreisnetz_replica::bundle::Export;
 use tokio::time::sleep;
 
@@ -180,20 +182,26 @@ impl Backend {
         Q: Query<Response: FromBody>,
     {
         match self {
-            // The node of another command stops as soon as that command is done.
             Self::Node(client, loaded) => match client.call(request).await {
-                Err(failure)
-                    if matches!(
-                        failure.code(),
-                        ErrorCode::NodeNotRunning | ErrorCode::NodeStarting
-                    ) && !Home::new(loaded.home()).expects_service() =>
-                {
-                    sleep(POLL_INTERVAL).await;
-                    Box::pin(wait_for(client, loaded).await?.call(request)).await
+                Err(failure) => {
+                    Box::pin(reopen(failure, client, loaded).await?.call(request)).await
                 }
                 result => result,
             },
             Self::Store(store) => store.query(request),
+        }
+    }
+
+    /// Lists all entries that `request` finds.
+    pub(super) async fn list(&self, request: &ListRequest) -> Result<List<Entry>, Failure> {
+        match self {
+            Self::Node(client, loaded) => match client.list(request).await {
+                Err(failure) => {
+                    Box::pin(reopen(failure, client, loaded).await?.list(request)).await
+                }
+                result => result,
+            },
+            Self::Store(store) => store.answer(|view| List::read(view, request)),
         }
     }
 
@@ -234,6 +242,24 @@ impl Backend {
 /// another process has the store but answers no requests.
 pub(super) async fn open(session: &Session<'_>) -> Result<Backend, Failure> {
     wait_for(&session.client(), session.loaded).await
+}
+
+/// Connects again if `failure` comes from the node of another command, which stops as soon as that command is
+/// done. Returns any other failure.
+async fn reopen(
+    failure: Failure,
+    client: &Client,
+    loaded: &LoadedConfig,
+) -> Result<Backend, Failure> {
+    let has_stopped = matches!(
+        failure.code(),
+        ErrorCode::NodeNotRunning | ErrorCode::NodeStarting
+    );
+    if !has_stopped || Home::new(loaded.home()).expects_service() {
+        return Err(failure);
+    }
+    sleep(POLL_INTERVAL).await;
+    wait_for(client, loaded).await
 }
 
 async fn wait_for(client: &Client, loaded: &LoadedConfig) -> Result<Backend, Failure> {

@@ -25,6 +25,7 @@ pub use entries::recall_news::RecallNews;
 pub use exports::public::{Offer, PublicView, PublicViews};
 pub use monitoring::status::{StatusContext, foreign_heads};
 pub use news::inbox::READ_IDS_KEY;
+pub use search::list::{List, describe_listed};
 pub use solutions::start_page::StartData;
 pub use solutions::tasks::suggest_task;
 pub use sources::context::{Context, Query};

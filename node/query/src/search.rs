@@ -2,21 +2,22 @@
 //!
 //! `candidates` collects the solutions that have the words, or all of them for a list. `selection`
 //! applies the filters and counts the facets, and `order` ranks what remains. All three read the
-//! rows of the read model. Only the words are looked up in the index.
+//! rows of the read model. Only the words are looked up in the index. `results` runs these steps, for
+//! a page of hits or for a whole `list`.
 
 mod candidates;
 pub(crate) mod filters;
 pub(crate) mod index;
+pub(crate) mod list;
 mod order;
+mod results;
 mod selection;
 mod share;
 
 use std::collections::BTreeSet;
-use std::time::Instant;
 
-use kreisnetz_api::failure::{Failure, failure};
+use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::i18n::msg;
 use kreisnetz_api::search_limits::{HITS_MAX, OFFSET_MAX};
 use kreisnetz_api::{
     ApiResponse, ApiResult, CountyRequest, Offers, Programme, SearchData, SearchHit, SearchRequest,
@@ -32,9 +33,9 @@ use kreisnetz_replica::LiveEntry;
 use kreisnetz_replica::Scope;
 use kreisnetz_replica::derived::{KnownPublisher, Row};
 use kreisnetz_replica::index::file_content;
-use kreisnetz_search::original_spelling;
 
 use self::order::{Order, Ranked, Ranker};
+use self::results::Results;
 use self::selection::Selector;
 use crate::search::filters::{Filters, PUBLISHER, bounded};
 use crate::search::index::WordMatches;
@@ -43,9 +44,6 @@ use crate::solutions::tasks::suggest_task;
 use crate::{Context, QueryView};
 
 const DEFAULT_LIMIT: u64 = 20;
-
-/// Maximum number of weak results.
-const RELATED_MAX: usize = 5;
 
 /// How the hits of a search are described.
 #[derive(Clone, Copy, Default)]
@@ -87,98 +85,14 @@ impl QueryView {
     /// `usage` for an invalid value, `not_found` or `ambiguous` for a bad publisher name,
     /// `store_damaged`. With words also `node_busy` if the index is unreadable.
     pub fn search(&self, request: &SearchRequest) -> Result<ApiResponse<SearchData>, Failure> {
-        let started = Instant::now();
-        let filters = self.filters(request)?;
-        let order = Order::parse(request.sort.as_deref())?;
-        let limit = bounded("--limit", request.limit.unwrap_or(DEFAULT_LIMIT), HITS_MAX)?;
-        let mut offset = bounded("--offset", request.offset, OFFSET_MAX)?;
-
-        let mut words = None;
-        let mut task = None;
-        if !request.q.trim().is_empty() {
-            words = Some(self.match_words(&request.q)?);
-            task = named_task(&request.q);
-        }
-
-        let counted = if request.no_facets {
-            Some(&[][..])
-        } else {
-            request.counted_facets
-        };
-        let selector = Selector::new(self, &filters, request.all, counted);
-        let candidates = match &words {
-            Some(words) => self.matching(&words.results, task, self.named_row(&request.q)),
-            None => self.listed(|row| selector.may_count(row)),
-        };
-        let selection = selector.select(candidates);
-
-        let mut hits = Vec::new();
-        let mut related = Vec::new();
-        if limit > 0 {
-            let ranked = Ranker::new(self, order, words.is_some()).rank(&selection.hits);
-            if let Some(last) = &request.after {
-                offset += self.rank_of(last, &ranked)?;
-            }
-            hits.extend(ranked.into_iter().skip(offset).take(limit));
-        }
-        let is_past_end = offset > selection.hits.len();
-        let has_next_page = offset + limit < selection.hits.len();
-        let is_last_page = limit > 0 && !is_past_end && !has_next_page;
-        if is_last_page {
-            let has_words = true;
-            related = Ranker::new(self, Order::Relevance, has_words).rank(&selection.related);
-            related.truncate(RELATED_MAX);
-        }
-
+        let results = Results::of(self, request, DEFAULT_LIMIT as usize)?;
         let style = Style {
             lang: request.lang,
-            words: words.as_ref(),
+            words: results.words.as_ref(),
         };
-
-        let with_files = selection.hits.iter().filter(|hit| hit.row.has_files());
-        let signed = self.searched().filter_map(|(_, known)| known.last_signed());
-        let mut data = SearchData {
-            query: request.q.clone(),
-            filters: filters.echoed.clone(),
-            total: selection.hits.len() as u64,
-            with_files: with_files.count() as u64,
-            task: task.map(|task| task.id().to_owned()),
-            hidden_expired: selection.expired,
-            catalogs: signed.count() as u64,
-            items: self.hits(&hits, offset as u64 + 1, style)?,
-            related: self.hits(&related, 1, style)?,
-            facets: selection.facets.clone(),
-            ..SearchData::default()
-        };
-        if let Some(words) = &words {
-            describe_words(&mut data, words);
-        }
-        data.took_ms = u64::try_from(started.elapsed().as_millis()).unwrap_or(u64::MAX);
-
-        let mut shown = data.items.iter();
-        let is_silent = shown.any(|hit| hit.entry.silent_since.is_some());
-        let mut response = self.warn_if_out_of_touch(self.respond(data), is_silent);
-        let is_negated = |word: &str| {
-            word.strip_prefix('-')
-                .is_some_and(|rest| rest.starts_with(char::is_alphabetic))
-        };
-        if request.q.split_whitespace().any(is_negated) {
-            response = response.warn(msg!("warning-minus_ignored"));
-        }
-        if words.is_some_and(|words| !words.is_complete) {
-            response = response.warn(msg!("warning-index_rebuilding"));
-        }
-        Ok(response)
-    }
-
-    /// Returns the place of the entry `reference` among `ranked`, counted from 1.
-    fn rank_of(&self, reference: &str, ranked: &[Ranked<'_>]) -> Result<usize, Failure> {
-        let key = self.resolve_text(reference, Scope::Exact)?.key;
-        let position = ranked.iter().position(|one| one.row.entry_key == key);
-        let position = position.ok_or_else(|| {
-            failure!("error-not_found-after", ref = reference).hint(msg!("hint-not_found-after"))
-        })?;
-        Ok(position + 1)
+        let items = self.hits(&results.hits, results.first_rank, style)?;
+        let related = self.hits(&results.related, 1, style)?;
+        Ok(results.respond(items, related))
     }
 
     /// Returns the visible row whose reference is `words`.
@@ -352,39 +266,6 @@ impl crate::Query for SearchRequest {
     fn run(&self, context: &Context<'_>) -> ApiResult<SearchData> {
         context.catalogs.search(self)
     }
-}
-
-/// Adds to `data` how the words were understood.
-fn describe_words(data: &mut SearchData, words: &WordMatches<'_>) {
-    let results = &words.results;
-    data.words = results
-        .words
-        .iter()
-        .map(|word| word.as_str().into())
-        .collect();
-    data.corrections = results
-        .corrections
-        .iter()
-        .filter_map(|word| written_form(word, data.items.iter().chain(&data.related)))
-        .collect();
-    data.corrections.dedup();
-}
-
-/// Returns a normalised word as one of `hits` writes it. So only words of live entries are shown.
-fn written_form<'a>(
-    word: &str,
-    hits: impl Iterator<Item = &'a SearchHit>,
-) -> Option<UntrustedText> {
-    let mut texts = hits.flat_map(|hit| {
-        [&hit.entry.title]
-            .into_iter()
-            .chain(&hit.entry.summary)
-            .chain(&hit.snippet)
-            .chain(&hit.in_document)
-    });
-    texts
-        .find_map(|text| original_spelling(word, text.as_untrusted()))
-        .map(UntrustedText::from)
 }
 
 /// Returns the task that the words of a search name.

@@ -7,7 +7,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
-use super::Document;
+use super::{ApiResponse, Document};
 use crate::i18n::{Language, msg};
 use crate::{Entry, UntrustedText, Usage};
 
@@ -39,6 +39,15 @@ pub struct SearchData {
     pub items: Vec<SearchHit>,
     /// Up to five weak results, on the last page. They are not counted.
     pub related: Vec<SearchHit>,
+}
+
+/// One line of a list. The `summary` comes first, and then each `entry` in its order.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ListLine {
+    /// The result of the search, without its `items` and `related`.
+    Summary(Box<ApiResponse<SearchData>>),
+    Entry(Box<Entry>),
 }
 
 /// A value of a facet, with its number of hits.

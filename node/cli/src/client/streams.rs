@@ -3,7 +3,7 @@
 
 use std::fs::File;
 use std::future::pending;
-use std::io::{self, Read};
+use std::io::{self, BufRead, BufReader, Read};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
@@ -17,10 +17,12 @@ use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_api::{
-    AnswerSource, ApiResult, ExportRequest, FetchData, FetchLine, FetchProgress, FetchRequest,
-    ImportData, ImportRequest, Moment, SiteRequest,
+    AnswerSource, ApiResult, Entry, ExportRequest, FetchData, FetchLine, FetchProgress,
+    FetchRequest, ImportData, ImportRequest, ListLine, ListRequest, Moment, SiteRequest,
 };
 use kreisnetz_daemon::http::control::{FAILURE_TRAILER, PLAN_HEADER};
+use kreisnetz_home::blocking::spawn_blocking;
+use kreisnetz_query::List;
 use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::bundle::chunks::{self, Chunk, ChunkReader};
 use tokio::sync::{mpsc, watch};
@@ -36,6 +38,14 @@ const FETCH_TIME_MIN: Duration = Duration::from_secs(1);
 /// Streaming requests. These methods return the same errors as [`Client::call`].
 #[allow(clippy::missing_errors_doc)]
 impl Client {
+    /// Lists all entries that `request` finds.
+    pub async fn list(&self, request: &ListRequest) -> Result<List<Entry>, Failure> {
+        let body = self.open_stream(request).await?;
+        let reader = ChunkReader::new(self.receive(body, pending()));
+        let list = spawn_blocking(|| read_list(BufReader::new(reader)));
+        list.await.map_err(Failure::internal)?
+    }
+
     /// Starts downloading a bundle.
     pub async fn export(&self, request: &ExportRequest) -> Result<Export, Failure> {
         // Only the control socket exports erased entries.
@@ -207,6 +217,20 @@ fn unfinished(progress: &FetchProgress, limit: Duration) -> Failure {
         msg!("error-timeout-seconds", %seconds)
     };
     progress.failure(ErrorCode::Timeout, summary)
+}
+
+fn read_list(body: impl BufRead) -> Result<List<Entry>, Failure> {
+    let mut summary = None;
+    let mut entries = Vec::new();
+    for line in body.lines() {
+        let line = line.map_err(|error| chunks::into_failure(error, "reading the list"))?;
+        match serde_json::from_str(&line).map_err(malformed_response)? {
+            ListLine::Summary(response) => summary = Some(*response),
+            ListLine::Entry(entry) => entries.push(*entry),
+        }
+    }
+    let summary = summary.ok_or_else(truncated)?;
+    Ok(List { summary, entries })
 }
 
 fn read_frame(file: &mut File, sent: &AtomicU64) -> io::Result<Option<Frame<Bytes>>> {

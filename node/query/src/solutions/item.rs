@@ -9,6 +9,7 @@ use kreisnetz_entries::language::LangMap;
 use kreisnetz_entries::vocabulary::{AssetType, MAIN_ROLES, Stage, State};
 use kreisnetz_home::clock::day_of;
 use kreisnetz_identity::Timestamp;
+use kreisnetz_replica::derived::KnownPublisher;
 use kreisnetz_replica::{LiveEntry, Use};
 
 use crate::QueryView;
@@ -201,13 +202,8 @@ impl QueryView {
         }
     }
 
-    /// Returns since when the entry's publisher has been silent. That says nothing about the
-    /// solution that a mirror describes.
     fn silent_since(&self, found: &LiveEntry<'_>) -> Option<Timestamp> {
-        match found.entry.mirror() {
-            Some(_) => None,
-            None => found.known.silent_since(self.now),
-        }
+        silent_since(found.known, found.entry.mirror().is_some(), self.now)
     }
 
     fn freshness(&self, found: &LiveEntry<'_>, updated: Timestamp) -> Freshness {
@@ -239,6 +235,19 @@ impl QueryView {
             None => response,
         }
     }
+}
+
+/// Returns since when an entry's publisher has been silent. That says nothing about the solution that a mirror
+/// describes.
+pub(crate) fn silent_since(
+    known: &KnownPublisher,
+    is_mirror: bool,
+    now: Timestamp,
+) -> Option<Timestamp> {
+    if is_mirror {
+        return None;
+    }
+    known.silent_since(now)
 }
 
 pub(crate) fn adoption_counts(users: &[Use<'_>]) -> AdoptionCounts {

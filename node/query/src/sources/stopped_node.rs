@@ -61,14 +61,22 @@ impl StoppedNode {
 
     /// Runs a query.
     pub fn query<Q: Query>(&self, request: &Q) -> Result<Q::Response, Failure> {
-        self.read(|catalogs| {
+        self.answer(|catalogs| {
             request.run(&Context {
                 catalogs,
                 home: &self.view,
                 node: None,
             })
         })
-        .map_err(|failure| self.suggest_sync(failure))
+    }
+
+    /// Answers a user's request from the catalogs.
+    pub fn answer<T>(
+        &self,
+        read: impl FnOnce(&QueryView) -> Result<T, Failure>,
+    ) -> Result<T, Failure> {
+        self.read(read)
+            .map_err(|failure| self.suggest_sync(failure))
     }
 
     /// Says that what is missing may be newer than the data, in a home that relies on `sync`.

@@ -1,8 +1,9 @@
 //! Filters, facets, order and pages of lists and searches.
 
-use kreisnetz_api::{SearchData, SearchHit, SearchRequest};
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{Entry, ListRequest, SearchData, SearchHit, SearchRequest};
 use kreisnetz_catalog::Change;
-use kreisnetz_query::QueryView;
+use kreisnetz_query::{List, QueryView, describe_listed};
 use kreisnetz_testworld::demo;
 use kreisnetz_testworld::entries::{
     adoption, dataset, product, product_use, put, service_on, tree, with_field,
@@ -193,6 +194,51 @@ fn pages_have_no_gaps_or_duplicates() {
         paged.extend(page.items);
     }
     assert_eq!(paged, all.items);
+}
+
+#[test]
+fn list_has_the_entries_of_all_pages_of_its_search() {
+    let world = demo::world();
+    let view = world.view(demo::DAYS);
+    for (words, sort) in [("", "relevance"), ("", "fresh"), ("App", "adopters")] {
+        let request = SearchRequest {
+            q: words.to_owned(),
+            sort: Some(sort.to_owned()),
+            ..SearchRequest::default()
+        };
+        let mut paged: Vec<Entry> = Vec::new();
+        loop {
+            let page = SearchRequest {
+                limit: Some(7),
+                after: paged.last().map(|entry| entry.reference.to_string()),
+                ..request.clone()
+            };
+            let hits = view.search(&page).unwrap().data.items;
+            if hits.is_empty() {
+                break;
+            }
+            paged.extend(hits.into_iter().map(|hit| hit.entry));
+        }
+
+        let list = List::rank(&view, &ListRequest(request.clone())).unwrap();
+        assert!(!paged.is_empty());
+        assert_eq!(list.summary.data.total, paged.len() as u64);
+        let listed = describe_listed(&view, &list.entries, request.lang).unwrap();
+        assert_eq!(listed, paged);
+    }
+}
+
+#[test]
+fn list_leaves_out_what_is_withdrawn_while_it_is_read() {
+    let mut world = world();
+    let templates = ["eins", "zwei"].map(|slug| template(slug, slug, "pflege"));
+    world.publish(UELZEN, templates.to_vec());
+    let list = List::rank(&world.view(9), &ListRequest::default()).unwrap();
+
+    world.withdraw(UELZEN, "eins", "mistake");
+    let listed = describe_listed(&world.view(9), &list.entries, Language::default()).unwrap();
+    let references: Vec<&str> = listed.iter().map(|entry| &*entry.reference).collect();
+    assert_eq!(references, ["uelzen/zwei"]);
 }
 
 #[test]

@@ -69,6 +69,7 @@ const API: &[&str] = &[
     "/v1/overview",
     "/v1/search",
     "/v1/search?q=WORD",
+    "/v1/list",
     "/v1/task?task=TASK",
     "/v1/tasks",
     "/v1/counties/COUNTY",

@@ -185,17 +185,17 @@ fn row_numbers_outlast_an_entry_with_reports() {
 
 #[test]
 fn terminal_gets_a_thousand_rows_and_a_pipe_all() {
-    let town = Town::founded(2);
-    let [uelzen, neighbour] = &town.nodes[..] else {
+    let mut town = Town::founded(2);
+    let bundle = town.folder().join("nachbar.bundle").display().to_string();
+    let [uelzen, neighbour] = &mut town.nodes[..] else {
         unreachable!()
     };
-    for node in [uelzen, neighbour] {
+    for node in [&*uelzen, &*neighbour] {
         for number in 0..510 {
             node.write_draft(&format!("d{number}"), &service(&format!("Dienst {number}")));
         }
         node.publish();
     }
-    let bundle = town.folder().join("nachbar.bundle").display().to_string();
     neighbour.run(&["export", "bundle", "-o", &bundle]).ok();
     uelzen.run(&["import", &bundle]).ok();
 
@@ -212,4 +212,9 @@ fn terminal_gets_a_thousand_rows_and_a_pipe_all() {
     let shown = on_terminal(uelzen, line);
     assert!(shown.contains("1,000 of them here"), "{shown}");
     assert!(shown.contains(references[999]), "{shown}");
+
+    uelzen.start();
+    assert_eq!(uelzen.line("list").ok().stdout, piped);
+    let rest = uelzen.line("list --offset 3").ok().stdout;
+    assert!(rest.lines().eq(piped.lines().skip(3)));
 }

@@ -3,13 +3,14 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::msg;
 use kreisnetz_api::search_limits::HITS_MAX;
-use kreisnetz_api::{Admission, Entry, SearchData, SearchRequest, terminal};
+use kreisnetz_api::{Admission, Entry, ListRequest, SearchData, SearchRequest, terminal};
+use kreisnetz_query::List;
 use kreisnetz_wording::labels;
 use kreisnetz_wording::text::line;
 use unicode_width::UnicodeWidthStr;
 
 use crate::commands::search::{self, Query};
-use crate::connect::{Backend, open};
+use crate::connect::open;
 use crate::render::layout::{message_line, padded};
 use crate::render::page::{Page, Window};
 use crate::render::screen::{Layout, Screen};
@@ -33,58 +34,32 @@ pub(super) async fn print(
     }
 
     let window = session.list_window(query.offset, query.limit);
-    let mut request = search::request(session, query);
-    request.limit = window.limit.or(Some(HITS_MAX as u64));
-    request.no_facets = true;
+    let request = ListRequest(SearchRequest {
+        limit: window.limit,
+        no_facets: true,
+        ..search::request(session, query)
+    });
     let backend = open(session).await?;
-    let mut response = backend.call(&request).await?;
-    if window.limit.is_none() {
-        fetch_rest(&backend, &request, &mut response.data).await?;
-    }
+    let List { summary, entries } = backend.list(&request).await?;
     // A program that reads the list, such as a preview, may need the store meanwhile.
     drop(backend);
 
     let screen = session.screen;
-    let data = &response.data;
-    let page = if data.items.is_empty() {
-        search::render(&request, data, session.output.is_reader, screen)
+    let page = if entries.is_empty() {
+        search::render(&request.0, &summary.data, session.output.is_reader, screen)
     } else {
-        render(data, window, screen)
+        render(&summary.data, &entries, window, screen)
     };
-    session.print_page(list, &response, page)?;
+    session.print_page(list, &summary, page)?;
     crate::commands::first_step::note(session).await;
     Ok(0)
 }
 
-/// Appends all further portions to `data`, which answers `first`.
-async fn fetch_rest(
-    backend: &Backend,
-    first: &SearchRequest,
-    data: &mut SearchData,
-) -> Result<(), Failure> {
-    while let Some(last) = data.items.last()
-        && last.rank < data.total
-    {
-        let request = SearchRequest {
-            offset: 0,
-            after: Some(last.entry.reference.to_string()),
-            ..first.clone()
-        };
-        let portion = backend.call(&request).await?.data;
-        if portion.items.is_empty() {
-            break;
-        }
-        data.items.extend(portion.items);
-    }
-    Ok(())
-}
-
 /// Renders a table on a terminal, and tab-separated records in a pipe.
-fn render(data: &SearchData, window: Window, screen: &Screen) -> Page {
-    let entries: Vec<&Entry> = data.items.iter().map(|hit| &hit.entry).collect();
+fn render(data: &SearchData, entries: &[Entry], window: Window, screen: &Screen) -> Page {
     let mut page = Page::default();
     if screen.layout() == Layout::Terminal {
-        page.text = heading(data, window, screen) + &table(&entries, screen);
+        page.text = heading(data, entries.len(), window, screen) + &table(entries, screen);
     }
     page.references = entries
         .iter()
@@ -93,13 +68,12 @@ fn render(data: &SearchData, window: Window, screen: &Screen) -> Page {
     if (entries.len() as u64) < data.total {
         page.footer = window.count(screen, entries.len(), data.total);
     }
-    page.or_records(screen, entries.into_iter().map(record))
+    page.or_records(screen, entries.iter().map(record))
 }
 
-fn heading(data: &SearchData, window: Window, screen: &Screen) -> String {
+fn heading(data: &SearchData, shown: usize, window: Window, screen: &Screen) -> String {
     let total = data.total;
     let mark = files_mark(screen);
-    let shown = data.items.len();
     let is_longer_than_any_list = shown == HITS_MAX && window.offset + (shown as u64) < total;
     if is_longer_than_any_list {
         message_line(screen, msg!("list-total-cut", total, shown))
@@ -112,7 +86,7 @@ fn heading(data: &SearchData, window: Window, screen: &Screen) -> String {
     }
 }
 
-fn table(entries: &[&Entry], screen: &Screen) -> String {
+fn table(entries: &[Entry], screen: &Screen) -> String {
     let language = screen.language;
     let number_width = entries.len().to_string().len().max(3);
     let types: Vec<String> = entries.iter().map(|entry| type_of(entry, screen)).collect();

@@ -1,4 +1,4 @@
-//! The endpoints that stream their request or response: files, bundles and fetch progress.
+//! The endpoints that stream their request or response: lists, files, bundles and fetch progress.
 
 use std::error::Error;
 use std::time::Duration;
@@ -14,10 +14,12 @@ use kreisnetz_api::endpoint::kind::{Operation, Stream};
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::{
     ApiResult, ContentRequest, ExportRequest, FetchData, FetchLine, FetchProgress, FetchRequest,
-    FileRequest, ImportRequest, ManifestRequest, SiteRequest,
+    FileRequest, ImportRequest, ListLine, ListRequest, ManifestRequest, SiteRequest,
 };
 use kreisnetz_bundle::format::BUNDLE_BYTES_MAX;
+use kreisnetz_query::{List, QueryView, describe_listed};
 use kreisnetz_replica::bundle::chunks::{self, Chunk, ChunkReader};
+use serde::Serialize;
 use tokio::sync::{mpsc, watch};
 use tokio_util::task::AbortOnDropHandle;
 
@@ -33,6 +35,11 @@ pub const PLAN_HEADER: HeaderName = HeaderName::from_static("kreisnetz-plan");
 pub const FAILURE_TRAILER: HeaderName = HeaderName::from_static("kreisnetz-failure");
 
 const PROGRESS_INTERVAL: Duration = Duration::from_millis(500);
+
+/// Number of entries of a list that are read at once. The client takes one portion while the node reads the next.
+const LIST_PORTION: usize = 100;
+
+const JSON_LINES: &str = "application/jsonl";
 
 /// Ends a failing stream with [`FAILURE_TRAILER`] if the client has asked for trailers. Any other client
 /// gets a broken connection, so that it cannot take a part for the whole.
@@ -71,6 +78,37 @@ impl Serve<Operation> for ManifestRequest {
         let requester = call.requester(request.despite_recall)?;
         Ok(node.manifest(request, requester).await?.into_reply())
     }
+}
+
+impl Serve<Stream> for ListRequest {
+    /// Reads the entries as the client takes them, so a slow client occupies no thread.
+    async fn serve(node: Node, call: Call) -> Result<Reply, Failure> {
+        let request: Self = call.parse()?;
+        let language = request.0.lang;
+        let list = node.read(move |view| List::rank(view, &request)).await?;
+
+        let summary = json_lines([ListLine::Summary(Box::new(list.summary))]);
+        let portions = stream::iter(list.entries).chunks(LIST_PORTION);
+        let entries = portions.then(move |keys| {
+            let node = node.clone();
+            let lines = move |view: &QueryView| {
+                let entries = describe_listed(view, &keys, language)?;
+                json_lines(entries.into_iter().map(Box::new).map(ListLine::Entry))
+            };
+            async move { node.read(lines).await }
+        });
+        let body = Body::from_stream(stream::iter([summary]).chain(entries));
+        Ok(reply::with_type(StatusCode::OK, JSON_LINES, body))
+    }
+}
+
+fn json_lines(lines: impl IntoIterator<Item = impl Serialize>) -> Result<Vec<u8>, Failure> {
+    let mut bytes = Vec::new();
+    for line in lines {
+        serde_json::to_writer(&mut bytes, &line).map_err(Failure::internal)?;
+        bytes.push(b'\n');
+    }
+    Ok(bytes)
 }
 
 impl Serve<Stream> for FileRequest {
@@ -190,9 +228,8 @@ impl Serve<Stream> for FetchRequest {
             true = started => fetch_lines(fetch, progress).right_stream(),
         };
 
-        let body = lines.map(|line| serde_json::to_string(&line).map(|text| text + "\n"));
-        let body = Body::from_stream(body);
-        Ok(reply::with_type(StatusCode::OK, "application/jsonl", body))
+        let body = Body::from_stream(lines.map(|line| json_lines([line])));
+        Ok(reply::with_type(StatusCode::OK, JSON_LINES, body))
     }
 }
 
