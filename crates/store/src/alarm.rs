@@ -214,12 +214,13 @@ pub fn first_late_seq(history: &[Verified<Head>], head: &Head, epoch: u64) -> Op
 /// Clears the alarm, before `update` replaces our catalog with one that a later key has signed.
 ///
 /// `late` is our head if it has a [`first_late_seq`]. That catalog is kept for `recover`, without the entries that
-/// the later key erases. An asset goes with its release, because it may have its words.
+/// the later key erases. The asset of an erased release stays, because the later version of it may be a thief's. It
+/// only loses its search words, which may come from that release.
 pub(crate) fn before_new_key(
     transaction: &WriteTransaction,
     late: Option<&Verified<Head>>,
     update: &VerifiedUpdate,
-) -> Result<(), StorageError> {
+) -> Result<(), ReadError> {
     let own = update.head().publisher;
     let leaves = read_leaves(&transaction.open_table(LEAVES)?, &own)?;
     let erased = |leaves: &[Leaf]| -> BTreeSet<Slug> {
@@ -227,8 +228,6 @@ pub(crate) fn before_new_key(
         erased.map(Leaf::slug).cloned().collect()
     };
     let newly_erased = &erased(update.leaves()) - &erased(&leaves);
-    let mut omitted: BTreeSet<Slug> = newly_erased.iter().map(Slug::asset).collect();
-    omitted.extend(newly_erased);
 
     let is_alarmed = read(&transaction.open_table(META)?)?.heads.count > 0;
     if is_alarmed {
@@ -237,7 +236,16 @@ pub(crate) fn before_new_key(
         let key = (own, head.digest());
         superseded::insert(transaction, LAST_OWN, key, (head.bytes(), leaves))?;
     }
-    superseded::omit(transaction, LAST_OWN, &own, &omitted)
+    superseded::omit(transaction, LAST_OWN, &own, &newly_erased)?;
+
+    let assets: BTreeSet<Slug> = newly_erased.iter().map(Slug::asset).collect();
+    let is_still_published = |leaf: &Leaf| {
+        let mut later = update.leaves().iter();
+        later.any(|other| other.content() == leaf.content())
+    };
+    superseded::drop_words(transaction, LAST_OWN, &own, |leaf| {
+        assets.contains(leaf.slug()) && !is_still_published(leaf)
+    })
 }
 
 /// Applies published changes to the recovery copy of the catalog, if there is one.
@@ -416,6 +424,7 @@ impl StoreReader {
     }
 
     /// Returns the own catalog that a later key has replaced, if this machine had signed it after that key was made.
+    /// An erasure may have changed its leaves, so that they no longer match its head.
     pub fn replaced_own(&self, identity: &Identity) -> Result<Option<DeltaStream>, ReadError> {
         if self.foreign_heads()?.count > 0 {
             return Ok(None);

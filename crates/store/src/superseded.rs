@@ -5,12 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::Slug;
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::schema::FieldName;
 use kreisnetz_identity::{Digest, PublisherId};
 use redb::{ReadTransaction, ReadableTable, TableDefinition, WriteTransaction};
 
-use crate::rows::{blocked_slugs, decode_leaf, decode_slug, id_range};
-use crate::tables::{BLOCKED, Id, SupersededRow};
-use crate::{StorageError, entries};
+use crate::rows::{blocked_slugs, decode_leaf, decode_slug, id_range, read_entry};
+use crate::tables::{BLOCKED, ENTRIES, ENTRY_PLACES, Id, SupersededRow};
+use crate::{ReadError, StorageError, entries};
 
 /// A table of replaced catalogs that are kept for a limited time.
 pub(crate) type SupersededTable = TableDefinition<'static, (Id, Id), SupersededRow<'static>>;
@@ -156,6 +158,54 @@ pub(crate) fn omit(
         }
     }
     entries::release(transaction, &released)
+}
+
+/// Removes the search words from the entries that `is_affected` selects in the superseded catalogs of `publisher`.
+pub(crate) fn drop_words(
+    transaction: &WriteTransaction,
+    table: SupersededTable,
+    publisher: &PublisherId,
+    is_affected: impl Fn(&Leaf) -> bool,
+) -> Result<(), ReadError> {
+    let catalogs = list(&transaction.open_table(table)?, Some(publisher))?;
+    for (key, _) in catalogs {
+        let Some(mut catalog) = read(&transaction.open_table(table)?, key)? else {
+            continue;
+        };
+        let mut released = Vec::new();
+        for leaf in &mut catalog.leaves {
+            if is_affected(leaf)
+                && !catalog.omitted.contains(leaf.slug())
+                && let Some(bytes) = without_words(transaction, leaf)?
+            {
+                let kind = leaf.kind().to_owned();
+                let shorter = Leaf::live(leaf.slug().clone(), kind, leaf.rev(), &bytes);
+                let received = BTreeMap::from([(Digest::of(&bytes), bytes)]);
+                entries::retain(transaction, std::slice::from_ref(&shorter), &received)?;
+                released.push(std::mem::replace(leaf, shorter));
+            }
+        }
+        if !released.is_empty() {
+            catalog.write(transaction, table, key)?;
+            entries::release(transaction, &released)?;
+        }
+    }
+    Ok(())
+}
+
+/// Returns the encoded entry of `leaf` without its search words, or `None` if it has none.
+fn without_words(
+    transaction: &WriteTransaction,
+    leaf: &Leaf,
+) -> Result<Option<Vec<u8>>, ReadError> {
+    let Some((digest, _)) = leaf.entry() else {
+        return Ok(None);
+    };
+    let places = transaction.open_table(ENTRY_PLACES)?;
+    let bytes = read_entry(&places, &transaction.open_table(ENTRIES)?, &digest)?;
+    let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
+    let shorter = entry.and_then(|entry| entry.without(FieldName::Words));
+    Ok(shorter.map(|entry| entry.bytes().to_vec()))
 }
 
 pub(crate) fn remove(

@@ -166,8 +166,8 @@ pub(super) fn readers_copy(home: &Home, identity: &Identity) -> Result<Option<Ca
     })
 }
 
-/// Returns the catalog that a later key has replaced. Where an erasure has taken an entry from it, the later
-/// key's version stands in. It gets revision 1, which is below any [`first_late_seq`], so it is not signed again.
+/// Returns the catalog that a later key has replaced. The tombstone of an erasure stands in for the entry that it has
+/// taken. A live entry of the later key never does, because it may be a thief's.
 fn replaced_catalog(db: &StoreReader, identity: &Identity) -> Result<Option<Catalog>, Failure> {
     let Some(replaced) = db.replaced_own(identity).map_err(read_failure)? else {
         return Ok(None);
@@ -177,7 +177,8 @@ fn replaced_catalog(db: &StoreReader, identity: &Identity) -> Result<Option<Cata
         match leaf.entry() {
             Some((digest, _)) if db.entry(&digest).map_err(read_failure)?.is_none() => {
                 let later = db.leaf(&identity.publisher(), leaf.slug());
-                leaves.extend(later.map_err(read_failure)?.map(|leaf| leaf.with_rev(1)));
+                let erasure = later.map_err(read_failure)?.filter(Leaf::is_erased);
+                leaves.extend(erasure.map(|erasure| erasure.with_rev(leaf.rev())));
             }
             _ => leaves.push(leaf.clone()),
         }

@@ -225,8 +225,23 @@ fn entry_that_both_sides_of_a_fork_have_changed_has_no_default() {
     assert_eq!(node.title("uelzen/bus").unwrap(), "Das Amt");
 }
 
-/// Returns a town whose first node is a stopped snapshot, which has signed with a key that was replaced.
-fn with_late_snapshot(is_edited: bool) -> Town {
+/// Gives the asset `plan` a new release and a new title.
+fn retitle_plan(node: &Node, version: u8, title: &str) {
+    let folder = tempfile::tempdir().unwrap();
+    let text = folder.path().join("plan.txt");
+    std::fs::write(&text, format!("Fassung {version}")).unwrap();
+    let flags = format!("--replace plan --version {version} --title {title} --licence CC0-1.0");
+    data(node, &format!("publish {} {flags}", text.display()));
+}
+
+fn erase_and_add(snapshot: &Node) {
+    snapshot.withdraw("bus", "personal-data");
+    snapshot.publish_service("lotse", "Lotse");
+}
+
+/// Returns a town whose first node is a stopped snapshot, which has signed a `late` change with a key that was
+/// replaced.
+fn with_late_snapshot(is_edited: bool, late: fn(&Node)) -> Town {
     let mut town = Town::started(2);
     town.nodes[0].publish_service("raum", "Räume");
     town.nodes[0].publish_service("bus", "Erika Erfunden");
@@ -250,6 +265,7 @@ fn with_late_snapshot(is_edited: bool) -> Town {
     data(&town.nodes[0], "withdraw plan@2 --reason personal-data");
     if is_edited {
         town.nodes[0].publish_service("raum", "Säle");
+        retitle_plan(&town.nodes[0], 3, "Diebesgut");
     }
     town.nodes[0].publish_service("kita", "Kita");
     town.nodes[1].wait_title("uelzen/kita", "Kita");
@@ -260,8 +276,7 @@ fn with_late_snapshot(is_edited: bool) -> Town {
     town.nodes[0].restore(&snapshot);
     let now = || std::time::UNIX_EPOCH.elapsed().unwrap().as_secs();
     crate::town::wait_for("the next second", || now() > epoch);
-    town.nodes[0].withdraw("bus", "personal-data");
-    town.nodes[0].publish_service("lotse", "Lotse");
+    late(&town.nodes[0]);
 
     crate::charter::start(&mut town.nodes[1..]);
     town
@@ -279,13 +294,13 @@ fn assert_recovers_both_sides(node: &Node, flags: &[&str]) {
 
 #[test]
 fn snapshot_keeps_what_it_has_signed_with_a_replaced_key() {
-    assert_recovers_both_sides(&with_late_snapshot(false).nodes[0], &[]);
+    assert_recovers_both_sides(&with_late_snapshot(false, erase_and_add).nodes[0], &[]);
 }
 
 #[test]
 fn snapshot_keeps_it_after_it_has_learnt_of_the_new_key() {
     for flags in [&[][..], &["--offline"]] {
-        let mut town = with_late_snapshot(false);
+        let mut town = with_late_snapshot(false, erase_and_add);
         let node = &mut town.nodes[0];
         node.start();
         node.wait_title("uelzen/kita", "Kita");
@@ -301,21 +316,42 @@ fn snapshot_keeps_it_after_it_has_learnt_of_the_new_key() {
     }
 }
 
-#[test]
-fn snapshot_that_has_learnt_of_a_stolen_key_reverts_to_its_own_entries() {
-    let mut town = with_late_snapshot(true);
+/// Lets a snapshot with a `late` change learn of the new key, and then reverts what that key has signed.
+fn reverted_after_moving(late: fn(&Node)) -> Town {
+    let mut town = with_late_snapshot(true, late);
     let node = &mut town.nodes[0];
     node.start();
     node.wait_title("uelzen/kita", "Kita");
+    crate::town::wait_for("the erasure", || find_on_disk(node, "Quirlbeck").is_empty());
     node.stop();
 
     node.recover(&["--stolen", "--revert=*"]).ok();
     assert_eq!(node.title("uelzen/raum").unwrap(), "Räume");
-    assert_eq!(node.title("uelzen/lotse").unwrap(), "Lotse");
-    assert!(node.title("uelzen/plan").is_some());
-    for gone in ["uelzen/kita", "uelzen/bus", "uelzen/amt"] {
+    for gone in ["uelzen/kita", "uelzen/amt"] {
         assert_eq!(node.title(gone), None, "{gone}");
     }
+    town
+}
+
+#[test]
+fn snapshot_that_has_learnt_of_a_stolen_key_reverts_to_its_own_entries() {
+    let node = &reverted_after_moving(erase_and_add).nodes[0];
+    assert_eq!(node.title("uelzen/lotse").unwrap(), "Lotse");
+    assert_eq!(node.title("uelzen/bus"), None);
+    // The thief has also erased one of its releases.
+    assert_eq!(node.title("uelzen/plan").unwrap(), "Der plan");
+}
+
+#[test]
+fn late_edit_of_an_asset_outlasts_the_erasure_of_a_release() {
+    let node = &reverted_after_moving(|node| retitle_plan(node, 4, "Nachtrag")).nodes[0];
+    assert_eq!(node.title("uelzen/plan").unwrap(), "Nachtrag");
+}
+
+#[test]
+fn snapshot_reverts_although_its_only_late_change_was_erased() {
+    let node = &reverted_after_moving(|node| drop(node.publish_service("amt", "Amt"))).nodes[0];
+    assert_eq!(node.title("uelzen/plan").unwrap(), "Der plan");
 }
 
 #[test]
