@@ -155,7 +155,7 @@ endpoints! {
     Stream {
         /// Lists all entries that a search finds, in JSON Lines. It ranks them once, whereas a search does
         /// that for each page.
-        ListRequest => crate::ListLine, Route::get("/v1/list").long();
+        ListRequest => crate::ListLine, Route::get("/v1/list");
         /// Downloads one file of an asset. Fails with status 409 if the node has not fetched the
         /// file yet.
         FileRequest => Download, Route::get("/v1/entries/{county}/{slug}/files/{*path}").long();
@@ -208,7 +208,8 @@ pub struct SearchRequest {
     /// Search words; empty matches everything.
     #[schemars(length(max = 512))]
     pub q: String,
-    /// Entry kinds to search for. Defaults to all except `node` and `vouch`.
+    /// Entry kinds to search for. Defaults to all except `node`, `recall`, `release` and `vouch`. Without
+    /// words, adoptions are left out too.
     #[schemars(transform = like("asset"))]
     pub kind: Vec<String>,
     /// Topics to search for. An entry must match at least one.

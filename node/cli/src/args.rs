@@ -7,6 +7,7 @@ use clap::builder::{PossibleValue, TypedValueParser};
 use kreisnetz_api::choice;
 use kreisnetz_api::failure::{Failure, failure};
 use kreisnetz_api::i18n::Language;
+use kreisnetz_api::search_limits::HITS_MAX;
 use kreisnetz_entries::lenient;
 use kreisnetz_entries::vocabulary::Vocabulary;
 use kreisnetz_home::config::Span;
@@ -104,6 +105,15 @@ pub(crate) fn parse_number(text: &str) -> Result<u64, &'static str> {
     lenient::integer(text).ok_or("not a whole number")
 }
 
+/// Parses the `--limit` of a search or a list.
+pub(crate) fn parse_limit(value: &str) -> Result<u64, Failure> {
+    let limit = lenient::integer(value).filter(|limit| (1..=HITS_MAX as u64).contains(limit));
+    limit.ok_or_else(|| {
+        let allowed = format!("1..{HITS_MAX}");
+        failure!("error-usage-values", flag = "--limit", value, allowed)
+    })
+}
+
 pub(crate) fn parse_bool(text: &str) -> Result<bool, &'static str> {
     kreisnetz_entries::lenient::boolean(text).ok_or("yes, no")
 }
@@ -111,6 +121,15 @@ pub(crate) fn parse_bool(text: &str) -> Result<bool, &'static str> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn refused_limit_names_the_range() {
+        assert_eq!(parse_limit("1.000"), Ok(1_000));
+        for text in ["0", "1001", "viele"] {
+            let failure = serde_json::to_value(parse_limit(text).unwrap_err()).unwrap();
+            assert_eq!(failure["error"]["args"]["allowed"], "1..1000", "{text}");
+        }
+    }
 
     #[test]
     fn timeout_is_rounded_up_to_whole_seconds() {

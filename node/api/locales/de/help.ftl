@@ -267,12 +267,13 @@ help-command-list =
       FELD, ART            die Einträge dazu, etwa Verkehr, Dienste, Strategien
       KREIS                seine Einträge
 
-    Mit den Optionen der Suche grenzen Sie eine Liste ein:
+    Für eine Liste gelten die Optionen der Suche:
       --kind --topic --land --licence --publisher --adopted-by --min-adopters
       --has --where --since --all --sort --limit --offset
 
     Im Terminal erscheinen bis zu 1.000 Zeilen, umgeleitet alle. Die Spalten sind
     dann: Eintrag, Art, Nutzer, files oder link, Änderung, Status, Titel, Zweck.
+    Mit --json hat eine Liste 20 Einträge, mit --limit bis zu 1.000.
 help-command-man =
     <cmd>kreisnetz man</cmd>: gibt die Handbuchseite kreisnetz(1) aus
 

@@ -258,12 +258,13 @@ help-command-list =
       TOPIC, KIND          its entries, such as mobility, services or guides
       COUNTY               its entries
 
-    The flags of search narrow a list:
+    A list takes the flags of search:
       --kind --topic --land --licence --publisher --adopted-by --min-adopters
       --has --where --since --all --sort --limit --offset
 
     A terminal gets up to 1,000 rows. A pipe gets all, with these columns:
     reference, type, users, files or link, last change, standing, title, summary.
+    With --json, a list has 20 entries, or up to 1,000 with --limit.
 help-command-man =
     <cmd>kreisnetz man</cmd>: print the manual page kreisnetz(1)
 

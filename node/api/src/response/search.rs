@@ -45,7 +45,7 @@ pub struct SearchData {
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ListLine {
-    /// The result of the search, without its `items` and `related`.
+    /// The result of the search, without its `items`, `related` and `corrections`.
     Summary(Box<ApiResponse<SearchData>>),
     Entry(Box<Entry>),
 }

@@ -6,7 +6,7 @@ use kreisnetz_api::{Entry, Freshness, SearchData, SearchRequest, UntrustedText, 
 use kreisnetz_wording::labels;
 use kreisnetz_wording::text::{join_nonempty, line};
 
-use crate::args::{parse_number, value_name};
+use crate::args::{parse_limit, parse_number, value_name};
 use crate::connect::open;
 use crate::render::entry_row;
 use crate::render::page::{Page, Window};
@@ -49,7 +49,7 @@ pub(crate) struct Query {
     pub(super) all: bool,
     #[arg(long, ignore_case = true)]
     pub(super) sort: Option<Sort>,
-    #[arg(long, value_name = "10", value_parser = clap::value_parser!(u64).range(1..=1000))]
+    #[arg(long, value_name = "10", value_parser = parse_limit)]
     pub(super) limit: Option<u64>,
     #[arg(long, value_name = "0", value_parser = parse_number)]
     pub(super) offset: Option<u64>,

@@ -23,7 +23,7 @@ pub use self::entry::render;
 use self::entry::{heading, next_step, render_facts};
 use super::list::{self, View, county, publisher};
 use super::search::Query;
-use crate::args::parse_number;
+use crate::args::{parse_limit, parse_number};
 use crate::asset_files::fetch;
 use crate::connect::{Backend, node_or_embedded, open};
 use crate::render::layout::{hanging, message_line};
@@ -60,7 +60,7 @@ pub(super) struct ShowArgs {
     despite_recall: bool,
     #[arg(long, conflicts_with_all = PARTS, conflicts_with_all = ["all", "limit", "offset"])]
     readme: bool,
-    #[arg(long, value_name = "10", conflicts_with_all = PARTS, value_parser = clap::value_parser!(u64).range(1..=1000))]
+    #[arg(long, value_name = "10", conflicts_with_all = PARTS, value_parser = parse_limit)]
     limit: Option<u64>,
     #[arg(long, value_name = "0", conflicts_with_all = PARTS, value_parser = parse_number)]
     offset: Option<u64>,
