@@ -267,7 +267,7 @@ help-command-list =
       FELD, ART            die Einträge dazu, etwa Verkehr, Dienste, Strategien
       KREIS                seine Einträge
 
-    Für eine Liste gelten die Optionen der Suche:
+    Für Listen von Einträgen gelten die Optionen der Suche:
       --kind --topic --land --licence --publisher --adopted-by --min-adopters
       --has --where --since --all --sort --limit --offset
 

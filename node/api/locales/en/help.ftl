@@ -258,7 +258,7 @@ help-command-list =
       TOPIC, KIND          its entries, such as mobility, services or guides
       COUNTY               its entries
 
-    A list takes the flags of search:
+    A list of entries takes the flags of search:
       --kind --topic --land --licence --publisher --adopted-by --min-adopters
       --has --where --since --all --sort --limit --offset
 

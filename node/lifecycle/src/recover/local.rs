@@ -16,7 +16,7 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_identity::{Identity, PublicKey, PublisherId, Verified};
 use kreisnetz_net::memory::NetworkMemory;
 use kreisnetz_replica::load_revision;
-use kreisnetz_store::{OpenError, StoreReader, first_late_seq};
+use kreisnetz_store::{DeltaStream, OpenError, ReadError, StoreReader, first_late_seq};
 
 use super::selection::NODE_SLUG;
 use super::{Catalog, RecoverRequest};
@@ -85,9 +85,12 @@ impl LocalState {
         let Some(ours) = self.catalog.as_ref().filter(is_replaced) else {
             return Vec::new();
         };
-        let first = first_late_seq(&self.history, &ours.head, epoch).unwrap_or(u64::MAX);
-        let leaves = ours.leaves.iter();
-        leaves.filter(|leaf| leaf.rev() >= first).collect()
+        self.late_leaves(&ours.head, &ours.leaves, epoch)
+    }
+
+    fn late_leaves<'a>(&self, head: &Head, leaves: &'a [Leaf], epoch: u64) -> Vec<&'a Leaf> {
+        let first = first_late_seq(&self.history, head, epoch).unwrap_or(u64::MAX);
+        leaves.iter().filter(|leaf| leaf.rev() >= first).collect()
     }
 
     /// Fills in `epoch` and `has_key`, once the identity and the catalog have been read.
@@ -135,9 +138,14 @@ impl LocalState {
             let epoch = head.epoch;
             let stored = Some(load_catalog(&db, head, leaves)?);
 
-            self.catalog = replaced_catalog(&db, identity)?;
-            let late = self.signed_after_epoch(epoch);
-            if late.iter().any(|leaf| leaf.slug().as_str() != NODE_SLUG) {
+            // This looks at the leaves as they were saved, because the later key may have erased a late entry.
+            let has_late_change = |replaced: &DeltaStream| {
+                let late = self.late_leaves(replaced.head(), replaced.leaves(), epoch);
+                late.iter().any(|leaf| leaf.slug().as_str() != NODE_SLUG)
+            };
+            let replaced = db.replaced_own(identity).map_err(read_failure)?;
+            if let Some(replaced) = replaced.filter(has_late_change) {
+                self.catalog = Some(replaced_catalog(&db, &replaced)?);
                 self.successor = stored;
             } else {
                 self.catalog = stored;
@@ -166,24 +174,34 @@ pub(super) fn readers_copy(home: &Home, identity: &Identity) -> Result<Option<Ca
     })
 }
 
-/// Returns the catalog that a later key has replaced. The tombstone of an erasure stands in for the entry that it has
-/// taken. A live entry of the later key never does, because it may be a thief's.
-fn replaced_catalog(db: &StoreReader, identity: &Identity) -> Result<Option<Catalog>, Failure> {
-    let Some(replaced) = db.replaced_own(identity).map_err(read_failure)? else {
-        return Ok(None);
+/// Loads the catalog that a later key has replaced.
+///
+/// It lacks the entries that were erased or blocked. The later key's leaf stands in if it is that erasure, or the
+/// very same entry. Any other version may be a thief's.
+fn replaced_catalog(db: &StoreReader, replaced: &DeltaStream) -> Result<Catalog, Failure> {
+    let own = replaced.head().publisher;
+    let stand_in = |leaf: &Leaf| -> Result<Option<Leaf>, ReadError> {
+        let later = db.leaf(&own, leaf.slug())?;
+        let blocked = db.omitted_leaf(&own, leaf.slug())?;
+        if blocked.is_some_and(|signed| signed.content() == leaf.content()) {
+            return Ok(later);
+        }
+        // Revision 1 is below any late one, so the erasure does not count as this machine's change.
+        Ok(later
+            .filter(Leaf::is_erased)
+            .map(|erasure| erasure.with_rev(1)))
     };
+
     let mut leaves = Vec::new();
     for leaf in replaced.leaves() {
         match leaf.entry() {
             Some((digest, _)) if db.entry(&digest).map_err(read_failure)?.is_none() => {
-                let later = db.leaf(&identity.publisher(), leaf.slug());
-                let erasure = later.map_err(read_failure)?.filter(Leaf::is_erased);
-                leaves.extend(erasure.map(|erasure| erasure.with_rev(leaf.rev())));
+                leaves.extend(stand_in(leaf).map_err(read_failure)?);
             }
             _ => leaves.push(leaf.clone()),
         }
     }
-    load_catalog(db, replaced.head().clone(), leaves).map(Some)
+    load_catalog(db, replaced.head().clone(), leaves)
 }
 
 fn load_catalog(

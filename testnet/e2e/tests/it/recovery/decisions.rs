@@ -240,9 +240,10 @@ fn erase_and_add(snapshot: &Node) {
 }
 
 /// Returns a town whose first node is a stopped snapshot, which has signed a `late` change with a key that was
-/// replaced.
+/// replaced. Its third node is the stopped machine with the later key.
 fn with_late_snapshot(is_edited: bool, late: fn(&Node)) -> Town {
     let mut town = Town::started(2);
+    town.nodes[0].publish_service("hof", "Hof");
     town.nodes[0].publish_service("raum", "Räume");
     town.nodes[0].publish_service("bus", "Erika Erfunden");
     town.nodes[0].publish_service("amt", "Quirlbeck");
@@ -273,12 +274,14 @@ fn with_late_snapshot(is_edited: bool, late: fn(&Node)) -> Town {
         node.stop();
     }
 
+    let later_machine = town.clone_node(0);
     town.nodes[0].restore(&snapshot);
     let now = || std::time::UNIX_EPOCH.elapsed().unwrap().as_secs();
     crate::town::wait_for("the next second", || now() > epoch);
     late(&town.nodes[0]);
 
     crate::charter::start(&mut town.nodes[1..]);
+    town.nodes.push(later_machine);
     town
 }
 
@@ -316,26 +319,32 @@ fn snapshot_keeps_it_after_it_has_learnt_of_the_new_key() {
     }
 }
 
-/// Lets a snapshot with a `late` change learn of the new key, and then reverts what that key has signed.
-fn reverted_after_moving(late: fn(&Node)) -> Town {
+/// Returns a town whose first node is a snapshot with a `late` change, which has learnt of a thief's key.
+fn with_moved_snapshot(late: fn(&Node)) -> Town {
     let mut town = with_late_snapshot(true, late);
     let node = &mut town.nodes[0];
     node.start();
     node.wait_title("uelzen/kita", "Kita");
     crate::town::wait_for("the erasure", || find_on_disk(node, "Quirlbeck").is_empty());
-    node.stop();
+    town
+}
 
-    node.recover(&["--stolen", "--revert=*"]).ok();
+/// Reverts what the thief has signed, and returns the result of the recovery.
+#[track_caller]
+fn revert_theft(node: &mut Node) -> Value {
+    node.stop();
+    let recovered = node.recover(&["--stolen", "--revert=*"]).ok().json();
     assert_eq!(node.title("uelzen/raum").unwrap(), "Räume");
     for gone in ["uelzen/kita", "uelzen/amt"] {
         assert_eq!(node.title(gone), None, "{gone}");
     }
-    town
+    recovered
 }
 
 #[test]
 fn snapshot_that_has_learnt_of_a_stolen_key_reverts_to_its_own_entries() {
-    let node = &reverted_after_moving(erase_and_add).nodes[0];
+    let node = &mut with_moved_snapshot(erase_and_add).nodes[0];
+    revert_theft(node);
     assert_eq!(node.title("uelzen/lotse").unwrap(), "Lotse");
     assert_eq!(node.title("uelzen/bus"), None);
     // The thief has also erased one of its releases.
@@ -344,14 +353,39 @@ fn snapshot_that_has_learnt_of_a_stolen_key_reverts_to_its_own_entries() {
 
 #[test]
 fn late_edit_of_an_asset_outlasts_the_erasure_of_a_release() {
-    let node = &reverted_after_moving(|node| retitle_plan(node, 4, "Nachtrag")).nodes[0];
+    let node = &mut with_moved_snapshot(|node| retitle_plan(node, 4, "Nachtrag")).nodes[0];
+    revert_theft(node);
     assert_eq!(node.title("uelzen/plan").unwrap(), "Nachtrag");
 }
 
 #[test]
-fn snapshot_reverts_although_its_only_late_change_was_erased() {
-    let node = &reverted_after_moving(|node| drop(node.publish_service("amt", "Amt"))).nodes[0];
-    assert_eq!(node.title("uelzen/plan").unwrap(), "Der plan");
+fn snapshot_reverts_although_the_thief_has_erased_and_replaced_its_only_late_change() {
+    let mut town = with_moved_snapshot(|node| drop(node.publish_service("amt", "Amt")));
+    let thief = &mut town.nodes[2];
+    thief.start();
+    thief.write_draft("amt", &service("Diebesgut"));
+    thief
+        .publish_draft("amt", &["--yes", "--allow-repeat"])
+        .ok();
+    town.nodes[0].wait_title("uelzen/amt", "Diebesgut");
+    town.nodes[2].stop();
+    revert_theft(&mut town.nodes[0]);
+}
+
+#[test]
+fn moved_snapshot_keeps_its_blocked_entry() {
+    let mut town = with_moved_snapshot(|node| {
+        erase_and_add(node);
+        data(
+            node,
+            "charter propose --block uelzen/hof --keep-members -o block.cbor",
+        );
+        data(node, "charter take block.cbor --without-majority");
+    });
+    let recovered = revert_theft(&mut town.nodes[0]);
+    let mut entries = recovered["data"]["entries"].as_array().unwrap().iter();
+    let kept = entries.find(|entry| entry["slug"] == "hof");
+    assert_eq!(kept.unwrap()["title"], "Hof");
 }
 
 #[test]
