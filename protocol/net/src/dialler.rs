@@ -27,7 +27,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 use std::time::Duration;
 
-use kreisnetz_address::{Contact, ip_of};
+use kreisnetz_address::{Contact, Refusal, ip_of};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_protocol::limits::{BACKOFF_MS_MAX, BACKOFF_MS_MIN};
 use kreisnetz_protocol::{Backoff, Bucket};
@@ -786,7 +786,11 @@ impl Dialler {
             (Some((address, failure)), _) => unreached(Some(address), *failure),
             (None, None) => unreached(None, DialFailure::NoAddress),
             (None, Some(address)) if !known.is_dialable => {
-                unreached(Some(address), DialFailure::NotAllowed)
+                let failure = match self.rules.check(address) {
+                    Err(Refusal::Ourselves) => DialFailure::Ourselves,
+                    _ => DialFailure::NotAllowed,
+                };
+                unreached(Some(address), failure)
             }
             (None, Some(_)) => None,
         }
@@ -1486,6 +1490,19 @@ mod tests {
         let known: Vec<_> = dialler.known().copied().collect();
         assert_eq!(known.len(), 2, "{known:?}");
         assert!(known.contains(&numbered(9)));
+    }
+
+    /// After a recovery, the charter still lists our address with the old key.
+    #[test]
+    fn own_address_is_not_reported_as_private() {
+        let own = vec![address(0)];
+        let mut dialler = Dialler::new(peer(UELZEN), DialRules::new(&[], &own), at(0));
+        dialler.learn(
+            AddressSource::Charter,
+            [Contact::new(numbered(0), own)],
+            || 0,
+        );
+        assert_eq!(dialler.unreached()[0].failure, DialFailure::Ourselves);
     }
 
     #[test]
