@@ -317,6 +317,14 @@ impl PlanSources {
     fn last_withdrawn(&self, slug: &Slug) -> Result<Option<ReleaseId>, Failure> {
         let mut withdrawn = self.release_leaves(slug)?;
         withdrawn.retain(|leaf| leaf.entry().is_none() && !leaf.is_erased());
+        // The leaf of a blocked release looks withdrawn, but we still know its version.
+        let known = self.releases_with_blocked(slug)?.all;
+        let known: BTreeSet<_> = known.iter().map(Release::id).collect();
+        withdrawn.retain(|leaf| {
+            leaf.slug()
+                .release_id()
+                .is_none_or(|id| !known.contains(&id))
+        });
         let last = withdrawn.iter().max_by_key(|leaf| leaf.rev());
         Ok(last.and_then(|leaf| leaf.slug().release_id()))
     }

@@ -385,6 +385,23 @@ fn erasing_a_blocked_release_clears_its_words() {
 }
 
 #[test]
+fn blocked_release_does_not_make_a_version_ambiguous() {
+    let mut town = Town::unfounded(0);
+    found(&mut town, &["uelzen"]);
+    let maker = &town.nodes[0];
+    for version in ["1.0", "2.0", "3.0"] {
+        release(maker, version).ok();
+    }
+    amend(maker, "--block uelzen/leitfaden@3.0");
+    maker.withdraw("leitfaden@1.0", "personal-data");
+
+    amend(maker, "--block uelzen/leitfaden");
+    maker.withdraw("leitfaden@2.0", "personal-data");
+    amend(maker, "--unblock uelzen/leitfaden");
+    wait_error(maker, "uelzen/leitfaden@2.0", "not_found");
+}
+
+#[test]
 fn repeated_run_waits_for_a_holder_too() {
     let town = Town::started(2);
     release(&town.nodes[0], "1.0").ok();
