@@ -5,6 +5,7 @@ use std::fmt;
 use std::io::{self, ErrorKind};
 
 use hyper::StatusCode;
+use kreisnetz_address::Refusal;
 use libp2p::core::transport::TransportError;
 use libp2p::swarm::DialError;
 use libp2p::{Multiaddr, PeerId};
@@ -50,9 +51,9 @@ pub enum DialFailure {
     NoIpv6,
     /// This node has reached its connection limit.
     OwnLimit,
-    /// The address is not public, and no configured private range contains it.
+    /// The address is private and in no configured range, or its port is reserved for the system.
     NotAllowed,
-    /// No address is known for the peer.
+    /// No usable address is known for the peer.
     NoAddress,
 }
 
@@ -209,10 +210,22 @@ impl From<&DialRefused> for DialOutcome {
     }
 }
 
+impl From<Refusal> for DialFailure {
+    fn from(refusal: Refusal) -> Self {
+        match refusal {
+            Refusal::Ourselves => Self::Ourselves,
+            Refusal::NotPublic(_) | Refusal::Port(_) => Self::NotAllowed,
+            Refusal::NoHost | Refusal::Circuit | Refusal::Transport | Refusal::NoProxy => {
+                Self::NoAddress
+            }
+        }
+    }
+}
+
 impl From<&DialRefused> for DialFailure {
     fn from(error: &DialRefused) -> Self {
         match error {
-            DialRefused::Addresses(_) => Self::NotAllowed,
+            DialRefused::Addresses(refusal) => Self::from(*refusal),
             DialRefused::Swarm(DialError::LocalPeerId { .. }) => Self::Ourselves,
             DialRefused::Swarm(DialError::Denied { .. }) => Self::OwnLimit,
             DialRefused::Swarm(_) | DialRefused::NoAddress => Self::NoAddress,

@@ -27,7 +27,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 use std::time::Duration;
 
-use kreisnetz_address::{Contact, Refusal, ip_of};
+use kreisnetz_address::{Contact, ip_of};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_protocol::limits::{BACKOFF_MS_MAX, BACKOFF_MS_MIN};
 use kreisnetz_protocol::{Backoff, Bucket};
@@ -786,10 +786,8 @@ impl Dialler {
             (Some((address, failure)), _) => unreached(Some(address), *failure),
             (None, None) => unreached(None, DialFailure::NoAddress),
             (None, Some(address)) if !known.is_dialable => {
-                let failure = match self.rules.check(address) {
-                    Err(Refusal::Ourselves) => DialFailure::Ourselves,
-                    _ => DialFailure::NotAllowed,
-                };
+                let refusal = self.rules.check(address).err();
+                let failure = refusal.map_or(DialFailure::NoAddress, DialFailure::from);
                 unreached(Some(address), failure)
             }
             (None, Some(_)) => None,

@@ -376,10 +376,10 @@ error-unknown_field-field = unbekanntes Feld „{ $field }“; bekannt: { $known
 error-usage = Der Befehl wurde nicht verstanden
 error-usage-address =
     „{ $address }“ lässt sich nicht anwählen: { $why ->
-        [not_allowed] eine private Adresse, die network.private_ranges nicht erlaubt
+        [not_allowed] eine private Adresse außerhalb von network.private_ranges oder ein reservierter Port
         [ourselves] die Adresse führt zu diesem Knoten selbst
         [own_limit] dieser Knoten hat so viele Verbindungen, wie er haben darf
-        [no_address] es ist keine Adresse bekannt
+        [no_address] es ist keine nutzbare Adresse bekannt
        *[other] { $why }
     }
 error-usage-allow = --allow { $value } nennt nicht Art und Pfad

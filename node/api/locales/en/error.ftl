@@ -376,10 +376,10 @@ error-unknown_field-field = unknown field "{ $field }"; known: { $known }
 error-usage = the command was not understood
 error-usage-address =
     "{ $address }" cannot be dialled: { $why ->
-        [not_allowed] a private address, which network.private_ranges does not allow
+        [not_allowed] a private address outside network.private_ranges, or a reserved port
         [ourselves] the address leads to this node itself
         [own_limit] this node has as many connections as it may have
-        [no_address] no address is known
+        [no_address] no usable address is known
        *[other] { $why }
     }
 error-usage-allow = --allow { $value } does not name a kind and a path

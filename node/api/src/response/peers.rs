@@ -139,9 +139,9 @@ pub enum UnreachedReason {
     NoIpv6,
     /// This node has reached its connection limit.
     OwnLimit,
-    /// The address is not public, and no configured private range contains it.
+    /// The address is private and in no configured range, or its port is reserved for the system.
     NotAllowed,
-    /// No address is known for the peer.
+    /// No usable address is known for the peer.
     NoAddress,
 }
 

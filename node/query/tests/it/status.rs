@@ -114,7 +114,7 @@ fn warning_about_missing_peers_gives_cause_and_remedy() {
     let (message, hint) = no_peers_check(&unreached, None);
     assert_eq!(
         message,
-        "no other member is connected; last tries: 84.10.0.1:4480: refused, no address known"
+        "no other member is connected; last tries: 84.10.0.1:4480: refused, no usable address known"
     );
     assert!(hint.starts_with("kreisnetz doctor"), "{hint}");
 

@@ -261,7 +261,7 @@ fn connect_reports_each_address_with_its_reason() {
     let message = failure["error"]["message"].as_str().unwrap();
     let unreached: Vec<_> = message.lines().skip(1).collect();
     let refused = format!("127.0.0.1:{closed}: refused");
-    let private = "localhost:22: private address, which network.private_ranges does not allow";
+    let private = "localhost:22: private address outside network.private_ranges, or reserved port";
     assert_eq!(unreached, [refused.as_str(), private]);
 }
 

@@ -355,7 +355,7 @@ fn read_only_node_connects_through_proxy() {
     let refused = run(&page, "geheim", &["connect", &url]).fails(32, "timeout");
     let unreached = refused["error"]["message"].as_str().unwrap();
     assert!(
-        unreached.ends_with("network.private_ranges does not allow"),
+        unreached.contains("private address outside network.private_ranges"),
         "{unreached}"
     );
     fs::create_dir(&reader.home).unwrap();
