@@ -176,8 +176,8 @@ pub(super) fn readers_copy(home: &Home, identity: &Identity) -> Result<Option<Ca
 
 /// Loads the catalog that a later key has replaced.
 ///
-/// It lacks the entries that were erased or blocked. The later key's leaf stands in if it is that erasure, or the
-/// very same entry. Any other version may be a thief's.
+/// It lacks the entries that were erased or blocked. The later key's leaf stands in if it is the tombstone of
+/// that erasure, or a blocked entry with the same digest. Any other version may be a thief's.
 fn replaced_catalog(db: &StoreReader, replaced: &DeltaStream) -> Result<Catalog, Failure> {
     let own = replaced.head().publisher;
     let stand_in = |leaf: &Leaf| -> Result<Option<Leaf>, ReadError> {
