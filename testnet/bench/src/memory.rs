@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context, anyhow, ensure};
 
-/// Sampling interval.
+/// Sampling interval. The first samples come sooner, because many commands end within it.
 const LOOK_EVERY: Duration = Duration::from_millis(10);
 
 /// Tracks the peak memory usage of each process.
@@ -25,6 +25,7 @@ impl Watch {
         let ended = Arc::clone(&end);
         let thread = std::thread::spawn(move || {
             let mut most = BTreeMap::new();
+            let mut pause = Duration::from_millis(1);
             while !ended.load(Ordering::Relaxed) {
                 for process in &processes {
                     if let Ok(bytes) = resident(*process) {
@@ -32,7 +33,8 @@ impl Watch {
                         *known = bytes.max(*known);
                     }
                 }
-                std::thread::sleep(LOOK_EVERY);
+                std::thread::sleep(pause);
+                pause = LOOK_EVERY.min(pause + Duration::from_millis(1));
             }
             most
         });

@@ -21,6 +21,8 @@ pub(crate) struct Node {
     pub(crate) home: PathBuf,
     pub(crate) port: u16,
     process: Option<Running>,
+    /// Length of the log when the process was started.
+    log_start: usize,
 }
 
 impl Node {
@@ -30,6 +32,7 @@ impl Node {
             home,
             port: free_port(),
             process: None,
+            log_start: 0,
         }
     }
 
@@ -51,9 +54,28 @@ impl Node {
 
     /// Spawns `command`, which runs this node.
     pub(crate) fn start_as(&mut self, mut command: Command) -> anyhow::Result<()> {
-        log_to(&mut command, &self.home.join("node.log"))?;
+        log_to(&mut command, &self.log())?;
+        self.log_start = std::fs::read(self.log())?.len();
         self.process = Some(Running(command.spawn()?));
         Ok(())
+    }
+
+    fn log(&self) -> PathBuf {
+        self.home.join("node.log")
+    }
+
+    /// Waits until the running process has logged `event`, and returns that line.
+    pub(crate) fn wait_logged(&self, event: &str) -> anyhow::Result<String> {
+        let end = Instant::now() + PATIENCE;
+        loop {
+            let log = std::fs::read_to_string(self.log())?;
+            let mut lines = log[self.log_start..].split_inclusive('\n');
+            if let Some(line) = lines.find(|line| line.contains(event) && line.ends_with('\n')) {
+                return Ok(line.to_owned());
+            }
+            ensure!(Instant::now() < end, "the node has not logged {event}");
+            std::thread::sleep(ASK_EVERY);
+        }
     }
 
     /// Kills the node process.
@@ -108,7 +130,7 @@ impl Node {
                 Instant::now() < end,
                 "waited in vain for `{}`, see {}",
                 arguments.join(" "),
-                self.home.join("node.log").display()
+                self.log().display()
             );
             std::thread::sleep(ASK_EVERY);
         }

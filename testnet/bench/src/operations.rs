@@ -8,15 +8,15 @@ mod publishing;
 mod stopwatch;
 
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
 
 use anyhow::ensure;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
-use self::stopwatch::{Sample, Stopwatch};
+use self::stopwatch::{Lap, Sample, Stopwatch};
 use crate::args::Common;
 use crate::machine::Machine;
-use crate::program::OTHER_PROGRAM;
+use crate::program::PROGRAM;
+use crate::statistics::median;
 use crate::table;
 
 /// How much larger the second size is.
@@ -42,21 +42,24 @@ pub(crate) struct Operations {
     /// Comma-separated scenes to run. Defaults to all.
     #[arg(long, value_delimiter = ',', value_parser = SCENES.map(|(name, ..)| name))]
     scenes: Vec<String>,
-    /// How often an operation runs if it changes nothing. The median is reported.
+    /// How often each scene is played at each size. The median is reported.
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u8).range(1..))]
     runs: u8,
     /// Leaves out the operations whose name contains this text.
     #[arg(long)]
     skip: Vec<String>,
-    /// Another build of kreisnetz, which is timed after each scene.
+    /// Another build of kreisnetz, which plays each scene once, at the larger size.
     #[arg(long, value_name = "PROGRAM")]
     beside: Option<PathBuf>,
+    /// Like --skip, for the other build alone.
+    #[arg(long, requires = "beside")]
+    skip_beside: Vec<String>,
     #[command(flatten)]
     common: Common,
 }
 
 /// One operation at both sizes. A sample is missing if the operation has failed.
-#[derive(Debug, Deserialize, Serialize)]
+#[derive(Debug, Serialize)]
 struct Row {
     scene: String,
     operation: String,
@@ -79,10 +82,7 @@ pub(crate) fn run(given: &Operations) -> anyhow::Result<()> {
         if !given.scenes.is_empty() && !given.scenes.iter().any(|wanted| wanted == name) {
             continue;
         }
-        let mut rows = measure(given, name, size, scene)?;
-        if let Some(program) = &given.beside {
-            add_other_build(given, name, program, &mut rows)?;
-        }
+        let rows = measure(given, name, size, scene)?;
         if !given.common.json {
             let larger = size * FACTOR;
             println!(
@@ -102,45 +102,52 @@ pub(crate) fn run(given: &Operations) -> anyhow::Result<()> {
     Ok(())
 }
 
+/// Plays `scene` at both sizes in turns, so that a slow minute of the machine cannot pass for growth.
 fn measure(given: &Operations, name: &str, size: usize, scene: Scene) -> anyhow::Result<Vec<Row>> {
-    let at = |size| {
-        let mut stopwatch = Stopwatch::new(given.runs, given.skip.clone());
+    let play = |size, skipped: &[String]| {
+        let mut stopwatch = Stopwatch::new(skipped.to_vec());
         scene(&mut stopwatch, given.common.folder()?.path(), size)?;
         anyhow::Ok(stopwatch.laps)
     };
-    let laps = at(size)?.into_iter().zip(at(size * FACTOR)?);
-    let rows = laps.map(|(small, large)| Row {
+    let (mut small, mut large, mut beside) = (Vec::new(), Vec::new(), Vec::new());
+    for run in 0..given.runs {
+        small.push(play(size, &given.skip)?);
+        large.push(play(size * FACTOR, &given.skip)?);
+        if let Some(build) = &given.beside
+            && run == given.runs / 2
+        {
+            let skipped = [&given.skip[..], &given.skip_beside].concat();
+            beside.push(PROGRAM.replaced_by(build, || play(size * FACTOR, &skipped))?);
+        }
+    }
+
+    let rows = large[0].iter().map(|Lap { operation, .. }| Row {
         scene: name.to_owned(),
-        operation: large.operation,
-        small: small.sample,
-        large: large.sample,
-        baseline: large.baseline,
-        beside: None,
+        operation: operation.clone(),
+        small: median_sample(&small, operation),
+        large: median_sample(&large, operation),
+        baseline: median_baseline(&large, operation),
+        beside: median_sample(&beside, operation),
     });
     Ok(rows.collect())
 }
 
-/// Runs one scene with `program`. An earlier version may lack some commands, so its failures are no error.
-fn add_other_build(
-    given: &Operations,
-    scene: &str,
-    program: &Path,
-    rows: &mut [Row],
-) -> anyhow::Result<()> {
-    let mut command = Command::new(std::env::current_exe()?);
-    command.args(["operations", "--json", "--scenes", scene]);
-    command.args(["--runs", &given.runs.to_string()]);
-    command.args(given.skip.iter().flat_map(|text| ["--skip", text]));
-    if let Some(folder) = &given.common.folder {
-        command.arg("--folder").arg(folder);
-    }
-    command.env(OTHER_PROGRAM, program).stderr(Stdio::inherit());
+fn laps_of<'a>(runs: &'a [Vec<Lap>], operation: &str) -> impl Iterator<Item = &'a Lap> {
+    let laps = runs.iter().flatten();
+    laps.filter(move |lap| lap.operation == operation)
+}
 
-    let others: Vec<Row> = serde_json::from_slice(&command.output()?.stdout)?;
-    for (row, other) in rows.iter_mut().zip(others) {
-        row.beside = other.large;
-    }
-    Ok(())
+/// Returns `None` if `operation` has failed in one of the `runs`.
+fn median_sample(runs: &[Vec<Lap>], operation: &str) -> Option<Sample> {
+    let samples = laps_of(runs, operation).map(|lap| lap.sample);
+    Sample::median(&samples.collect::<Option<Vec<_>>>()?)
+}
+
+fn median_baseline(runs: &[Vec<Lap>], operation: &str) -> Option<(String, f64)> {
+    let baselines = || laps_of(runs, operation).filter_map(|lap| lap.baseline.as_ref());
+    let (name, _) = baselines().next()?;
+    let seconds = median(baselines().map(|(_, seconds)| *seconds));
+    Some((name.clone(), seconds))
 }
 
 fn render(rows: &[Row]) -> comfy_table::Table {
@@ -176,4 +183,31 @@ fn render(rows: &[Row]) -> comfy_table::Table {
         table.add_row(cells.map(|cell| cell.unwrap_or_else(|| "–".into())));
     }
     table
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn run_of(seconds: Option<f64>) -> Vec<Lap> {
+        let sample = seconds.map(|seconds| Sample {
+            seconds,
+            cpu_seconds: 0.0,
+            mib: 0.0,
+        });
+        vec![Lap {
+            operation: "list".to_owned(),
+            sample,
+            baseline: None,
+        }]
+    }
+
+    #[test]
+    fn one_slow_run_does_not_decide_but_a_failed_one_does() {
+        let seconds = |runs: [Option<f64>; 3]| {
+            median_sample(&runs.map(run_of), "list").map(|sample| sample.seconds)
+        };
+        assert_eq!(seconds([Some(9.0), Some(1.0), Some(2.0)]), Some(2.0));
+        assert_eq!(seconds([Some(1.0), None, Some(2.0)]), None);
+    }
 }

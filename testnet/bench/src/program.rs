@@ -1,5 +1,7 @@
 //! Starts this executable again, as a node or for an auxiliary job.
 
+use std::cell::RefCell;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// Builds commands that run the current executable as a child process.
@@ -9,7 +11,14 @@ pub(crate) const PROGRAM: Own = Own;
 const NODE: &str = "COMPARE_IS_NODE";
 
 /// Environment variable that names another build of `kreisnetz` to measure.
-pub(crate) const OTHER_PROGRAM: &str = "COMPARE_PROGRAM";
+const OTHER_PROGRAM: &str = "COMPARE_PROGRAM";
+
+thread_local! {
+    /// The build that this thread runs as `kreisnetz`.
+    static BUILD: RefCell<PathBuf> = RefCell::new(
+        std::env::var_os(OTHER_PROGRAM).map_or_else(|| "/proc/self/exe".into(), PathBuf::from),
+    );
+}
 
 impl Own {
     /// Returns whether this process should act as the `kreisnetz` CLI.
@@ -20,14 +29,20 @@ impl Own {
     /// Returns a command that runs this executable as the `kreisnetz` CLI. It does not inherit
     /// `KREISNETZ_COMPARE_ALONE`, because the CLI rejects unknown `KREISNETZ_` variables.
     pub(crate) fn command(&self) -> Command {
-        let mut command = Command::new(
-            std::env::var_os(OTHER_PROGRAM).unwrap_or_else(|| "/proc/self/exe".into()),
-        );
+        let mut command = BUILD.with_borrow(|build| Command::new(build));
         command
             .env(NODE, "1")
             .env_remove(crate::namespace::MARK)
             .env("LANG", "en_GB.UTF-8");
         command
+    }
+
+    /// Runs `work` with `build` as the `kreisnetz` CLI.
+    pub(crate) fn replaced_by<T>(&self, build: &Path, work: impl FnOnce() -> T) -> T {
+        let usual = BUILD.replace(build.to_owned());
+        let result = work();
+        BUILD.set(usual);
+        result
     }
 
     /// Returns a command that runs the internal subcommand `what`.

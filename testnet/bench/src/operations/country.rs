@@ -167,7 +167,7 @@ fn run(watch: &mut Stopwatch, folder: &Path, sizes: &Sizes) -> anyhow::Result<()
 
     let word = names.fill("WORD");
     watch.write("the first search, no node", &own, &["search", &word]);
-    commands(watch, &own, &names, &folder.join("stopped"), false)?;
+    commands(watch, [&own, &peer], &names, &folder.join("stopped"), false)?;
 
     // A restart forgets how many changes the peer has accepted.
     peer.stop();
@@ -177,7 +177,7 @@ fn run(watch: &mut Stopwatch, folder: &Path, sizes: &Sizes) -> anyhow::Result<()
     own.poll_until(&["peers"], |_| true)?;
     own.poll_until(&["status"], |data| data["peers"]["connected"] == 1)?;
     own.call(&["search", &word])?;
-    commands(watch, &own, &names, &folder.join("running"), true)?;
+    commands(watch, [&own, &peer], &names, &folder.join("running"), true)?;
     watch.read("peers", &own, &["peers"]);
     watch.once("a change reaches the peer", &own, || spread(&own, &peer));
 
@@ -216,7 +216,7 @@ fn names(own: &Node) -> anyhow::Result<Names> {
 /// Times all commands. What they read and write lies in `folder`.
 fn commands(
     watch: &mut Stopwatch,
-    own: &Node,
+    [own, peer]: [&Node; 2],
     names: &Names,
     folder: &Path,
     is_running: bool,
@@ -254,11 +254,28 @@ fn commands(
             ["export", "site", ..] => watch.write_much(&name(line), own, words),
             _ => watch.write(&name(line), own, words),
         });
+        if line.starts_with("withdraw") && !watch.skips(&name(line)) {
+            if is_running {
+                watch.once("the purge after withdraw", own, || Ok((purge(own)?, 0)));
+            }
+            purge(peer)?;
+        }
     }
     for line in READING {
         names.with_words(line, |words| watch.read(&name(line), own, words));
     }
     Ok(())
+}
+
+/// Waits until `node` has rewritten its store after an erasure, and returns the seconds that this took.
+///
+/// That begins at some point within five seconds, and delays whichever writing command comes then.
+fn purge(node: &Node) -> anyhow::Result<f64> {
+    let line = node.wait_logged("store_rewritten")?;
+    let (_, rest) = line.split_once("millis").context("no duration")?;
+    let mut numbers = rest.split(|character: char| !character.is_ascii_digit());
+    let millis = numbers.find_map(|number| number.parse::<u32>().ok());
+    Ok(f64::from(millis.context("no duration")?) / 1e3)
 }
 
 /// Changes the stage of our adoption, and waits until the peer has stored that.

@@ -5,23 +5,38 @@ use std::process::{Command, Stdio};
 use std::time::Instant;
 
 use anyhow::ensure;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
 use crate::blobs::content;
 use crate::memory::{self, Watch};
 use crate::node::Node;
+use crate::statistics::median;
 
 /// The exit code of a command that has done its work, and has a warning.
 const DEGRADED: i32 = 3;
 /// Enough for two nodes that each store the largest file.
 const MUCH_BYTES: u64 = 2 << 30;
+/// How often an operation runs in one scene if it changes nothing.
+const READS: u8 = 3;
 
 /// What an operation costs the command and the node together.
-#[derive(Clone, Copy, Debug, Deserialize, Serialize)]
+#[derive(Clone, Copy, Debug, Serialize)]
 pub(super) struct Sample {
     pub(super) seconds: f64,
     pub(super) cpu_seconds: f64,
     pub(super) mib: f64,
+}
+
+impl Sample {
+    /// Returns the median of each figure, or `None` if there are no `samples`.
+    pub(super) fn median(samples: &[Self]) -> Option<Self> {
+        let of = |figure: fn(&Self) -> f64| median(samples.iter().map(figure));
+        (!samples.is_empty()).then(|| Self {
+            seconds: of(|sample| sample.seconds),
+            cpu_seconds: of(|sample| sample.cpu_seconds),
+            mib: of(|sample| sample.mib),
+        })
+    }
 }
 
 pub(super) struct Lap {
@@ -32,23 +47,25 @@ pub(super) struct Lap {
 }
 
 pub(super) struct Stopwatch {
-    runs: u8,
     skipped: Vec<String>,
     pub(super) laps: Vec<Lap>,
 }
 
 impl Stopwatch {
-    pub(super) const fn new(runs: u8, skipped: Vec<String>) -> Self {
+    pub(super) const fn new(skipped: Vec<String>) -> Self {
         Self {
-            runs,
             skipped,
             laps: Vec::new(),
         }
     }
 
+    pub(super) fn skips(&self, name: &str) -> bool {
+        self.skipped.iter().any(|text| name.contains(text))
+    }
+
     /// Times a command that changes nothing.
     pub(super) fn read(&mut self, name: &str, node: &Node, words: &[&str]) {
-        self.lap(name, node, self.runs, || run(node.command(words)));
+        self.lap(name, node, READS, || run(node.command(words)));
     }
 
     /// Times a command once.
@@ -60,6 +77,9 @@ impl Stopwatch {
 
     /// Like [`Self::write`], for a command that writes up to [`MUCH_BYTES`].
     pub(super) fn write_much(&mut self, name: &str, node: &Node, words: &[&str]) {
+        if self.skips(name) {
+            return;
+        }
         rustix::fs::sync();
         if let Err(error) = content::warm(&node.home, MUCH_BYTES) {
             eprintln!("{name}: {error}");
@@ -78,7 +98,7 @@ impl Stopwatch {
         let request = format!(
             "GET {path} HTTP/1.1\r\nHost: {host}\r\nAccept-Encoding: gzip\r\nConnection: close\r\n\r\n"
         );
-        self.lap(name, node, self.runs, || {
+        self.lap(name, node, READS, || {
             let started = Instant::now();
             let mut stream = connect()?;
             stream.write_all(request.as_bytes())?;
@@ -125,15 +145,12 @@ impl Stopwatch {
         runs: u8,
         mut work: impl FnMut() -> anyhow::Result<(f64, u64)>,
     ) {
-        if self.skipped.iter().any(|text| name.contains(text)) {
+        if self.skips(name) {
             return;
         }
         let samples = (0..runs).map(|_| sample(node.id().ok(), &mut work));
         let sample = match samples.collect::<anyhow::Result<Vec<_>>>() {
-            Ok(mut samples) => {
-                samples.sort_by(|a, b| a.seconds.total_cmp(&b.seconds));
-                Some(samples[samples.len() / 2])
-            }
+            Ok(samples) => Sample::median(&samples),
             Err(error) => {
                 eprintln!("{name}: {error:#}");
                 None
