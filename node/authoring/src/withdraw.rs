@@ -11,7 +11,7 @@ use kreisnetz_catalog::{Content, Leaf, Position, is_erasure};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::{EntryName, Reference};
-use kreisnetz_entries::release::{Release, ReleaseId};
+use kreisnetz_entries::release::{History, Release, ReleaseId};
 use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
 use kreisnetz_entries::{EntryKey, Slug};
@@ -90,6 +90,9 @@ pub(crate) fn plan(
 
     let mut pictures = Vec::new();
     for (asset, ids) in &assets {
+        if erases {
+            require_no_blocked_successor(sources, asset, ids)?;
+        }
         let Some(entry) = sources.signed(asset)? else {
             continue;
         };
@@ -123,6 +126,43 @@ pub(crate) fn plan(
         leftovers::report(copies, pictures, request.copies.is_some(), reason, &mut set);
     }
     Plan::new(sources, snapshot, next, set)
+}
+
+/// Fails if `erased` has the latest release of `asset`, and a block keeps us from setting the others aside or
+/// from clearing its words. They would return when the block ends.
+fn require_no_blocked_successor(
+    sources: &PlanSources,
+    asset: &Slug,
+    erased: &BTreeSet<ReleaseId>,
+) -> Result<(), Failure> {
+    let history = History::of_releases(sources.releases_with_blocked(asset)?.all);
+    if !history
+        .latest()
+        .is_some_and(|latest| erased.contains(&latest.id()))
+    {
+        return Ok(());
+    }
+
+    let is_blocked = |slug: &Slug| {
+        let leaf = sources.store_view.db.omitted_leaf(&sources.own(), slug);
+        leaf.map(|leaf| leaf.is_some()).map_err(read_failure)
+    };
+    let mut blocked = Vec::new();
+    if is_blocked(asset)? {
+        blocked.push(asset.to_string());
+    } else {
+        for release in history.releases() {
+            let id = release.id();
+            if !release.is_aside && !erased.contains(&id) && is_blocked(&asset.of_release(id))? {
+                blocked.push(format!("{asset}@{id}"));
+            }
+        }
+    }
+    if blocked.is_empty() {
+        return Ok(());
+    }
+    let names = blocked.join(" ");
+    Err(failure!("error-blocked-erasure", %names).hint(msg!("hint-blocked-erasure", %names)))
 }
 
 /// Says so if the disk lacks the room for the copy of the store that removes erased text from it.

@@ -22,6 +22,7 @@ error-blocked = Der Eintrag oder sein Herausgeber ist gesperrt
 error-blocked-charter = { $publisher } wurde von den Treuhändern des Netzes gesperrt
 error-blocked-copy = { $ref } oder sein Herausgeber ist gesperrt
 error-blocked-entry = { $ref } wurde von den Treuhändern des Netzes gesperrt und wird nicht mehr angezeigt
+error-blocked-erasure = Es wurde nichts gelöscht, denn dieselben Daten könnten wieder erscheinen, sobald die Treuhänder die Sperre von { $names } aufheben
 error-blocked-hidden = { $ref } ist hier ausgeblendet
 error-blocked-publisher = { $publisher } ist hier gesperrt
 

@@ -22,6 +22,7 @@ hint-ambiguous-identities = lassen Sie sich am Telefon die Kennung vorlesen; Ken
 
 hint-blocked = <cmd>{ $kreisnetz } satzung</cmd> nennt die Sperren der Treuhänder; erfragen Sie den Grund bei einem von ihnen
 hint-blocked-copy = die Kopie aus Ihrer Nachnutzung trotzdem verwenden: --despite-recall
+hint-blocked-erasure = Ein Eintrag wird mit allen Versionen gelöscht. Um auch das Gesperrte zu löschen, ergänzen Sie: { $names }
 hint-blocked-hidden = wieder einblenden: <cmd>{ $kreisnetz } trust { QUOTE($ref) } --forget</cmd>
 hint-blocked-policy = diese lokale Sperre aufheben: <cmd>{ $kreisnetz } trust { QUOTE($publisher) } --forget</cmd>
 

@@ -22,6 +22,7 @@ error-blocked = the entry or its publisher is blocked
 error-blocked-charter = { $publisher } was blocked by the trustees of the network
 error-blocked-copy = { $ref } or its publisher is blocked
 error-blocked-entry = { $ref } was blocked by the trustees of the network and is no longer shown
+error-blocked-erasure = nothing was erased, because the same data could return when the trustees end their block of { $names }
 error-blocked-hidden = { $ref } is hidden here
 error-blocked-publisher = { $publisher } is blocked here
 

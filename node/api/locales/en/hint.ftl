@@ -22,6 +22,7 @@ hint-ambiguous-identities = ask for the id by telephone; <cmd>{ $kreisnetz } pen
 
 hint-blocked = <cmd>{ $kreisnetz } charter</cmd> lists what the trustees have blocked; ask one of them for the reason
 hint-blocked-copy = to use the copy that your county adopted all the same: --despite-recall
+hint-blocked-erasure = an entry is erased with all its releases. To erase what is blocked as well, add: { $names }
 hint-blocked-hidden = to show it again: <cmd>{ $kreisnetz } trust { QUOTE($ref) } --forget</cmd>
 hint-blocked-policy = to end this local block: <cmd>{ $kreisnetz } trust { QUOTE($publisher) } --forget</cmd>
 

@@ -402,6 +402,33 @@ fn blocked_release_does_not_make_a_version_ambiguous() {
 }
 
 #[test]
+fn erasure_leaves_no_blocked_release_to_take_the_offer() {
+    let mut town = Town::unfounded(0);
+    found(&mut town, &["uelzen"]);
+    let maker = &town.nodes[0];
+    for version in ["1.0", "2.0", "3.0"] {
+        release(maker, version).ok();
+    }
+    let id = shown(maker)["releases"][1]["release_id"].take();
+    let blocked = format!("leitfaden@{}", id.as_str().unwrap());
+    let erase = |names: &str| {
+        let line = format!("withdraw {names} --reason personal-data --json");
+        run_line(maker, &line)
+    };
+    let refusal = || erase("leitfaden@3.0").fails(21, "blocked").to_string();
+
+    amend(maker, "--block uelzen/leitfaden");
+    assert!(refusal().contains("add: leitfaden\""));
+    amend(maker, "--unblock uelzen/leitfaden");
+
+    amend(maker, &format!("--block uelzen/{blocked}"));
+    assert!(refusal().contains(&format!("add: {blocked}")));
+    erase(&format!("leitfaden@3.0 {blocked}")).ok();
+    amend(maker, &format!("--unblock uelzen/{blocked}"));
+    assert_ne!(run_line(maker, &format!("download {GUIDE}")).code, 0);
+}
+
+#[test]
 fn repeated_run_waits_for_a_holder_too() {
     let town = Town::started(2);
     release(&town.nodes[0], "1.0").ok();
