@@ -15,7 +15,7 @@ use kreisnetz_lifecycle::{charter, founding};
 use kreisnetz_wording::charter::{change_with_vouchers, name, name_with_digits, names};
 
 use super::recover::{drop_root_with_sheets, read_sheet};
-use crate::connect::{Backend, open};
+use crate::connect::{Backend, node_or_embedded, open};
 use crate::handover;
 use crate::invocation::{Invocation, block_on};
 use crate::render::layout::{Fact, command, facts, hanging, marked_line, message_line};
@@ -278,7 +278,12 @@ async fn take(
     }
 
     request.dry_run = false;
-    send(session, &CharterOperation::Take(request)).await
+    let taken = send(session, &CharterOperation::Take(request)).await?;
+    // Only a node deletes the blocked entries, and takes back our own when their block has ended.
+    if let Ok(node) = node_or_embedded(session).await {
+        handover::stop(session, node);
+    }
+    Ok(taken)
 }
 
 fn read(session: &Session<'_>, path: &Path) -> Result<Chain, Failure> {

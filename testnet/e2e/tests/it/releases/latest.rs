@@ -429,6 +429,19 @@ fn erasure_leaves_no_blocked_release_to_take_the_offer() {
 }
 
 #[test]
+fn own_entry_returns_to_a_stopped_node_when_its_block_ends() {
+    let mut town = Town::unfounded(0);
+    found(&mut town, &["uelzen"]);
+    release(&town.nodes[0], "1.0").ok();
+    town.nodes[0].stop();
+
+    let maker = &town.nodes[0];
+    amend(maker, "--block uelzen/leitfaden");
+    amend(maker, "--unblock uelzen/leitfaden");
+    assert_eq!(shown(maker)["version"], "1.0");
+}
+
+#[test]
 fn repeated_run_waits_for_a_holder_too() {
     let town = Town::started(2);
     release(&town.nodes[0], "1.0").ok();
