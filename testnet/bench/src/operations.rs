@@ -109,7 +109,9 @@ fn measure(given: &Operations, name: &str, size: usize, scene: Scene) -> anyhow:
         scene(&mut stopwatch, given.common.folder()?.path(), size)?;
         anyhow::Ok(stopwatch.laps)
     };
-    let (mut small, mut large, mut beside) = (Vec::new(), Vec::new(), Vec::new());
+    let mut small = Vec::new();
+    let mut large = Vec::new();
+    let mut beside = Vec::new();
     for run in 0..given.runs {
         small.push(play(size, &given.skip)?);
         large.push(play(size * FACTOR, &given.skip)?);
