@@ -175,8 +175,22 @@ impl PlanSources {
 
     /// Like [`Self::releases`], including those that the charter blocks. They return when the block ends.
     fn releases_with_blocked(&self, slug: &Slug) -> Result<KnownReleases, Failure> {
-        let db = &self.store_view.db;
         let mut listed = self.releases(slug)?;
+        listed.all.extend(self.blocked_releases(slug)?);
+        listed.all.sort_by_key(Release::order);
+        Ok(listed)
+    }
+
+    /// Whether `release` is the latest only until the block of a later one ends. The asset then gets no
+    /// search words, because they would outlast an erasure of `release`.
+    fn stands_in(&self, slug: &Slug, release: &Release) -> Result<bool, Failure> {
+        let returns = |blocked: &Release| !blocked.is_aside && blocked.order() > release.order();
+        Ok(self.blocked_releases(slug)?.iter().any(returns))
+    }
+
+    fn blocked_releases(&self, slug: &Slug) -> Result<Vec<Release>, Failure> {
+        let db = &self.store_view.db;
+        let mut releases = Vec::new();
         let blocked = db.own_blocked_entries().map_err(read_failure)?;
         for entry in blocked
             .values()
@@ -184,11 +198,10 @@ impl PlanSources {
         {
             let leaf = db.omitted_leaf(&self.own(), entry.slug());
             if entry.slug().asset() == *slug && leaf.map_err(read_failure)?.is_some() {
-                listed.all.extend(Release::from_entry(&entry));
+                releases.extend(Release::from_entry(&entry));
             }
         }
-        listed.all.sort_by_key(Release::order);
-        Ok(listed)
+        Ok(releases)
     }
 
     /// Returns the history that our asset `slug` has after `changes`.
@@ -318,7 +331,7 @@ impl PlanSources {
         let mut withdrawn = self.release_leaves(slug)?;
         withdrawn.retain(|leaf| leaf.entry().is_none() && !leaf.is_erased());
         // The leaf of a blocked release looks withdrawn, but we still know its version.
-        let known = self.releases_with_blocked(slug)?.all;
+        let known = self.blocked_releases(slug)?;
         let known: BTreeSet<_> = known.iter().map(Release::id).collect();
         withdrawn.retain(|leaf| {
             leaf.slug()

@@ -12,6 +12,7 @@ use kreisnetz_catalog::{CATALOG_BYTES_MAX, Change, Position};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::{EntryKey, Slug, schema};
 use kreisnetz_home::{Home, SECRET_MODE, io_failure, is_absent, read_file, replace};
 use serde::{Deserialize, Serialize};
@@ -127,7 +128,7 @@ fn revert(sources: &PlanSources, replaced: &Replaced, set: &mut ChangeSet) -> Re
         return Ok(());
     };
 
-    let Ok(before) = Entry::parse(&replaced.before) else {
+    let Ok(mut before) = Entry::parse(&replaced.before) else {
         // The publication added the entry.
         set.withdraw(&leaf, current, MISTAKE);
         return Ok(());
@@ -152,7 +153,12 @@ fn revert(sources: &PlanSources, replaced: &Replaced, set: &mut ChangeSet) -> Re
         }
     }
     if let Ok(manifest) = Manifest::new(sources.published_files(Some(&before))) {
-        set.files.insert(slug, (manifest, None));
+        set.files.insert(slug.clone(), (manifest, None));
+    }
+    if let Some(latest) = sources.history(&slug, &[])?.latest()
+        && sources.stands_in(&slug, latest)?
+    {
+        before = before.without(FieldName::Words).unwrap_or(before);
     }
     set.put(&before, current.as_ref());
     Ok(())

@@ -77,6 +77,11 @@ impl Placement<'_> {
         !self.becomes_latest() && self.known.is_none_or(|known| known.is_aside)
     }
 
+    /// Whether this release is the latest afterwards. Only then does the asset get its search words.
+    fn is_latest(&self) -> bool {
+        self.becomes_latest() || (self.was_shown() && !self.is_aside())
+    }
+
     /// Whether these are the files that the asset's draft lists already.
     fn was_shown(&self) -> bool {
         self.known.is_some() && self.known == self.history.shown()
@@ -112,12 +117,11 @@ impl Planner<'_> {
             all: &numbered,
             wants_latest: input.latest,
         };
-        let is_aside = placement.is_aside();
-        let flagged = release_entry.with_aside(is_aside);
+        let flagged = release_entry.with_aside(placement.is_aside());
         let release_part = self.part(flagged.map_err(Failure::internal)?, resolved.manifest())?;
 
         problems.extend(self.check_release(draft, drafted, &placement, &release_part, input)?);
-        if is_aside {
+        if !placement.is_latest() || self.sources.stands_in(slug, &release)? {
             asset = asset.without(FieldName::Words).unwrap_or(asset);
         }
         let asset_part = self.part(asset, resolved.pictures())?;

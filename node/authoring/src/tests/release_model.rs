@@ -1467,3 +1467,16 @@ async fn restore_keeps_a_release_that_the_thief_has_set_aside() {
     .await;
     history.end().await;
 }
+
+#[tokio::test]
+async fn asset_that_returns_with_an_earlier_release_lacks_its_words() {
+    let history = History::of(&[
+        Event::Maker(Maker::Publish(B)),
+        Event::Maker(Maker::ReplaceAsset),
+        Event::Maker(Maker::Backport(A)),
+    ])
+    .await;
+    assert_eq!(history.offer(&history.user), Some(B));
+    history.check_words();
+    history.end().await;
+}

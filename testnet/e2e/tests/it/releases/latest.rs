@@ -385,6 +385,31 @@ fn erasing_a_blocked_release_clears_its_words() {
 }
 
 #[test]
+fn earlier_release_leaves_no_words_to_one_whose_block_ends() {
+    let returns: [fn(&Node) -> CommandOutput; 3] = [
+        |maker| make_latest(maker, "1.0"),
+        |maker| share(maker, "Mustermann", "--version 1.0"),
+        |maker| run_line(maker, "undo"),
+    ];
+    for go_back in returns {
+        let mut town = Town::unfounded(0);
+        found(&mut town, &["uelzen"]);
+        let maker = &town.nodes[0];
+        share(maker, "Mustermann", "--version 1.0").ok();
+        release(maker, "2.0").ok();
+        let id = shown(maker)["releases"][0]["release_id"].take();
+        let blocked = format!("{GUIDE}@{}", id.as_str().unwrap());
+
+        amend(maker, &format!("--block {blocked}"));
+        go_back(maker).ok();
+        amend(maker, &format!("--unblock {blocked}"));
+        maker.withdraw("leitfaden@1.0", "personal-data");
+        let entry = shown(maker).to_string();
+        assert!(!entry.to_lowercase().contains("mustermann"), "{entry}");
+    }
+}
+
+#[test]
 fn blocked_release_does_not_make_a_version_ambiguous() {
     let mut town = Town::unfounded(0);
     found(&mut town, &["uelzen"]);
