@@ -28,6 +28,7 @@ doctor-name-unknown = der Name { $name } lässt sich auf diesem Rechner nicht au
 doctor-name-unknown-hint = mit dem anderen Kreis klären, ob der Name { $name } noch gilt; wenn ja, das Rechenzentrum fragen, welchen Nameserver dieser Rechner braucht
 doctor-no-ipv6 = dieser Rechner hat keine IPv6-Verbindung zu { $address }; den anderen Kreis nach einer IPv4- oder Webadresse fragen
 doctor-no_peers-hint = siehe die oben geprüften Wege; wenn andere Mitglieder diesen Knoten anwählen sollen, prüfen, ob sein Port von außen offen ist
+doctor-unusable = den anderen Kreis nach der Adresse seines Knotens fragen und diese statt { $address } verwenden
 doctor-not-allowed = den anderen Kreis nach einer öffentlichen Adresse fragen; in einem privaten Netz dessen Adressbereich in network.private_ranges eintragen
 # The start of a hint for a failed dial. The firewall comes last: an outdated address or a full node
 # looks much the same.

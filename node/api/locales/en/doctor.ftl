@@ -28,6 +28,7 @@ doctor-name-unknown = this machine cannot resolve { $name }
 doctor-name-unknown-hint = check with the other county that { $name } is still its name; if so, ask the data centre which name server this machine needs
 doctor-no-ipv6 = this machine has no IPv6 route to { $address }; ask the other county for an IPv4 or web address
 doctor-no_peers-hint = see the routes that were tested above; if other members are to dial this node, check that its port is open from outside
+doctor-unusable = ask the other county for the address of its node, and use that instead of { $address }
 doctor-not-allowed = ask the other county for a public address; within a private network, add its range to network.private_ranges
 # The start of a hint for a failed dial. The firewall comes last: an outdated address or a full node
 # looks much the same.

@@ -99,8 +99,8 @@ pub(super) struct WebResult {
 
 pub(super) async fn run(targets: &[&Target], rules: DialRules) -> io::Result<ProbeResults> {
     let proxy = rules.proxy().address().map(str::to_owned);
-    let mut probe = Probe::new(rules)?;
-    let dials = start_dials(&mut probe, targets);
+    let mut probe = Probe::new(rules.clone())?;
+    let dials = start_dials(&mut probe, &rules, targets);
 
     let web: Vec<&Multiaddr> = targets
         .iter()
@@ -132,6 +132,7 @@ pub(super) async fn run(targets: &[&Target], rules: DialRules) -> io::Result<Pro
 /// Dials the targets over each of their routes, up to [`PROBES_PER_ROUTE_MAX`] per route.
 fn start_dials(
     probe: &mut Probe,
+    rules: &DialRules,
     targets: &[&Target],
 ) -> Vec<impl Future<Output = DialResult> + use<>> {
     let mut dials = Vec::new();
@@ -145,14 +146,14 @@ fn start_dials(
             }
             *count += 1;
 
-            let dial = probe.dial(&address);
+            let dial = rules.check(&address).map(|()| probe.dial(&address));
             let expected = target.peer;
             dials.push(async move {
                 DialResult {
                     route,
                     address: display_address(&address),
                     expected,
-                    result: dial.await,
+                    result: async { dial?.await }.await,
                 }
             });
         }
@@ -257,4 +258,25 @@ fn host_of(address: &str) -> String {
     let host = address.trim_start_matches("https://");
     let host = host.rsplit_once(':').map_or(host, |(host, _)| host);
     host.trim_matches(['[', ']']).to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn says_why_an_address_is_not_dialled() {
+        let own = "/ip4/127.0.0.1/tcp/4100";
+        let loopback = ["127.0.0.1/32".parse().unwrap()];
+        let rules = DialRules::new(&loopback, &[own.parse().unwrap()]);
+        for (address, reason) in [
+            ("/ip4/127.0.0.1/udp/4100", DialFailure::NoAddress),
+            (own, DialFailure::Ourselves),
+            ("/ip4/127.0.0.2/tcp/4100", DialFailure::NotAllowed),
+        ] {
+            let target = Target::parse(address).unwrap();
+            let results = run(&[&target], rules.clone()).await.unwrap();
+            assert_eq!(results.dials[0].result, Err(reason), "{address}");
+        }
+    }
 }

@@ -185,7 +185,11 @@ fn failed(id: ProbeId, is_needed: bool, message: Message, hint: Message) -> Chec
 fn proxy_check(results: &ProbeResults, is_cut_off: bool) -> Check {
     let id = ProbeId::Proxy;
     let Some(proxy) = &results.proxy else {
-        if !is_cut_off {
+        let was_dialled = |dial: &DialResult| {
+            use DialFailure::{NoAddress, NotAllowed, Ourselves};
+            !matches!(dial.result, Err(NoAddress | NotAllowed | Ourselves))
+        };
+        if !is_cut_off || !results.dials.iter().any(was_dialled) {
             return Check::passed(id, msg!("doctor-proxy-none"));
         }
         let hint = msg!("doctor-proxy-missing-hint");
@@ -319,6 +323,7 @@ fn outbound_hint(route: Route, dial: &UnreachablePeer, results: &ProbeResults) -
         (Route::Tunnel, _) => msg!("doctor-tunnel-closed-hint"),
         (_, Reason::NoIpv6) => msg!("doctor-no-ipv6", address),
         (_, Reason::NotAllowed) => msg!("doctor-not-allowed"),
+        (_, Reason::NoAddress | Reason::Ourselves) => msg!("doctor-unusable", address),
         (Route::Tcp, _) => msg!("doctor-tcp-closed-hint", first_step, port),
         (Route::Tcp443, _) => msg!("doctor-tcp_443-closed-hint", first_step, port),
         (Route::Https, Reason::Certificate | Reason::CertificateDate | Reason::CertificateName) => {
@@ -537,6 +542,28 @@ mod tests {
     }
 
     #[test]
+    fn suggests_a_proxy_only_after_a_dial() {
+        for (failure, is_suggested) in [
+            (DialFailure::TimedOut, true),
+            (DialFailure::NotAllowed, false),
+            (DialFailure::NoAddress, false),
+        ] {
+            let dial = DialResult {
+                route: Route::Tcp,
+                address: SOCKET.to_owned(),
+                expected: None,
+                result: Err(failure),
+            };
+            let results = ProbeResults {
+                dials: vec![dial],
+                ..ProbeResults::default()
+            };
+            let hint = proxy_check(&results, true).hint;
+            assert_eq!(hint.is_some(), is_suggested, "{failure}");
+        }
+    }
+
+    #[test]
     fn hint_depends_on_the_kind_of_failure() {
         for route in [Route::Tcp, Route::Tcp443, Route::Https] {
             for (failure, start) in [
@@ -545,6 +572,8 @@ mod tests {
                 (DialFailure::Broken, "try again later"),
                 (DialFailure::NoIpv6, "this machine has no IPv6"),
                 (DialFailure::NotAllowed, "ask the other county for a public"),
+                (DialFailure::NoAddress, "ask the other county for the"),
+                (DialFailure::Ourselves, "ask the other county for the"),
             ] {
                 let hint = hint(SOCKET, route, failure, None);
                 assert!(hint.starts_with(start), "{route:?} {failure:?}: {hint}");
