@@ -280,10 +280,21 @@ async fn take(
     request.dry_run = false;
     let taken = send(session, &CharterOperation::Take(request)).await?;
     // Only a node deletes the blocked entries, and takes back our own when their block has ended.
-    if let Ok(node) = node_or_embedded(session).await {
+    if changes_blocks(&plan.data)
+        && let Ok(node) = node_or_embedded(session).await
+    {
         handover::stop(session, node);
     }
     Ok(taken)
+}
+
+/// Whether a block starts or ends on the way from the node's charter to the version in `data`.
+fn changes_blocks(data: &CharterData) -> bool {
+    let last_step = data.predecessor.iter().flat_map(|before| &before.changes);
+    let whole_way = data.effect.iter().flat_map(|effect| &effect.changes);
+    last_step
+        .chain(whole_way)
+        .any(|change| change.kind.starts_block() || change.kind.ends_block())
 }
 
 fn read(session: &Session<'_>, path: &Path) -> Result<Chain, Failure> {
