@@ -29,8 +29,8 @@ const PEER: Shape = Shape::Table(&[
     Field::required(
         "peer_id",
         Shape::PeerId,
-        "Kennung aus `kreisnetz status`",
-        "id from `kreisnetz status`",
+        "Kennung des Knotens",
+        "id of the node",
     ),
     Field::optional(
         "addresses",
