@@ -28,7 +28,6 @@ doctor-name-unknown = der Name { $name } lässt sich auf diesem Rechner nicht au
 doctor-name-unknown-hint = mit dem anderen Kreis klären, ob der Name { $name } noch gilt; wenn ja, das Rechenzentrum fragen, welchen Nameserver dieser Rechner braucht
 doctor-no-ipv6 = dieser Rechner hat keine IPv6-Verbindung zu { $address }; den anderen Kreis nach einer IPv4- oder Webadresse fragen
 doctor-no_peers-hint = siehe die oben geprüften Wege; wenn andere Mitglieder diesen Knoten anwählen sollen, prüfen, ob sein Port von außen offen ist
-doctor-unusable = den anderen Kreis nach der Adresse seines Knotens fragen und diese statt { $address } verwenden
 doctor-not-allowed = den anderen Kreis nach einer öffentlichen Adresse fragen; in einem privaten Netz dessen Adressbereich in network.private_ranges eintragen
 # The start of a hint for a failed dial. The firewall comes last: an outdated address or a full node
 # looks much the same.
@@ -98,6 +97,7 @@ doctor-tunnel-closed = durch den Proxy ist kein anderer Kreis direkt zu erreiche
 doctor-tunnel-closed-hint = nötig ist dieser Weg nicht, ein Kreis mit einer Webadresse genügt; fragen Sie einen anderen Kreis danach
 doctor-tunnel-open = durch den Proxy: { $address } antwortet
 doctor-unneeded = nichts zu tun: ein anderer Weg ist offen
+doctor-unusable = den anderen Kreis nach der Adresse seines Knotens fragen und diese statt { $address } verwenden
 doctor-upload-passed = eine Anfrage mit 350 KB kommt bei { $address } an
 doctor-upload-stopped = eine Anfrage mit 350 KB kommt bei { $address } nicht an ({ $why })
 doctor-upload-stopped-hint = das Rechenzentrum bitten, POST-Anfragen an { $address } bis 1 MiB unverändert durchzulassen

@@ -28,7 +28,6 @@ doctor-name-unknown = this machine cannot resolve { $name }
 doctor-name-unknown-hint = check with the other county that { $name } is still its name; if so, ask the data centre which name server this machine needs
 doctor-no-ipv6 = this machine has no IPv6 route to { $address }; ask the other county for an IPv4 or web address
 doctor-no_peers-hint = see the routes that were tested above; if other members are to dial this node, check that its port is open from outside
-doctor-unusable = ask the other county for the address of its node, and use that instead of { $address }
 doctor-not-allowed = ask the other county for a public address; within a private network, add its range to network.private_ranges
 # The start of a hint for a failed dial. The firewall comes last: an outdated address or a full node
 # looks much the same.
@@ -98,6 +97,7 @@ doctor-tunnel-closed = no other county is reachable directly through the proxy (
 doctor-tunnel-closed-hint = this route is not needed, since one county with a web address is enough; ask another county for it
 doctor-tunnel-open = through the proxy: { $address } answers
 doctor-unneeded = nothing to do: another route is open
+doctor-unusable = ask the other county for the address of its node, and use that instead of { $address }
 doctor-upload-passed = a request of 350 KB reaches { $address }
 doctor-upload-stopped = a request of 350 KB does not reach { $address } ({ $why })
 doctor-upload-stopped-hint = ask the data centre to let POST requests of up to 1 MiB to { $address } through unchanged
