@@ -93,10 +93,16 @@ pub(crate) fn plan(
         if erases {
             require_no_blocked_successor(sources, asset, ids)?;
         }
+        // The words of a blocked release stay until another one is published.
+        let loses_latest = !sources.latest_releases(asset)?.is_disjoint(ids);
+        // A replaced asset is gone, but its releases are listed, and it may return.
+        if erases && loses_latest {
+            set_others_aside(sources, asset, ids, &mut set)?;
+        }
         let Some(entry) = sources.signed(asset)? else {
             continue;
         };
-        let mut adjusted = adjust_asset(sources, &entry, ids, erases, &mut set)?;
+        let mut adjusted = adjust_asset(&entry, loses_latest, erases && !ids.is_empty(), &mut set);
         if stripped.contains(asset) {
             // Only then do other nodes delete their copies at once.
             if ids.is_empty() && !sources.release_leaves(asset)?.iter().any(Leaf::is_erased) {
@@ -221,34 +227,18 @@ fn add_leaves(
     Ok(())
 }
 
-/// Adds what follows for `asset` from the withdrawal of its releases `ids`, and returns its new entry.
-fn adjust_asset(
-    sources: &PlanSources,
-    asset: &Entry,
-    ids: &BTreeSet<ReleaseId>,
-    erases: bool,
-    set: &mut ChangeSet,
-) -> Result<Entry, Failure> {
+/// Returns `asset` as it is after the withdrawal of some of its releases, and adds the warnings to `set`.
+fn adjust_asset(asset: &Entry, loses_latest: bool, erases: bool, set: &mut ChangeSet) -> Entry {
     let slug = asset.slug();
-    // The words of a blocked release stay until another one is published.
-    let loses_latest = !sources.latest_releases(slug)?.is_disjoint(ids);
-    let cleared = if loses_latest {
-        asset.without(FieldName::Words)
-    } else {
-        None
-    };
-
-    if erases && loses_latest {
-        set_others_aside(sources, slug, ids, set)?;
-    }
-    if erases && !ids.is_empty() {
+    let cleared = asset.without(FieldName::Words).filter(|_| loses_latest);
+    if erases {
         let message = msg!("warning-erasure_words", where = %slug);
         set.warnings.push(Warning::new(message));
     } else if cleared.is_some() {
         let message = msg!("warning-words_withdrawn", where = %slug);
         set.warnings.push(Warning::new(message));
     }
-    Ok(cleared.unwrap_or_else(|| asset.clone()))
+    cleared.unwrap_or_else(|| asset.clone())
 }
 
 /// Sets aside all releases of `asset` but the `erased` ones. They may hold the same data, so none may take

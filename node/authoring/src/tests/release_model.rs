@@ -1480,3 +1480,15 @@ async fn asset_that_returns_with_an_earlier_release_lacks_its_words() {
     history.check_words();
     history.end().await;
 }
+
+#[tokio::test]
+async fn erasing_the_latest_release_of_a_replaced_asset_leaves_no_latest() {
+    let history = History::of(&[
+        Event::Maker(Maker::Publish(B)),
+        Event::Maker(Maker::ReplaceAsset),
+        Event::Maker(Maker::Erase(B)),
+    ])
+    .await;
+    assert_eq!(history.catalog.latest(), None);
+    history.end().await;
+}
