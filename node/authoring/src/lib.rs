@@ -181,11 +181,12 @@ impl PlanSources {
         Ok(listed)
     }
 
-    /// Whether `release` is the latest only until the block of a later one ends. The asset then gets no
-    /// search words, because they would outlast an erasure of `release`.
-    fn stands_in(&self, slug: &Slug, release: &Release) -> Result<bool, Failure> {
-        let returns = |blocked: &Release| !blocked.is_aside && blocked.order() > release.order();
-        Ok(self.blocked_releases(slug)?.iter().any(returns))
+    /// Returns the releases that would take the place of `release` when their block ends. While there are
+    /// any, the asset does not get its search words, because they would outlast its erasure.
+    fn blocked_successors(&self, slug: &Slug, release: &Release) -> Result<Vec<Release>, Failure> {
+        let mut blocked = self.blocked_releases(slug)?;
+        blocked.retain(|other| !other.is_aside && other.order() > release.order());
+        Ok(blocked)
     }
 
     fn blocked_releases(&self, slug: &Slug) -> Result<Vec<Release>, Failure> {

@@ -156,7 +156,7 @@ fn revert(sources: &PlanSources, replaced: &Replaced, set: &mut ChangeSet) -> Re
         set.files.insert(slug.clone(), (manifest, None));
     }
     if let Some(latest) = sources.history(&slug, &[])?.latest()
-        && sources.stands_in(&slug, latest)?
+        && !sources.blocked_successors(&slug, latest)?.is_empty()
     {
         before = before.without(FieldName::Words).unwrap_or(before);
     }

@@ -24,6 +24,7 @@ error-blocked-copy = { $ref } oder sein Herausgeber ist gesperrt
 error-blocked-entry = { $ref } wurde von den Treuhändern des Netzes gesperrt und wird nicht mehr angezeigt
 error-blocked-erasure = Es wurde nichts gelöscht, denn dieselben Daten könnten wieder erscheinen, sobald die Treuhänder die Sperre von { $names } aufheben
 error-blocked-hidden = { $ref } ist hier ausgeblendet
+error-blocked-later = Es wurde nichts geändert, denn die Treuhänder haben eine spätere Version gesperrt, die nach der Sperre wieder angeboten würde: { $name }
 error-blocked-publisher = { $publisher } ist hier gesperrt
 
 error-config_invalid = Eine Einstellung ist ungültig

@@ -24,6 +24,7 @@ hint-blocked = <cmd>{ $kreisnetz } satzung</cmd> nennt die Sperren der Treuhänd
 hint-blocked-copy = die Kopie aus Ihrer Nachnutzung trotzdem verwenden: --despite-recall
 hint-blocked-erasure = Ein Eintrag wird mit allen Versionen gelöscht. Um auch das Gesperrte zu löschen, ergänzen Sie: { $names }
 hint-blocked-hidden = wieder einblenden: <cmd>{ $kreisnetz } trust { QUOTE($ref) } --forget</cmd>
+hint-blocked-later = eine neue Version veröffentlichen oder zuerst das Gesperrte löschen: <cmd>{ $kreisnetz } zurückziehen { QUOTE($name) } --reason legal</cmd>
 hint-blocked-policy = diese lokale Sperre aufheben: <cmd>{ $kreisnetz } trust { QUOTE($publisher) } --forget</cmd>
 
 hint-config_invalid =

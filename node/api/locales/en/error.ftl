@@ -24,6 +24,7 @@ error-blocked-copy = { $ref } or its publisher is blocked
 error-blocked-entry = { $ref } was blocked by the trustees of the network and is no longer shown
 error-blocked-erasure = nothing was erased, because the same data could return when the trustees end their block of { $names }
 error-blocked-hidden = { $ref } is hidden here
+error-blocked-later = nothing was changed, because the trustees have blocked a later release, which would be on offer again when the block ends: { $name }
 error-blocked-publisher = { $publisher } is blocked here
 
 error-config_invalid = a setting is not accepted

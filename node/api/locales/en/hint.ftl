@@ -24,6 +24,7 @@ hint-blocked = <cmd>{ $kreisnetz } charter</cmd> lists what the trustees have bl
 hint-blocked-copy = to use the copy that your county adopted all the same: --despite-recall
 hint-blocked-erasure = an entry is erased with all its releases. To erase what is blocked as well, add: { $names }
 hint-blocked-hidden = to show it again: <cmd>{ $kreisnetz } trust { QUOTE($ref) } --forget</cmd>
+hint-blocked-later = publish a new release, or first erase what is blocked: <cmd>{ $kreisnetz } withdraw { QUOTE($name) } --reason legal</cmd>
 hint-blocked-policy = to end this local block: <cmd>{ $kreisnetz } trust { QUOTE($publisher) } --forget</cmd>
 
 hint-config_invalid =

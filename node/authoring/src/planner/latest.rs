@@ -69,7 +69,7 @@ impl Planner<'_> {
             self.set.warnings.push(Warning::new(message));
         }
 
-        let words = if has_files && !self.sources.stands_in(slug, release)? {
+        let words = if has_files {
             self.read_words(&asset, &entry)?
         } else {
             None

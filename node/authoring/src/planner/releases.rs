@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{ErrorCode, Failure, failure};
 use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{DraftText, Problem, ProblemKind, ProblemLevel};
 use kreisnetz_entries::draft::{Draft, Resolved};
@@ -121,7 +121,7 @@ impl Planner<'_> {
         let release_part = self.part(flagged.map_err(Failure::internal)?, resolved.manifest())?;
 
         problems.extend(self.check_release(draft, drafted, &placement, &release_part, input)?);
-        if !placement.is_latest() || self.sources.stands_in(slug, &release)? {
+        if !placement.is_latest() || !self.sources.blocked_successors(slug, &release)?.is_empty() {
             asset = asset.without(FieldName::Words).unwrap_or(asset);
         }
         let asset_part = self.part(asset, resolved.pictures())?;
@@ -245,11 +245,18 @@ impl Planner<'_> {
     }
 
     /// Returns the changes that set aside all releases of `asset` that were published after `release`.
+    /// Fails if one of them is blocked, because that cannot be changed.
     pub(super) fn set_aside_after(
         &self,
         asset: &Slug,
         release: &Release,
     ) -> Result<Vec<Part>, Failure> {
+        if let Some(blocked) = self.sources.blocked_successors(asset, release)?.first() {
+            let name = format!("{asset}@{}", blocked.id());
+            let failure = failure!("error-blocked-later", %name);
+            return Err(failure.hint(msg!("hint-blocked-later", %name)));
+        }
+
         let mut parts = Vec::new();
         for other in self.sources.releases(asset)?.all {
             if other.order() > release.order()

@@ -386,8 +386,7 @@ fn erasing_a_blocked_release_clears_its_words() {
 
 #[test]
 fn earlier_release_leaves_no_words_to_one_whose_block_ends() {
-    let returns: [fn(&Node) -> CommandOutput; 3] = [
-        |maker| make_latest(maker, "1.0"),
+    let returns: [fn(&Node) -> CommandOutput; 2] = [
         |maker| share(maker, "Mustermann", "--version 1.0"),
         |maker| run_line(maker, "undo"),
     ];
@@ -407,6 +406,23 @@ fn earlier_release_leaves_no_words_to_one_whose_block_ends() {
         let entry = shown(maker).to_string();
         assert!(!entry.to_lowercase().contains("mustermann"), "{entry}");
     }
+}
+
+#[test]
+fn end_of_a_block_cannot_overturn_the_choice() {
+    let mut town = Town::unfounded(0);
+    found(&mut town, &["uelzen"]);
+    let maker = &town.nodes[0];
+    share(maker, "Ahorn", "--version 1.0").ok();
+    release(maker, "2.0").ok();
+    amend(maker, "--block uelzen/leitfaden@2.0");
+
+    run_line(maker, "edit leitfaden@1.0 --latest --json").fails(21, "blocked");
+    share(maker, "Ahorn", "--version 1.0 --latest --json").fails(21, "blocked");
+
+    maker.withdraw("leitfaden@2.0", "legal");
+    make_latest(maker, "1.0").ok();
+    maker.wait_hits("Ahorn", &[GUIDE]);
 }
 
 #[test]
