@@ -14,7 +14,7 @@ use redb::{
 use crate::{OpenError, StorageError};
 
 /// Size of the page cache. It never shrinks, and the kernel caches the file as well.
-const CACHE_BYTES: usize = 8 * 1024 * 1024;
+pub(crate) const CACHE_BYTES: usize = 8 * 1024 * 1024;
 
 /// Shared handle to the database. Dropping the last clone closes the file. Any ongoing reads then
 /// fail.

@@ -8,12 +8,16 @@ use std::ops::Bound;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use redb::{
-    Database, Key, ReadTransaction, ReadableTable, TableDefinition, Value, WriteTransaction,
-};
+use redb::{Database, Durability, Key, ReadTransaction, ReadableTable, TableDefinition, Value};
 
 use crate::tables::{self, META, META_REWRITE};
 use crate::{OpenError, ReadError, StorageError, Store, StoreReader, database};
+
+/// How much one transaction copies. A commit visits all its pages to compute their checksums, so it would
+/// read and write those again that have left the cache.
+const BATCH_BYTES: usize = database::CACHE_BYTES / 8;
+/// Typical size of a key.
+const KEY_BYTES: usize = 48;
 
 /// A copy of the database file without deleted data, ready to replace the original.
 #[derive(Debug)]
@@ -52,9 +56,7 @@ impl Store {
     pub fn rewrite(&mut self, path: &Path) -> Result<PendingRewrite<'_>, OpenError> {
         let temp = database::temp_path(path);
         let copied = database::create_temp(&temp).and_then(|database| {
-            let target = database::begin_write(&database)?;
-            copy_tables(&self.reader().begin()?, &target)?;
-            target.commit().map_err(StorageError::from)?;
+            copy_tables(&self.reader().begin()?, &database)?;
             Ok(database)
         });
         // If the removal fails too, the next attempt repeats it.
@@ -84,7 +86,7 @@ impl PendingRewrite<'_> {
     }
 }
 
-fn copy_tables(from: &ReadTransaction, to: &WriteTransaction) -> Result<(), StorageError> {
+fn copy_tables(from: &ReadTransaction, to: &Database) -> Result<(), StorageError> {
     macro_rules! copy_all {
         ($($table:ident)+) => { $(copy_table(from, to, tables::$table)?;)+ };
     }
@@ -93,26 +95,46 @@ fn copy_tables(from: &ReadTransaction, to: &WriteTransaction) -> Result<(), Stor
         KEPT LAST_OWN LEAVES LOSERS LOST META OWN_BLOCKED OWN_HEADS
         PEER_MEMORY TRUSTED
     );
-    if from.list_tables()?.count() != to.list_tables()?.count() {
+
+    let last = database::begin_write(to)?;
+    if from.list_tables()?.count() != last.list_tables()?.count() {
         return Err(StorageError::corrupt(
             "unknown table would be lost in a rewrite",
         ));
     }
-    to.open_table(META)?.remove(META_REWRITE)?;
-    Ok(())
+    last.open_table(META)?.remove(META_REWRITE)?;
+    Ok(last.commit()?)
 }
 
+/// Copies `table` in transactions that are not durable yet.
 fn copy_table<K: Key + 'static, V: Value + 'static>(
     from: &ReadTransaction,
-    to: &WriteTransaction,
+    to: &Database,
     table: TableDefinition<'_, K, V>,
 ) -> Result<(), StorageError> {
     let source = from.open_table(table)?;
-    let mut target = to.open_table(table)?;
-    let mut cursor = target.upper_bound_mut(Bound::<K::SelfType<'_>>::Unbounded)?;
-    for row in source.iter()? {
-        let (key, value) = row?;
-        cursor.insert_before(key.value(), value.value())?;
+    let mut rows = source.iter()?;
+    loop {
+        let mut transaction = to.begin_write()?;
+        transaction.set_durability(Durability::None)?;
+        let mut target = transaction.open_table(table)?;
+        let mut cursor = target.upper_bound_mut(Bound::<K::SelfType<'_>>::Unbounded)?;
+
+        let mut bytes = 0;
+        while bytes < BATCH_BYTES
+            && let Some(row) = rows.next()
+        {
+            let (key, value) = row?;
+            let (key, value) = (key.value(), value.value());
+            bytes += KEY_BYTES + V::as_bytes(&value).as_ref().len();
+            cursor.insert_before(key, value)?;
+        }
+
+        cursor.close()?;
+        drop(target);
+        transaction.commit()?;
+        if bytes < BATCH_BYTES {
+            return Ok(());
+        }
     }
-    Ok(cursor.close()?)
 }

@@ -318,6 +318,21 @@ fn deleted_catalog_can_be_pulled_again() {
 }
 
 #[test]
+fn rewrite_keeps_every_row_of_a_large_table() {
+    let mut replica = Replica::new();
+    let text = "x".repeat(10_000);
+    let large = (0..300).map(|number| put(&format!("plan-{number}"), &text));
+    replica.receive(large.chain([put("kuubu", MARKER)]).collect());
+    replica.block("kuubu");
+    assert!(replica.sweep());
+    assert!(!replica.marker_is_on_disk());
+
+    drop(replica.store);
+    replica.store = Store::open(&replica.path).unwrap();
+    assert!((0..300).all(|number| replica.has(&format!("plan-{number}"), &text)));
+}
+
+#[test]
 fn interrupted_rewrite_is_retried() {
     let mut replica = Replica::new();
     replica.receive(vec![put("kuubu", MARKER), put("bus", "1")]);
