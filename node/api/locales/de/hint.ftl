@@ -473,4 +473,5 @@ hint-vouch_limit =
     bitten Sie einen anderen Kreis zu bürgen, oder nehmen Sie die Bürgschaft für jemanden zurück, den die Satzung aufführt oder sperrt:
     <cmd>{ $kreisnetz } bürgen KREIS --withdraw</cmd>
 hint-withdrawn = <cmd>{ $kreisnetz } suche WORT</cmd>
+hint-withdrawn-back = um ihn zurückzuholen, veröffentlichen Sie einen Entwurf namens { $slug }.toml; war das Zurückziehen Ihre letzte Änderung: <cmd>{ $kreisnetz } rückgängig</cmd>
 hint-withdrawn-copy = die Kopie aus Ihrer Nachnutzung trotzdem verwenden: --despite-recall

@@ -473,4 +473,5 @@ hint-vouch_limit =
     ask another county to vouch, or withdraw a vouch for a publisher that the charter lists or blocks:
     <cmd>{ $kreisnetz } vouch COUNTY --withdraw</cmd>
 hint-withdrawn = <cmd>{ $kreisnetz } search WORD</cmd>
+hint-withdrawn-back = to bring it back, publish a draft that is named { $slug }.toml; if the withdrawal was your last change: <cmd>{ $kreisnetz } undo</cmd>
 hint-withdrawn-copy = to use the copy that your county adopted all the same: --despite-recall

@@ -203,6 +203,7 @@ impl Snapshot {
             return Ok(failure);
         }
         let slug = key.slug.to_string();
+        let failure = failure.hint(msg!("hint-withdrawn-back", %slug));
         Ok(failure.with_cause(Cause::NotErased { slug }))
     }
 
