@@ -46,6 +46,7 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_entries::release::{History, Release, ReleaseId};
+use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::{EntryKey, LocalNode, Slug};
 use kreisnetz_home::Home;
 use kreisnetz_home::blocking::spawn_blocking;
@@ -187,6 +188,15 @@ impl PlanSources {
         let mut blocked = self.blocked_releases(slug)?;
         blocked.retain(|other| !other.is_aside && other.order() > release.order());
         Ok(blocked)
+    }
+
+    /// Returns `asset` with the search words that it has in our catalog, unless it declines them.
+    fn with_signed_words(&self, asset: &Entry) -> Result<Entry, Failure> {
+        let signed = self.signed(asset.slug())?;
+        let words = signed.as_ref().map_or("", Entry::words);
+        let has_words = !words.is_empty() && !asset.declines_words();
+        let kept = asset.with_field(FieldName::Words, has_words.then(|| words.into()));
+        kept.map_err(Failure::internal)
     }
 
     fn blocked_releases(&self, slug: &Slug) -> Result<Vec<Release>, Failure> {

@@ -12,7 +12,6 @@ use kreisnetz_catalog::{CATALOG_BYTES_MAX, Change, Position};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Manifest;
-use kreisnetz_entries::schema::FieldName;
 use kreisnetz_entries::{EntryKey, Slug, schema};
 use kreisnetz_home::{Home, SECRET_MODE, io_failure, is_absent, read_file, replace};
 use serde::{Deserialize, Serialize};
@@ -158,7 +157,7 @@ fn revert(sources: &PlanSources, replaced: &Replaced, set: &mut ChangeSet) -> Re
     if let Some(latest) = sources.history(&slug, &[])?.latest()
         && !sources.blocked_successors(&slug, latest)?.is_empty()
     {
-        before = before.without(FieldName::Words).unwrap_or(before);
+        before = sources.with_signed_words(&before)?;
     }
     set.put(&before, current.as_ref());
     Ok(())

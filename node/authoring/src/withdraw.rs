@@ -230,7 +230,11 @@ fn add_leaves(
 /// Returns `asset` as it is after the withdrawal of some of its releases, and adds the warnings to `set`.
 fn adjust_asset(asset: &Entry, loses_latest: bool, erases: bool, set: &mut ChangeSet) -> Entry {
     let slug = asset.slug();
-    let cleared = asset.without(FieldName::Words).filter(|_| loses_latest);
+    let cleared = if loses_latest {
+        asset.without(FieldName::Words)
+    } else {
+        None
+    };
     if erases {
         let message = msg!("warning-erasure_words", where = %slug);
         set.warnings.push(Warning::new(message));

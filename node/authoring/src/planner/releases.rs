@@ -122,7 +122,7 @@ impl Planner<'_> {
 
         problems.extend(self.check_release(draft, drafted, &placement, &release_part, input)?);
         if !placement.is_latest() || !self.sources.blocked_successors(slug, &release)?.is_empty() {
-            asset = asset.without(FieldName::Words).unwrap_or(asset);
+            asset = self.sources.with_signed_words(&asset)?;
         }
         let asset_part = self.part(asset, resolved.pictures())?;
         let joined = joined(asset_part.entry.clone(), Some(&release_part.entry));
