@@ -108,7 +108,7 @@ impl QueryView {
     /// Counts the entries of the network. Every command that states their number uses this, so it
     /// is the length of the list without filters.
     pub fn listed_entries(&self) -> u64 {
-        self.count_listed(&Filters::default(), |_| true)
+        self.count_listed(&Filters::default(), self.derived.model.rows())
     }
 
     /// Counts the entries that a list of what `known` has published contains.
@@ -118,14 +118,14 @@ impl QueryView {
             .facets
             .insert(PUBLISHER.to_owned(), vec![known.stable_slug()]);
         // A rival for the same AGS has the same slug.
-        self.count_listed(&filters, |row| {
-            *row.publisher() == known.identity.publisher()
-        })
+        let rows = self.derived.model.catalog(known.identity.publisher());
+        self.count_listed(&filters, rows)
     }
 
-    fn count_listed(&self, filters: &Filters, is_wanted: impl Fn(&Row) -> bool) -> u64 {
+    fn count_listed<'a>(&'a self, filters: &Filters, rows: impl Iterator<Item = &'a Row>) -> u64 {
         let selector = Selector::new(self, filters, false, Some(&[]));
-        let candidates = self.listed(|row| is_wanted(row) && selector.may_count(row));
+        let wanted = rows.filter(|row| selector.may_count(row));
+        let candidates = self.candidates(self.solutions().shown(wanted));
         selector.select(candidates).hits.len() as u64
     }
 
