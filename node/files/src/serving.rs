@@ -33,6 +33,8 @@ use super::session::idle_deadline;
 
 /// Size of one write. The peer must accept each write within the idle timeout.
 const WRITE_CHUNK_BYTES: usize = 128 * 1024;
+/// Into how many writes a second's upload is divided if the rate is limited.
+const LIMITED_WRITES_PER_SECOND: u64 = 10;
 
 /// Serves files from the blob store.
 #[derive(Clone, Debug)]
@@ -280,7 +282,6 @@ impl FileServer {
     ) -> Result<(), StreamError> {
         let PreparedResponse { response, _slot } = ready;
         tracing::trace!(header = ?response.header, bytes = response.body.len(), "sending a response");
-        self.upload_limiter.wait(response.body.len()).await;
         frames::write(
             writer,
             &response.header.encode(),
@@ -288,12 +289,7 @@ impl FileServer {
             idle_deadline(),
         )
         .await?;
-        for chunk in response.body.chunks(WRITE_CHUNK_BYTES) {
-            timeout_at(idle_deadline(), writer.write_all(chunk))
-                .await
-                .map_err(|_| StreamError::Closed)?
-                .map_err(|_| StreamError::Closed)?;
-        }
+        self.upload_limiter.write(writer, &response.body).await?;
         timeout_at(idle_deadline(), writer.flush())
             .await
             .map_err(|_| StreamError::Closed)?
@@ -429,6 +425,27 @@ impl UploadLimiter {
         }
     }
 
+    /// Writes `body` evenly. A burst would make the peer request too far ahead, and every other response
+    /// would have to wait until it is paid for.
+    async fn write(
+        &self,
+        writer: &mut (impl AsyncWrite + Unpin),
+        body: &[u8],
+    ) -> Result<(), StreamError> {
+        let chunk_bytes = self.bytes_per_second.map_or(WRITE_CHUNK_BYTES, |rate| {
+            rate.div_ceil(LIMITED_WRITES_PER_SECOND)
+                .min(WRITE_CHUNK_BYTES as u64) as usize
+        });
+        for chunk in body.chunks(chunk_bytes) {
+            self.wait(chunk.len()).await;
+            timeout_at(idle_deadline(), writer.write_all(chunk))
+                .await
+                .map_err(|_| StreamError::Closed)?
+                .map_err(|_| StreamError::Closed)?;
+        }
+        Ok(())
+    }
+
     async fn wait(&self, bytes: usize) {
         let Some(rate) = self.bytes_per_second else {
             return;
@@ -466,6 +483,20 @@ mod tests {
         );
         let unlimited = UploadLimiter::new(None).wait(usize::MAX).now_or_never();
         assert!(unlimited.is_some(), "no delay without a rate limit");
+    }
+
+    #[tokio::test]
+    async fn small_response_passes_a_large_one_at_a_limited_rate() {
+        let limiter = UploadLimiter::new(Some(64 * 1024));
+        let (mut large, mut small) = (Vec::new(), Vec::new());
+        let body = vec![0; 256 * 1024];
+        tokio::select! {
+            biased;
+            _ = limiter.write(&mut large, &body) => {}
+            _ = limiter.write(&mut small, &body[..1_000]) => {}
+        }
+        assert_eq!(small.len(), 1_000);
+        assert!(large.len() < body.len());
     }
 
     #[test]
