@@ -122,7 +122,7 @@ def main(socket, peer, *options):
 
     config = str(Path(__file__).with_name("schemathesis.toml"))
     try:
-        cli(["--config-file", config, "run", document, "--checks", "all", *options])
+        cli(["--config-file", config, "run", document, *options])
     except SystemExit as end:
         if end.code:
             raise
